@@ -18,10 +18,19 @@
         <directory>${project.basedir}</directory>
         <includes>
           <include>theme/**</include>
+          <include>fonts/*.woff</include>
           <include>icons/**</include>
           <include>scenarios/**</include>
         </includes>
         <targetPath>io/ticketing/resources</targetPath>
+      </resource>
+      <!-- The packages copy the licence texts that they find in META-INF into their list of third-party works. -->
+      <resource>
+        <directory>${project.basedir}/fonts</directory>
+        <includes>
+          <include>LICENSE-fonts.txt</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
       </resource>
     </resources>
   </build>

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a sequence of server events for tests. The test sets the time of each event. */
@@ -25,6 +26,9 @@ public final class EventScript {
     private Optional<String> nextAddress = Optional.empty();
     /** The local monotonic instant of the next event. */
     public long now;
+
+    /** Gives the client address of a connection number. */
+    public LongFunction<String> addresses = connection -> "10.0.3." + connection + ":4000";
 
     public EventScript(long now) {
         this.now = now;
@@ -124,7 +128,7 @@ public final class EventScript {
                 token,
                 before,
                 asked ? connectionOf(who) : 0,
-                asked ? nextAddress.orElse("10.0.3." + connectionOf(who) + ":4000") : "",
+                asked ? nextAddress.orElse(addresses.apply(connectionOf(who))) : "",
                 WAIT_SECONDS,
                 30,
                 waitedMillis,

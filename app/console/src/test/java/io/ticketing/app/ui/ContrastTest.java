@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javafx.scene.paint.Color;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,24 +46,12 @@ class ContrastTest {
                 .isGreaterThanOrEqualTo(SIGN);
     }
 
-    @Test
-    void whiteIsLegibleOnTheAlarm() throws IOException {
-        Matcher ground = Pattern.compile("\\.alarm-banner \\{ -fx-background-color: (#[0-9a-f]+);")
-                .matcher(read("theme/console.css", ContrastTest::openResource));
-        assertThat(ground.find()).isTrue();
-        assertThat(contrast(Color.WHITE, Color.web(ground.group(1)))).isGreaterThanOrEqualTo(TEXT);
-    }
-
-    /**
-     * While the server sends nothing, stale data may be all there is. Paler text would fall below the required
-     * contrast.
-     */
-    @Test
-    void staleDataKeepsItsOpacity() throws IOException {
-        assertThat(read("theme/console.css", ContrastTest::openResource)
-                        .lines()
-                        .filter(rule -> rule.contains(":stale") && rule.contains("opacity")))
-                .isEmpty();
+    @ParameterizedTest
+    @ValueSource(strings = {"light", "dark"})
+    void textIsLegibleOnASolidAlarm(String theme) throws IOException {
+        Map<String, String> tokens = tokens(theme);
+        assertThat(contrast(colour(tokens, "-t-on-solid"), colour(tokens, "-t-alarm-solid")))
+                .isGreaterThanOrEqualTo(TEXT);
     }
 
     /** Returns the CSS color variables of the base theme, overridden by ours. */

@@ -25,7 +25,8 @@ public final class Column<R> {
     private double width;
     private String group = "";
     private List<String> styles = List.of();
-    private boolean isNeverCut;
+    private Priority priority = Priority.NORMAL;
+    private Overrun overrun = Overrun.NEVER_CUT;
     private boolean followsNames;
     private Text<R> text;
     private Optional<Function<R, String>> hint = Optional.empty();
@@ -37,6 +38,20 @@ public final class Column<R> {
     @FunctionalInterface
     public interface Text<R> {
         String of(R row, long nowNanos);
+    }
+
+    /** Decides which columns a table hides first when it is too narrow for all of them. */
+    public enum Priority {
+        ESSENTIAL,
+        NORMAL,
+        OPTIONAL
+    }
+
+    /** What happens to a text that is wider than the column. A column that is never cut grows instead. */
+    public enum Overrun {
+        NEVER_CUT,
+        CUT_IN_MIDDLE,
+        CUT_AT_END
     }
 
     Column(String name, BiFunction<R, ClockMapping, Cell> value) {
@@ -74,12 +89,27 @@ public final class Column<R> {
         return styled("figure");
     }
 
-    /**
-     * Makes the column grow to fit its longest text, for values such as fencing tokens and Raft terms that must not be
-     * truncated.
-     */
-    public Column<R> neverCut() {
-        isNeverCut = true;
+    /** Keeps the column on the screen however narrow the table is. The first column is never hidden either. */
+    public Column<R> essential() {
+        priority = Priority.ESSENTIAL;
+        return this;
+    }
+
+    /** Shows the column only if all more important columns have the width that they want. */
+    public Column<R> optional() {
+        priority = Priority.OPTIONAL;
+        return this;
+    }
+
+    /** Lets long texts be cut in the middle. Use it for keys and addresses, whose ends tell them apart. */
+    public Column<R> cutInMiddle() {
+        overrun = Overrun.CUT_IN_MIDDLE;
+        return this;
+    }
+
+    /** Lets long texts be cut at the end. Use it for free text, such as a reason. */
+    public Column<R> cutAtEnd() {
+        overrun = Overrun.CUT_AT_END;
         return this;
     }
 
@@ -162,8 +192,12 @@ public final class Column<R> {
         return styles;
     }
 
-    public boolean isNeverCut() {
-        return isNeverCut;
+    public Priority priority() {
+        return priority;
+    }
+
+    public Overrun overrun() {
+        return overrun;
     }
 
     /** Returns the cell's text for the screen, in the user's language. */

@@ -38,24 +38,27 @@ public final class EventColumns extends Columns<EventLine> {
                 .styled("mono");
         field("event", line -> new Cell.Text(name(line)))
                 .shown("what", 300, (line, _) -> what(line, formatter))
-                .neverCut();
+                .cutAtEnd();
         field("row", event(event -> row(event.row())))
                 .shown("row", 48, text(formatter::row))
                 .styled("row-cell");
         field("cause", event(event -> row(event.cause())));
-        field("keys", event(event -> Cell.keys(event.keys()))).shown("key", 170, text(formatter::keys));
+        field("keys", event(event -> Cell.keys(event.keys())))
+                .shown("key", 170, text(formatter::keys))
+                .cutInMiddle();
         field("owner", event(event -> Cell.unsigned(event.owner())))
                 .shown("owner", 72, (line, _) -> owner(line, Formats::shortOwner))
                 .styled("mono")
                 .withTooltip(line -> owner(line, SubjectNames::exactOwner));
         field("fencingToken", event(event -> Cell.unsigned(event.fencingToken())))
                 .shown("token", 90, text(formatter::token))
-                .styled("mono")
-                .neverCut();
+                .styled("mono");
         field("previousToken", event(event -> Cell.unsigned(event.previousToken())));
         field("currentToken", event(event -> Cell.unsigned(event.currentToken())));
         field("connection", event(event -> Cell.unsigned(event.connection())));
-        field("address", event(event -> Cell.textOrBlank(event.address()))).shown("address", 140);
+        field("address", event(event -> Cell.textOrBlank(event.address())))
+                .shown("address", 140)
+                .cutInMiddle();
         field("waitSeconds", event(event -> new Cell.Whole(event.waitSeconds())));
         field("leaseSeconds", event(event -> new Cell.Whole(event.leaseSeconds())));
         field("waitedMillis", event(event -> new Cell.Whole(event.waitedMillis())));

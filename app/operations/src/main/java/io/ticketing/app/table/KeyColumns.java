@@ -19,6 +19,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
     private KeyColumns() {
         field("key", key -> new Cell.OfKey(key.key()))
                 .shown("KEY", 190)
+                .cutInMiddle()
                 .styled("key-cell")
                 .printed("KEY", -32)
                 .sorted(Comparator.comparing(ReportedKey::key));
@@ -32,7 +33,6 @@ public final class KeyColumns extends Columns<ReportedKey> {
         held("fencingToken", (holder, _) -> new Cell.Unsigned(holder.fencingToken()))
                 .shown("TOKEN", 76)
                 .styled("mono", "figure", "token-cell")
-                .neverCut()
                 .printed("TOKEN", 20)
                 .sorted(byUnsigned(ObservedHolder::fencingToken));
         held("owner", (holder, _) -> new Cell.Unsigned(holder.owner()))
@@ -50,6 +50,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
                 .sorted(by(ObservedHolder::connection));
         held("address", (holder, _) -> Cell.textOrBlank(holder.address()))
                 .shown("ADDRESS", 190, (key, _) -> ofHolder(key, this::address))
+                .cutInMiddle()
                 .printed("HOLDER", -21);
         held("granted", (holder, now) -> now.time(holder.grantedNanos()))
                 .shown("SINCE", 80, (key, now) -> ofHolder(key, holder -> Formats.seconds(now - holder.grantedNanos())))

@@ -35,9 +35,10 @@ public final class PatternColumns extends Columns<PatternSummary> {
     private PatternColumns() {
         field("pattern", row -> new Cell.Text(row.pattern().text()))
                 .shown("PATTERN", 136, (row, _) -> name(row.pattern()))
+                .cutInMiddle()
                 .styled("key-cell")
                 .printed("PATTERN", -7);
-        count("held", "HELD", 60, PatternSummary::held).neverCut().printed("HELD", 4);
+        count("held", "HELD", 60, PatternSummary::held).printed("HELD", 4);
         field("clients", row -> new Cell.Whole(row.clients()))
                 .shown("CLIENTS", 58, (row, _) -> count(row.clients()) + (row.clients() >= MAX_CLIENTS ? "+" : ""))
                 .alignedRight()
@@ -136,7 +137,6 @@ public final class PatternColumns extends Columns<PatternSummary> {
             String name, String id, Predicate<PatternSummary> isKnown, ToLongFunction<PatternSummary> nanos) {
         return field(name, row -> isKnown.test(row) ? millis(nanos.applyAsLong(row)) : Cell.NOTHING)
                 .shown(id, 62, (row, _) -> isKnown.test(row) ? duration(nanos.applyAsLong(row)) : "")
-                .neverCut()
                 .alignedRight()
                 .printed(id.replace('_', '-'), id.length());
     }

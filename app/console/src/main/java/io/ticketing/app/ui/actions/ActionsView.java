@@ -6,7 +6,7 @@ import io.ticketing.app.fx.Frame;
 import io.ticketing.app.ui.audit.AuditView;
 import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.requests.RequestsView;
 import io.ticketing.app.words.Texts;
@@ -37,7 +37,7 @@ public final class ActionsView extends BorderPane implements View {
         this.requests = requests;
         this.audit = audit;
         Texts texts = Texts.forPackageOf(ActionsView.class);
-        setTop(Panes.bar(
+        setTop(new Toolbar(
                 Labels.title(texts.text("title")),
                 new EnumToggleBar<>("actions", one -> texts.text("part." + one), part)));
         StackPane both = new StackPane(requests, audit);

@@ -49,7 +49,6 @@ public final class AlarmsView extends VBox implements View {
         this.form = form;
         this.table = new LiveTable<>("alarms-table", columns, model.shown(), LiveRow::value, nanoTime);
         getStyleClass().add("overview-tile");
-        table.fillWidth(0.58);
         table.onOpen(row -> open.accept(row.value()));
         table.decorate("ABOUT", (cell, row) -> {
             boolean stands = row.value().isActive();

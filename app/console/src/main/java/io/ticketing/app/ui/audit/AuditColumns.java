@@ -21,26 +21,23 @@ public final class AuditColumns extends Columns<AuditRow> {
         field("node", requestCell(AuditLine::node)).shown("node", 130);
         field("action", requestCell(AuditLine::action)).shown("action", 100, (row, _) -> texts().ofStored(
                         "stored.", row.asked().action()));
-        field("key", requestCell(AuditLine::key)).shown("key", 160);
+        field("key", requestCell(AuditLine::key)).shown("key", 160).cutInMiddle();
         field(
                 "otherKeys",
                 row -> row.asked().otherKeys().isEmpty()
                         ? Cell.NOTHING
                         : new Cell.Texts(row.asked().otherKeys()));
-        field("tokenSeen", row -> token(row.asked().tokenSeen()))
-                .shown("seen", 110)
-                .neverCut();
-        field("tokenAfter", row -> token(row.last().tokenAfter()))
-                .shown("after", 110)
-                .neverCut();
-        field("reason", requestCell(AuditLine::reason)).shown("reason", 160);
+        field("tokenSeen", row -> token(row.asked().tokenSeen())).shown("seen", 110);
+        field("tokenAfter", row -> token(row.last().tokenAfter())).shown("after", 110);
+        field("reason", requestCell(AuditLine::reason)).shown("reason", 160).cutAtEnd();
         field(
                         "outcome",
                         row -> Cell.text(
                                 row.hasNoOutcome() ? "unknown" : row.last().outcome()))
                 .shown("outcome", 120, (row, _) -> outcome(row));
         field("detail", row -> Cell.text(row.last().detail()))
-                .shown("detail", 220, (row, _) -> Texts.localized(row.last().detailAsProblem()));
+                .shown("detail", 220, (row, _) -> Texts.localized(row.last().detailAsProblem()))
+                .cutAtEnd();
         screenOrder("time", "operator", "profile", "node", "action", "key", "seen", "after", "outcome");
     }
 

@@ -30,6 +30,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                                 ? Cell.NOTHING
                                 : Cell.text(row.snapshot().name(lookup)))
                 .shown("WHO", 256, (row, _) -> displayName(row))
+                .cutInMiddle()
                 .styled("who-cell")
                 .withTooltip(this::displayName);
         listed(
@@ -39,6 +40,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         : new Cell.Unsigned(row.snapshot().owner()));
         field("key", row -> new Cell.OfKey(row.key()))
                 .shown("KEYS", 270, (row, _) -> keys(row))
+                .cutInMiddle()
                 .withTooltip(this::keys);
         field("waiting", row -> new Cell.Whole(row.waiting()))
                 .shown("DIRECT", 76)

@@ -15,7 +15,7 @@ import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
-import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.names.ContactPane;
@@ -77,7 +77,7 @@ final class BlockersPane extends BorderPane implements View {
         this.columns = new BlockerColumns(lookup, now);
         this.table = new LiveTable<>("blockers-table", columns, model.shown(), LiveRow::value, clocks.shown());
         this.contact = new ContactPane(lookup);
-        this.selectionBar = Panes.bar(
+        this.selectionBar = new Toolbar(
                 Buttons.of("blocker-timeline", texts.text("timeline"), MaterialDesignC.CHART_TIMELINE, () -> selected()
                         .ifPresent(row -> routes.open().accept(row.snapshot().subject()))),
                 release,
@@ -104,7 +104,6 @@ final class BlockersPane extends BorderPane implements View {
     private void prepareTable() {
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
-        table.fillWidth(0.8);
         table.setMinHeight(0);
         table.onOpen(row -> open(row.value()));
         table.onInteraction(() -> model.touch(clocks.paceNanos()));

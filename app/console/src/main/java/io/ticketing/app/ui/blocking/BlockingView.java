@@ -10,6 +10,7 @@ import io.ticketing.app.ui.contention.ContentionViewModel;
 import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.waitgraph.CyclesPane;
@@ -71,7 +72,7 @@ public final class BlockingView extends BorderPane implements View {
         parts.setMinSize(0, 0);
         setMinSize(0, 0);
         setTop(new VBox(
-                Panes.bar(
+                new Toolbar(
                         Labels.title(texts.text("title")),
                         Panes.spacer(),
                         new EnumToggleBar<>("blocking", one -> texts.text("part." + one), part)),

@@ -18,6 +18,7 @@ import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.RecentInteraction;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.ThemeColours;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -68,7 +69,7 @@ final class HeatMapPane extends BorderPane implements View {
         reading.setId("heat-reading");
         scroll.setFitToHeight(true);
         setMinHeight(0);
-        setTop(Panes.bar(
+        setTop(new Toolbar(
                 Labels.uncut(texts.text("heat"), "strip-title"),
                 reading,
                 Panes.spacer(),

@@ -8,6 +8,7 @@ import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.stage.StagePane;
 import io.ticketing.app.words.Texts;
@@ -77,7 +78,7 @@ public final class ClassroomView extends BorderPane implements View {
         VBox joining = new VBox(4, status, instructions);
         joining.setPadding(new Insets(0, 12, 0, 12));
         setCenter(stage);
-        setBottom(new VBox(joining, Panes.flowingBar(start, open, stop, copy, shows)));
+        setBottom(new VBox(joining, new Toolbar(start, open, stop, copy, shows)));
         EventHandler<WindowEvent> closed = _ -> model.stop();
         sceneProperty().flatMap(Scene::windowProperty).addListener((_, _, window) -> {
             if (window != null) {

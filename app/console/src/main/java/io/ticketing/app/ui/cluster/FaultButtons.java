@@ -45,7 +45,7 @@ final class FaultButtons extends VBox {
     FaultButtons(Supplier<Optional<Lab>> lab) {
         super(3);
         this.lab = lab;
-        getStyleClass().addAll("filter-bar", "fault-buttons");
+        getStyleClass().addAll("toolbar", "fault-buttons");
         managedProperty().bind(visibleProperty());
     }
 

@@ -12,6 +12,7 @@ import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.nodes.NodesViewModel;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -57,7 +58,7 @@ final class LanesPane extends VBox {
         chart.setId("cluster-lanes");
         chart.setMinHeight(USE_PREF_SIZE);
         chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
-        getChildren().addAll(Panes.bar(headline, Panes.spacer(), measuring, span, tool), chart);
+        getChildren().addAll(new Toolbar(headline, Panes.spacer(), measuring, span, tool), chart);
     }
 
     void show(ClusterTimeline shown, LabStatus status, long nowNanos) {

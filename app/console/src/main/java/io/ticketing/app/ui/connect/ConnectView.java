@@ -7,6 +7,7 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
@@ -101,7 +102,7 @@ public final class ConnectView extends ScrollPane implements View {
         connect.disableProperty().bind(fields.completeProperty().not());
         save.disableProperty().bind(fields.completeProperty().not());
         disconnect.setOnAction(_ -> submit(new Intent.Disconnect()));
-        return Panes.column("card", 0, fields, new FlowPane(8, 6, connect, save, disconnect));
+        return new Card(fields, new FlowPane(8, 6, connect, save, disconnect));
     }
 
     private void show(Profile saved) {
@@ -117,7 +118,7 @@ public final class ConnectView extends ScrollPane implements View {
     private Node linkCard() {
         link.setId("link-words");
         tryNow.setOnAction(_ -> state.target().ifPresent(target -> submit(new Intent.Connect(target))));
-        return Panes.column("card", 0, Labels.title(texts.text("link.title")), link, client, tryNow);
+        return new Card(Labels.title(texts.text("link.title")), link, client, tryNow);
     }
 
     /** Shows the status of the connection. */

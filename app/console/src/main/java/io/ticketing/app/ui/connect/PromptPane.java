@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
@@ -8,10 +9,9 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.VBox;
 
 /** Shows the current {@link Prompt}, such as a request for tokens or for the passphrase of the token file. */
-final class PromptPane extends VBox {
+final class PromptPane extends Card {
     private final Texts texts;
     private final ConnectViewModel model;
     private final PromptFormatter formatter = new PromptFormatter();
@@ -23,14 +23,13 @@ final class PromptPane extends VBox {
     private final Button cancel;
 
     PromptPane(Texts texts, ConnectViewModel model) {
-        super(8);
         this.texts = texts;
         this.model = model;
         this.open = new Button(texts.text("passphrase.open"));
         this.forget = new Button(texts.text("saved.remove"));
         this.cancel = new Button(texts.text("prompt.cancel"));
         setId("connect-standing");
-        getStyleClass().addAll("card", "standing");
+        getStyleClass().add("standing");
         managedProperty().bind(visibleProperty());
         message.setId("connect-standing-words");
         prepare(passphrase, "connect-passphrase", "passphrase");

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
@@ -23,7 +24,6 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
 import org.controlsfx.control.textfield.TextFields;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -36,7 +36,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
  * Lists the saved servers in their folders. Selecting a server shows it in the form; Enter or a double click connects
  * to it.
  */
-final class SavedServers extends VBox {
+final class SavedServers extends Card {
     private final Texts texts;
     private final ConnectViewModel model;
     private final Consumer<Profile> connect;
@@ -56,7 +56,6 @@ final class SavedServers extends VBox {
         this.texts = texts;
         this.model = model;
         this.connect = connect;
-        getStyleClass().add("card");
         Label title = new Label(texts.text("saved"), Icons.of(MaterialDesignS.SERVER));
         title.getStyleClass().add("strip-title");
         search.setPromptText(texts.text("saved.search"));

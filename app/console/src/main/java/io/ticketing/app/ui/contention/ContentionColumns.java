@@ -34,7 +34,6 @@ final class ContentionColumns extends Columns<ContentionStatistics> {
         count("waiting", "WAITING", 66, ContentionStatistics::waiting);
         field("longestWaitMillis", ContentionColumns::longestWait)
                 .shown("LONGEST", 84)
-                .neverCut()
                 .alignedRight();
         field("waits", row -> new Cell.Whole(row.waits()));
         percentile("waitP50Millis", "WAIT_P50", ContentionStatistics::waits, ContentionStatistics::waitP50);
@@ -76,7 +75,6 @@ final class ContentionColumns extends Columns<ContentionStatistics> {
         Predicate<ContentionStatistics> isKnown = row -> samples.applyAsLong(row) > 0;
         field(name, row -> isKnown.test(row) ? new Cell.Fraction(nanos.applyAsLong(row) / 1e6) : Cell.NOTHING)
                 .shown(id, 78, (row, _) -> isKnown.test(row) ? Formats.duration(nanos.applyAsLong(row)) : "")
-                .neverCut()
                 .alignedRight();
     }
 

@@ -15,8 +15,8 @@ import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.ThemeColours;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.words.Texts;
@@ -26,7 +26,6 @@ import java.util.function.Supplier;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Shows the table of contention statistics, which reveals the contended keys and the affected clients. */
@@ -65,7 +64,6 @@ public final class ContentionView extends BorderPane implements View {
     }
 
     private void prepareTable(Consumer<Subject> open) {
-        table.fillWidth(0.75);
         table.sortBy(model::sortBy, "WAITING", false);
         table.onOpen(row -> open.accept(row.value().subject()));
         table.onInteraction(() -> model.touch(clocks.paceNanos()));
@@ -84,9 +82,9 @@ public final class ContentionView extends BorderPane implements View {
         });
     }
 
-    private FlowPane bar() {
+    private Toolbar bar() {
         Label title = Labels.uncut(texts.text("title"), "strip-title");
-        return Panes.flowingBar(title, groupings(), windows(), leftOut, colours.node());
+        return new Toolbar(title, groupings(), windows(), leftOut, colours.node());
     }
 
     private EnumToggleBar<Grouping> groupings() {

@@ -25,7 +25,7 @@ public final class DrillBanner extends HBox {
         this.model = model;
         this.confirm = Buttons.of("drill-sign", "", model::confirmStep);
         this.stop = Buttons.of("drill-stop", texts.text("stop"), model::stop);
-        getStyleClass().addAll("filter-bar", "drill-banner");
+        getStyleClass().addAll("toolbar", "drill-banner");
         setAlignment(Pos.CENTER_LEFT);
         getChildren().addAll(statusLabel, Panes.spacer(), confirm, stop);
         managedProperty().bind(visibleProperty());

@@ -38,7 +38,6 @@ public final class DrillsPane extends BorderPane implements View {
         this.model = model;
         this.form = new DrillFormPane(model, texts);
         this.result = new ResultPage(model);
-        list.fillWidth(0.95);
         list.setAccessibleText(texts.text("list"));
         list.rowState("alarming", this::isAlarming);
         list.decorate(

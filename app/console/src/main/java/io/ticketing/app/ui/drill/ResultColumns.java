@@ -23,8 +23,7 @@ final class ResultColumns extends Columns<DrillRecord> {
         field("release", kept -> new Cell.Text(kept.release())).shown("RELEASE", 106);
         field("outageMillis", kept -> new Cell.Fraction(kept.result().outageMillis()))
                 .shown("GAP", 108, (kept, _) -> words.millis(kept.result().outageMillis()))
-                .alignedRight()
-                .neverCut();
+                .alignedRight();
         field("firstGrantMillis", kept -> Cell.whole(kept.result().firstGrantMillis()))
                 .shown("GRANT", 100, (kept, _) -> words.millis(kept.result().firstGrantMillis()))
                 .alignedRight();

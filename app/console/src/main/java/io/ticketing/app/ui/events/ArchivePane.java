@@ -5,15 +5,14 @@ import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -42,7 +41,7 @@ final class ArchivePane extends BorderPane {
         this.older = button("older", MaterialDesignA.ARROW_UP, this::showOlder);
         note.setId("archive-note");
         note.setMinWidth(0);
-        HBox bar = Panes.bar(
+        Toolbar bar = new Toolbar(
                 EventsView.textFilter(texts, events.filterProperty()),
                 note,
                 older,

@@ -29,7 +29,7 @@ final class EventLimitsBar extends FlowPane {
         super(8, 6);
         this.texts = texts;
         this.chosen = first;
-        getStyleClass().add("filter-bar");
+        getStyleClass().add("toolbar");
         setAlignment(Pos.CENTER_LEFT);
         now.setId("events-now");
         Label zone = Labels.of("", "hint");

@@ -7,8 +7,8 @@ import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import javafx.beans.property.StringProperty;
@@ -20,7 +20,6 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
@@ -46,11 +45,11 @@ public final class EventsView extends BorderPane {
         });
     }
 
-    private HBox bar() {
+    private Toolbar bar() {
         Label title = Labels.title(texts.text("title"));
         title.setMinWidth(0);
         TextField filter = textFilter(texts, model.filterProperty());
-        return Panes.bar(title, filter, rowButton(), heldBack(), pauseButton(), copyButton(), clearButton());
+        return new Toolbar(title, filter, rowButton(), heldBack(), pauseButton(), copyButton(), clearButton());
     }
 
     /**

@@ -5,9 +5,9 @@ import io.ticketing.app.ui.events.EventFilterForm.Field;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldValidator;
+import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.LabelConverter;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.NumberWidths;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
@@ -39,7 +39,7 @@ final class SearchPane extends FlowPane {
         this.texts = texts;
         this.form = form;
         EventFormatter formatter = new EventFormatter();
-        getStyleClass().add("filter-bar");
+        getStyleClass().add("toolbar");
         getChildren()
                 .addAll(
                         field(Field.KEY, 130),
@@ -61,7 +61,7 @@ final class SearchPane extends FlowPane {
         Ems.prefWidth(typed, width);
         validator.check(typed, () -> form.problemOf(field).map(problem -> texts.text("problem." + problem)));
         if (field == Field.TOKEN || field == Field.OWNER) {
-            NumberWidths.fit(typed);
+            Inputs.fitToNumber(typed);
         }
         if (field == Field.FROM || field == Field.UNTIL) {
             typed.setPromptText(texts.text("search.time"));

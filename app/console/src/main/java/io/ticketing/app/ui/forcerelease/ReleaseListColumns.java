@@ -24,8 +24,7 @@ final class ReleaseListColumns extends Columns<ReleaseListColumns.Line> {
         shown("key", 135, (line, _) -> line.row().lock().keys().keys().stream()
                 .map(KeyText::escaped)
                 .collect(Collectors.joining(" + ")));
-        shown("token", 125, (line, _) -> Formats.unsigned(line.row().lock().fencingToken()))
-                .neverCut();
+        shown("token", 125, (line, _) -> Formats.unsigned(line.row().lock().fencingToken()));
         shown("holder", 140, (line, _) -> lookup.client(line.row().address()));
         shown("state", 135, (line, _) -> line.outcome().map(formatter::briefly).orElseGet(() -> holderStateText(line)));
     }

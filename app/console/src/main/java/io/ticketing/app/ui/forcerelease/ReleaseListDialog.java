@@ -117,7 +117,6 @@ final class ReleaseListDialog implements LiveReleaseDialog {
     public void show() {
         table.getStyleClass().add("keys-table");
         table.setAccessibleText(texts.text("list.table"));
-        table.fillWidth(0.5);
         Ems.prefHeight(table, ROW_HEIGHT * (Math.min(list.rows().size(), MAX_ROWS_IN_SIGHT) + 1.5));
         ContactPane contact = new ContactPane(context.lookup());
         ReleaseList.Row first = list.rows().getFirst();

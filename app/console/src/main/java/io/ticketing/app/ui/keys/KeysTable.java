@@ -4,13 +4,10 @@ import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.settings.Layout;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.LiveTable;
-import io.ticketing.app.ui.kit.NumberWidths;
 import io.ticketing.protocol.Key;
-import java.util.Objects;
 import java.util.function.Supplier;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
-import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -37,13 +34,9 @@ final class KeysTable extends LiveTable<KeyRow> {
         this.marking = new MarkingGestures(model);
         marking.addTo(this);
         rowState("marked", row -> row.isMarked);
-        getStylesheets()
-                .add(Objects.requireNonNull(KeysTable.class.getResource("keys.css"))
-                        .toExternalForm());
-        setTableMenuButtonVisible(true);
         new KeyCells(now, model::state, this::names).addTo(this);
-        arrange(preferences, 1);
-        getColumns().forEach(column -> saveChanges(column, preferences));
+        arrange(preferences);
+        fitter().onDrag(preferences::setWidth);
         sortBy(model::sortBy, KeysViewModel.CONTENDED_FIRST, true);
         followSelection();
         holdOrderWhileUsed();
@@ -54,25 +47,12 @@ final class KeysTable extends LiveTable<KeyRow> {
         });
     }
 
-    private static void saveChanges(TableColumn<KeyRow, ?> column, ColumnPreferences preferences) {
-        column.visibleProperty().addListener((_, _, visible) -> preferences.setVisible(column.getId(), visible));
-        column.widthProperty().addListener((_, _, width) -> {
-            if (!NumberWidths.isFitted(column)) {
-                preferences.setWidth(column.getId(), width.doubleValue());
-            }
-        });
-    }
-
-    /**
-     * Applies the saved visibility and width of the columns.
-     *
-     * @param ratio the scale factor of the text size; 1 is the default size
-     */
-    void arrange(ColumnPreferences preferences, double ratio) {
-        getColumns().forEach(column -> {
-            Layout.Column chosen = preferences.of(column.getId());
-            column.setPrefWidth(chosen.width() * ratio);
-            column.setVisible(chosen.visible());
+    /** Applies the saved visibility and width of the columns. */
+    void arrange(ColumnPreferences preferences) {
+        KeyColumns.ALL.onScreen().forEach(column -> {
+            Layout.Column chosen = preferences.of(column.id());
+            fitter().setWanted(column.id(), chosen.visible());
+            fitter().setDraggedWidth(column.id(), chosen.width() == column.width() ? 0 : chosen.width());
         });
     }
 

@@ -12,6 +12,7 @@ import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -85,7 +86,7 @@ public final class KeysView extends BorderPane {
         bindFilter();
     }
 
-    private HBox bar() {
+    private Toolbar bar() {
         Label count = Labels.uncut("", "count");
         Retranslation.bind(
                 count.textProperty(),
@@ -107,7 +108,7 @@ public final class KeysView extends BorderPane {
         hideWhenNarrow(title, TITLE_EMS, new SimpleBooleanProperty(false));
         switches.forEach(chip -> hideWhenNarrow(chip, CHIPS_EMS, chip.selectedProperty()));
         hideWhenNarrow(count, CHIPS_EMS, filterField.textProperty().isNotEmpty());
-        return Panes.bar(title, filterField, chips, count);
+        return new Toolbar(title, filterField, chips, count);
     }
 
     private void hideWhenNarrow(Node part, double belowEms, ObservableValue<Boolean> stays) {
@@ -164,8 +165,8 @@ public final class KeysView extends BorderPane {
      *
      * @param ratio the scale factor of the text size; 1 is the default size
      */
-    public void arrange(ColumnPreferences columns, double ratio) {
-        table.arrange(columns, ratio);
+    public void arrange(ColumnPreferences columns) {
+        table.arrange(columns);
     }
 
     /** Applies the given filter, and removes any restriction to the keys that another view asked for. */
@@ -207,7 +208,7 @@ public final class KeysView extends BorderPane {
         Label count = Labels.of("");
         count.setId("keys-selected");
         Retranslation.bind(count.textProperty(), () -> texts.text("select.count", marked.get()), marked);
-        HBox bar = Panes.bar(count, Panes.spacer(), action);
+        Toolbar bar = new Toolbar(count, Panes.spacer(), action);
         marked.addListener((_, _, rows) -> {
             setBottom(rows.intValue() > 1 ? bar : null);
             // The language may have changed while the bar was not part of the window.

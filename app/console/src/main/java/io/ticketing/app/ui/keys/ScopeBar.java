@@ -27,7 +27,7 @@ final class ScopeBar extends HBox {
             chip.setSelected(scope != null);
         });
         getChildren().addAll(Labels.forControl(texts.text("scope"), chip, "muted"), chip);
-        getStyleClass().add("filter-bar");
+        getStyleClass().add("toolbar");
         setAlignment(Pos.CENTER_LEFT);
         visibleProperty().bind(model.scopeProperty().isNotNull());
         managedProperty().bind(visibleProperty());

@@ -8,8 +8,6 @@ import javafx.scene.layout.Region;
  * default text size and convert them to ems.
  */
 public final class Ems {
-    private static final double PIXELS_IN_EM = 13;
-
     private Ems() {}
 
     public static void minWidth(Region region, double pixels) {
@@ -33,7 +31,7 @@ public final class Ems {
     }
 
     private static void style(Region region, String property, double pixels) {
-        String rule = String.format(Locale.ROOT, "%s: %.3fem;", property, pixels / PIXELS_IN_EM);
+        String rule = String.format(Locale.ROOT, "%s: %.3fem;", property, pixels / Fonts.BODY_SIZE);
         region.setStyle(region.getStyle() == null ? rule : region.getStyle() + rule);
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
@@ -58,5 +59,19 @@ public final class Inputs {
             event.setDropCompleted(!files.isEmpty());
             event.consume();
         });
+    }
+
+    /** Keeps the field as wide as the number in it, because fencing tokens differ in their last digits. */
+    public static void fitToNumber(TextField field) {
+        int maxDigits = 20;
+        field.minWidthProperty()
+                .bind(Bindings.createDoubleBinding(
+                        // One more digit leaves room for the caret.
+                        () -> Fonts.width("0".repeat(Math.min(field.getLength(), maxDigits) + 1), field.getFont())
+                                + field.snappedLeftInset()
+                                + field.snappedRightInset(),
+                        field.lengthProperty(),
+                        field.fontProperty(),
+                        field.insetsProperty()));
     }
 }

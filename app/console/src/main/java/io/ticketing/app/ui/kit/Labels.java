@@ -9,6 +9,12 @@ import javafx.scene.layout.Region;
  * JavaFX thread.
  */
 public final class Labels {
+    /** The style class for a key or an address that may be cut in the middle. A tooltip then shows the whole text. */
+    public static final String CUT_IN_MIDDLE = "cut-in-middle";
+
+    /** The style class for free text that may be cut at the end. A tooltip then shows the whole text. */
+    public static final String CUT_AT_END = "cut-at-end";
+
     private Labels() {}
 
     /** Creates a single-line label that may be truncated. */

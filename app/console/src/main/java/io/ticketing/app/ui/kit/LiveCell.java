@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.kit;
 
+import java.util.function.DoubleConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.Tooltip;
 import javafx.util.Duration;
@@ -18,8 +18,8 @@ public final class LiveCell<R> extends TableCell<R, R> {
     static final double HINT_WIDTH = 420;
 
     private final LongSupplier nanoTime;
+    private final DoubleConsumer needed;
     private Renderer<R> renderer = (_, _) -> {};
-    private Labeled measured = this;
     private @Nullable Tooltip hint;
     private @Nullable Object hinted;
     private @Nullable FontIcon icon;
@@ -30,7 +30,9 @@ public final class LiveCell<R> extends TableCell<R, R> {
         void render(R row, long nowNanos);
     }
 
-    LiveCell(LongSupplier nanoTime) {
+    /** Creates a cell that reports to {@code needed} how many pixels its whole content takes. */
+    LiveCell(LongSupplier nanoTime, DoubleConsumer needed) {
+        this.needed = needed;
         this.nanoTime = nanoTime;
     }
 
@@ -97,12 +99,19 @@ public final class LiveCell<R> extends TableCell<R, R> {
         return hint != null && hint.isShowing();
     }
 
-    /** Sets the label whose text must not be truncated. The label must span the cell's full width. */
-    public void measure(Labeled label) {
-        measured = label;
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        if (!isEmpty()) {
+            needed.accept(snappedLeftInset() + contentWidth() + snappedRightInset());
+        }
     }
 
-    Labeled measured() {
-        return measured;
+    private double contentWidth() {
+        double graphic = getGraphic() == null ? 0 : Math.ceil(getGraphic().prefWidth(-1));
+        if (getText() == null || getText().isEmpty()) {
+            return graphic;
+        }
+        return Fonts.width(getText(), getFont()) + (graphic > 0 ? graphic + getGraphicTextGap() : 0) + 1;
     }
 }

@@ -48,6 +48,7 @@ public class LiveTable<R> extends TableView<R> {
     private final Map<String, BiConsumer<LiveCell<R>, R>> decorations = new HashMap<>();
     private final Map<PseudoClass, Predicate<R>> rowStates = new HashMap<>();
     private final LongSupplier nanoTime;
+    private final ColumnFitter fitter;
     private Consumer<R> open = _ -> {};
     private Runnable touched = () -> {};
 
@@ -68,6 +69,8 @@ public class LiveTable<R> extends TableView<R> {
             String id, Columns<V> columns, ObservableList<R> items, Function<R, V> value, LongSupplier nanoTime) {
         super(items);
         this.nanoTime = nanoTime;
+        this.fitter = new ColumnFitter(this);
+        setColumnResizePolicy(fitter);
         setId(id);
         getStyleClass().addAll(id, "dense");
         setRowFactory(_ -> row());
@@ -108,20 +111,25 @@ public class LiveTable<R> extends TableView<R> {
     private <V> TableColumn<R, R> leaf(Column<V> column, String title, Function<R, V> value) {
         TableColumn<R, R> leaf = new TableColumn<>(title);
         leaf.setId(column.id());
-        leaf.setPrefWidth(column.width());
+        if (column.styles().contains("figure")) {
+            leaf.getStyleClass().add("figure");
+        }
         leaf.setSortable(false);
         leaf.setComparator(Comparator.comparing(value, column.order(true, 0)));
         leaf.setCellValueFactory(features -> new ReadOnlyObjectWrapper<>(features.getValue()));
         leaf.setCellFactory(_ -> cell(column, value));
-        if (column.isNeverCut()) {
-            NumberWidths.fit(this, leaf);
-        }
+        fitter.add(leaf, column);
         leaves.add(leaf);
         return leaf;
     }
 
     private <V> LiveCell<R> cell(Column<V> column, Function<R, V> value) {
-        LiveCell<R> cell = new LiveCell<>(nanoTime);
+        LiveCell<R> cell = new LiveCell<>(nanoTime, pixels -> fitter.need(column.id(), pixels));
+        switch (column.overrun()) {
+            case NEVER_CUT -> {}
+            case CUT_IN_MIDDLE -> cell.getStyleClass().add(Labels.CUT_IN_MIDDLE);
+            case CUT_AT_END -> cell.getStyleClass().add(Labels.CUT_AT_END);
+        }
         cell.getStyleClass().addAll(column.styles());
         var own = renderers.get(column.id());
         LiveCell.Renderer<R> content = own != null
@@ -170,28 +178,15 @@ public class LiveTable<R> extends TableView<R> {
         rowStates.put(PseudoClass.getPseudoClass(pseudoClass), holds);
     }
 
-    /**
-     * Makes the columns share the table's width. Each column can shrink to the given fraction of its preferred width
-     * before the table scrolls horizontally.
-     */
-    public final void fillWidth(double minShare) {
-        setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-        for (TableColumn<R, R> leaf : leaves) {
-            NumberWidths.setBaseMinWidth(leaf, leaf.getPrefWidth() * minShare);
-            leaf.setReorderable(false);
-            leaf.minWidthProperty().addListener((_, _, _) -> shareOrScroll());
-        }
-        widthProperty().addListener((_, _, _) -> shareOrScroll());
+    /** Returns the policy that shares the table's width among the columns. */
+    public final ColumnFitter fitter() {
+        return fitter;
     }
 
-    private void shareOrScroll() {
-        double min = getVisibleLeafColumns().stream()
-                .mapToDouble(TableColumn::getMinWidth)
-                .sum();
-        setColumnResizePolicy(
-                getWidth() > 0 && getWidth() < min
-                        ? UNCONSTRAINED_RESIZE_POLICY
-                        : CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        fitter.followTextSize();
     }
 
     /** Lets a click on a column header sort the items directly. Use it for short lists that do not change. */

@@ -11,8 +11,6 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.image.PixelFormat;
 import javafx.scene.image.WritableImage;
 import javafx.scene.shape.ArcType;
-import javafx.scene.text.Font;
-import javafx.scene.text.FontWeight;
 import javafx.scene.text.TextAlignment;
 import javafx.scene.transform.Transform;
 
@@ -80,14 +78,14 @@ public final class Painter {
             }
             case DrawingElement.CentredText text -> {
                 fill(text.colour(), 1);
-                canvas.setFont(Font.font(null, text.isBold() ? FontWeight.BOLD : FontWeight.NORMAL, text.size()));
+                canvas.setFont(Fonts.sans(text.size(), text.isBold()));
                 canvas.setTextAlign(TextAlignment.CENTER);
                 canvas.fillText(text.text(), text.x(), text.y());
                 canvas.setTextAlign(TextAlignment.LEFT);
             }
             case DrawingElement.Text text -> {
                 fill(text.colour(), 1);
-                canvas.setFont(Font.font(text.size()));
+                canvas.setFont(Fonts.sans(text.size(), false));
                 canvas.fillText(text.text(), text.x(), text.y());
             }
         }

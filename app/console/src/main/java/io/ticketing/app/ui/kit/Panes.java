@@ -5,7 +5,6 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -26,21 +25,6 @@ public final class Panes {
         VBox column = new VBox(gap, parts);
         column.getStyleClass().add(styleClass);
         return column;
-    }
-
-    /** Creates the toolbar above a table or a chart. */
-    public static HBox bar(Node... parts) {
-        HBox bar = row(8, parts);
-        bar.getStyleClass().add("filter-bar");
-        return bar;
-    }
-
-    /** Creates a toolbar that wraps onto more lines if its parts do not fit on one. */
-    public static FlowPane flowingBar(Node... parts) {
-        FlowPane bar = new FlowPane(12, 6, parts);
-        bar.getStyleClass().add("filter-bar");
-        bar.setAlignment(Pos.CENTER_LEFT);
-        return bar;
     }
 
     /** Creates a spacer that pushes the rest of its row to the right. */

@@ -6,8 +6,8 @@ import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.ui.classroom.ClassroomView;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.kit.EnumToggleBar;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.EnumMap;
@@ -85,7 +85,7 @@ public final class LearnView extends BorderPane implements View {
         live.setMinSize(0, 0);
         middle.getChildren().add(live);
         setCenter(middle);
-        setTop(Panes.bar(new EnumToggleBar<>("learn", one -> texts.text("mode." + one), mode)));
+        setTop(new Toolbar(new EnumToggleBar<>("learn", one -> texts.text("mode." + one), mode)));
         mode.addListener((_, _, _) -> showMode());
         // Listen on the scene, because the navigation bar keeps the focus when it opens this view.
         EventHandler<KeyEvent> keys = this::press;

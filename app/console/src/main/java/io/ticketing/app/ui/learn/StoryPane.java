@@ -6,6 +6,7 @@ import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.stage.StagePane;
 import io.ticketing.app.words.Texts;
@@ -122,7 +123,7 @@ abstract class StoryPane extends BorderPane implements View {
         speed.valueProperty().addListener((_, _, now) -> model.speed(Math.pow(2, now.doubleValue())));
         Button restart = Buttons.icon(
                 "story-restart", texts.text("scenario.restart"), MaterialDesignR.RESTART, () -> act(model::restart));
-        return Panes.flowingBar(
+        return new Toolbar(
                 restart,
                 back,
                 step,

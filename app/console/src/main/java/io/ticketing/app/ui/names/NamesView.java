@@ -4,6 +4,7 @@ import io.ticketing.app.names.NameField;
 import io.ticketing.app.names.NameRow;
 import io.ticketing.app.names.NamesFile;
 import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Inputs;
@@ -57,7 +58,6 @@ public final class NamesView extends ScrollPane implements View {
         this.model = model;
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
-        table.fillWidth(0.4);
         table.getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
             if (row != null) {
                 fields.forEach((field, input) -> input.setText(field.escapedValue(row)));
@@ -121,7 +121,7 @@ public final class NamesView extends ScrollPane implements View {
         change.disableProperty()
                 .bind(table.getSelectionModel().selectedItemProperty().isNull());
         remove.disableProperty().bind(change.disableProperty());
-        return Panes.column("card", 0, inputs, problem, new FlowPane(8, 6, add, change, remove));
+        return new Card(inputs, problem, new FlowPane(8, 6, add, change, remove));
     }
 
     private NameRow selected() {

@@ -39,7 +39,7 @@ final class LeaderChangesList extends BorderPane {
         noLeaderWarning.setId("leaderless");
         noLeaderWarning.getStyleClass().add("warning-text");
         noLeaderWarning.managedProperty().bind(noLeaderWarning.visibleProperty());
-        setTop(Panes.column("filter-bar", 4, Labels.title(texts.text("changes")), noLeaderWarning));
+        setTop(Panes.column("toolbar", 4, Labels.title(texts.text("changes")), noLeaderWarning));
         setCenter(list);
     }
 
@@ -47,8 +47,8 @@ final class LeaderChangesList extends BorderPane {
     void tick(long nowNanos) {
         noLeaderWarning.setVisible(model.leaderlessSinceNanos().isPresent());
         model.leaderlessSinceNanos()
-                .ifPresent(
-                        since -> noLeaderWarning.setText(texts.text("without.now", Formats.seconds(nowNanos - since))));
+                .ifPresent(since ->
+                        noLeaderWarning.setText(texts.text("noLeaderWarning.now", Formats.seconds(nowNanos - since))));
     }
 
     private String describe(LeaderChange change) {

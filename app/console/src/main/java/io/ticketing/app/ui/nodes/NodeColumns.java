@@ -22,7 +22,7 @@ final class NodeColumns extends Columns<NodeRow> {
                 118,
                 (row, _) -> NodeCellText.of(
                         row.node().name(), row.node().endpoint().client().toString()));
-        statisticsColumn("ROLE", 104, (row, _) -> formatter.role(row)).neverCut();
+        statisticsColumn("ROLE", 104, (row, _) -> formatter.role(row));
         statisticsColumn("LEADER", 104, formatter::leader);
         statisticsColumn("INDEX", 110, (row, _) -> formatter.index(row));
         statisticsColumn("LAG", 154, (row, _) -> formatter.lag(row));

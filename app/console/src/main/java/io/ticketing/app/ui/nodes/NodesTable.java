@@ -27,7 +27,6 @@ final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
     NodesTable(NodesViewModel model, NodeColumns columns, LongSupplier nanoTime) {
         super("nodes-table", columns, model.lines(), LiveRow::value, nanoTime);
         this.model = model;
-        fillWidth(0.8);
         columns.onScreen().forEach(column -> draw(column.id(), cell -> twoLines(cell, columns, column.id())));
         rowState("stale", line -> !line.value().node().isLive());
         rowState("differs", line -> line.value().differs());
@@ -42,7 +41,6 @@ final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
         Label bottom = Labels.of("", "node-bottom");
         VBox box = new VBox(top, bottom);
         box.setAlignment(Pos.CENTER_LEFT);
-        cell.measure(bottom);
         Map<NodeCellText.Mark, Node> icons = Map.of(
                 NodeCellText.Mark.GOOD, Icons.of(MaterialDesignC.CHECK_CIRCLE, "node-mark", "mark-good"),
                 NodeCellText.Mark.WARNING, Icons.of(MaterialDesignA.ALERT, "node-mark", "mark-warning"),

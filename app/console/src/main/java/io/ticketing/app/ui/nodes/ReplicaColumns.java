@@ -9,17 +9,16 @@ import io.ticketing.app.words.Formats;
 final class ReplicaColumns extends Columns<ReplicaRow> {
 
     ReplicaColumns() {
-        field("key", row -> new Cell.OfKey(row.key())).shown("key", 150);
+        field("key", row -> new Cell.OfKey(row.key())).shown("key", 150).cutInMiddle();
         field("tokenAtFollower", row -> Cell.unsigned(row.here()))
                 .shown("here", 90, (row, _) -> token(row.here()))
-                .alignedRight()
-                .neverCut();
+                .alignedRight();
         field("tokenAtLeader", row -> Cell.unsigned(row.leader()))
                 .shown("atleader", 90, (row, _) -> token(row.leader()))
-                .alignedRight()
-                .neverCut();
+                .alignedRight();
         field("difference", row -> new Cell.Text(row.difference().name()))
-                .shown("difference", 200, (row, _) -> difference(row));
+                .shown("difference", 200, (row, _) -> difference(row))
+                .cutAtEnd();
     }
 
     private String token(long token) {

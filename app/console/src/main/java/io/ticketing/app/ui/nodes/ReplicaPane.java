@@ -74,11 +74,10 @@ final class ReplicaPane extends StackPane {
                 Buttons.icon("replica-close", texts.text("close"), MaterialDesignC.CLOSE, () -> model.selectedProperty()
                         .set(null));
         HBox bar = Panes.row(8, title, Panes.spacer(), differencesOnly, close);
-        return Panes.column("filter-bar", 4, bar, problem, summary, ages);
+        return Panes.column("toolbar", 4, bar, problem, summary, ages);
     }
 
     private TableView<ReplicaRow> table() {
-        table.fillWidth(0.3);
         table.decorate("difference", (cell, row) -> {
             switch (row.difference()) {
                 case NONE -> cell.setGraphic(null);

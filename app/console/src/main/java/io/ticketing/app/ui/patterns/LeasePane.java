@@ -50,7 +50,7 @@ final class LeasePane extends HBox {
         setMinWidth(0);
         chart.prefWidthProperty().bind(widthProperty().multiply(0.4));
         chart.minHeightProperty().bind(reasons.fontProperty().map(font -> LeaseChart.HEIGHT_EMS * font.getSize()));
-        getStyleClass().addAll("filter-bar", "lease-pane");
+        getStyleClass().addAll("toolbar", "lease-pane");
         setSpacing(24);
         getChildren().addAll(said, chart);
     }

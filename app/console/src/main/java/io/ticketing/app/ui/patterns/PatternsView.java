@@ -15,6 +15,7 @@ import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.words.Texts;
@@ -60,7 +61,7 @@ public final class PatternsView extends BorderPane implements View {
         prepareTable();
         getStyleClass().add("patterns-view");
         setMinSize(0, 0);
-        setTop(Panes.bar(
+        setTop(new Toolbar(
                 Labels.title(texts.text("title")),
                 Panes.spacer(),
                 new EnumToggleBar<>(
@@ -74,7 +75,6 @@ public final class PatternsView extends BorderPane implements View {
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
         table.setMinHeight(0);
-        table.fillWidth(0.75);
         table.sortBy(
                 (column, ascending) -> keepingSelection(() -> model.sortBy(column, ascending)),
                 PatternsViewModel.DEFAULT_SORT_COLUMN,

@@ -19,7 +19,8 @@ final class ComparisonColumns extends Columns<ComparisonRow> {
 
     ComparisonColumns() {
         field("key", row -> row.key().<Cell>map(Cell.OfKey::new).orElse(Cell.NOTHING))
-                .shown("key", 170, (row, _) -> row.key().map(KeyText::escaped).orElse(texts().text("compare.all")));
+                .shown("key", 170, (row, _) -> row.key().map(KeyText::escaped).orElse(texts().text("compare.all")))
+                .cutInMiddle();
         pair("grants", Totals::grants, Formats::count);
         pair("timeouts", Totals::timeOuts, Formats::count);
         pair("busy", Totals::busy, Formats::count);

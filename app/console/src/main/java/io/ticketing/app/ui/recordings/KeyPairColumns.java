@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 final class KeyPairColumns extends Columns<KeyPair> {
 
     KeyPairColumns() {
-        field("key", pair -> new Cell.OfKey(pair.key())).shown("key", 170);
+        field("key", pair -> new Cell.OfKey(pair.key())).shown("key", 170).cutInMiddle();
         side("shown", KeyPair::first);
         side("other", KeyPair::second);
         shown("differs", 240, (pair, _) -> differences(pair));
@@ -23,7 +23,7 @@ final class KeyPairColumns extends Columns<KeyPair> {
 
     private void side(String group, Function<KeyPair, Optional<ReportedKey>> side) {
         shown("state", 80, (pair, _) -> state(side.apply(pair))).under(group);
-        like(KeyColumns.ALL.get("TOKEN"), "token", 110, side).under(group).neverCut();
+        like(KeyColumns.ALL.get("TOKEN"), "token", 110, side).under(group);
         like(KeyColumns.ALL.get("WAITERS"), "waiters", 70, side).under(group);
     }
 

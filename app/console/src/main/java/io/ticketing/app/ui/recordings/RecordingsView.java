@@ -3,10 +3,10 @@ package io.ticketing.app.ui.recordings;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -81,7 +81,7 @@ public final class RecordingsView extends VBox implements View {
 
     private VBox card(String title, String text, Node... parts) {
         Label explanation = Labels.paragraph(texts.text(text), "hint");
-        VBox card = Panes.column("card", 0, Labels.title(texts.text(title)), explanation);
+        VBox card = new Card(Labels.title(texts.text(title)), explanation);
         card.getChildren().addAll(parts);
         return card;
     }

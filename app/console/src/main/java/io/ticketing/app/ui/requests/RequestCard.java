@@ -4,6 +4,7 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
@@ -17,7 +18,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /** Shows one request: its parameters, its status or outcome, and its bytes field by field. */
-final class RequestCard extends VBox {
+final class RequestCard extends Card {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private final Texts texts = Texts.forPackageOf(RequestCard.class);
@@ -35,7 +36,6 @@ final class RequestCard extends VBox {
     RequestCard(RequestEntry first, NameLookup lookup, Consumer<Intent> intents) {
         this.formatter = new RequestStatusFormatter(lookup);
         entry = first;
-        getStyleClass().add("card");
         what.setMinWidth(0);
         releaseButton.setMinWidth(USE_PREF_SIZE);
         releaseButton.managedProperty().bind(releaseButton.visibleProperty());

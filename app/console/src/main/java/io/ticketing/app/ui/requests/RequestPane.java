@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.requests;
 
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldValidator;
 import io.ticketing.app.ui.kit.Labels;
@@ -18,13 +19,12 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.VBox;
 
 /**
  * The base class of the request forms. It provides fields that are validated as the user types, a label for the first
  * problem, and a button.
  */
-abstract class RequestPane extends VBox {
+abstract class RequestPane extends Card {
     final Texts texts = Texts.forPackageOf(RequestPane.class);
     private final FieldValidator validator = new FieldValidator();
     private final GridPane grid = new GridPane();
@@ -34,7 +34,6 @@ abstract class RequestPane extends VBox {
 
     RequestPane(String heading) {
         grid.getStyleClass().add("form-grid");
-        getStyleClass().add("card");
         getChildren().addAll(Labels.title(texts.text(heading)), grid, reason);
     }
 

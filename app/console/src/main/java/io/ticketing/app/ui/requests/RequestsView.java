@@ -10,6 +10,7 @@ import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
@@ -25,7 +26,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
@@ -74,7 +74,7 @@ public final class RequestsView extends BorderPane implements View {
     private Node requests() {
         clear.setDisable(true);
         clear.setOnAction(_ -> intents.accept(new Intent.ClearRequests()));
-        HBox bar = Panes.bar(Labels.title(texts.text("list")), Panes.spacer(), clear);
+        Toolbar bar = new Toolbar(Labels.title(texts.text("list")), Panes.spacer(), clear);
         list.setSpacing(8);
         ScrollPane scroll = new ScrollPane(list);
         scroll.setFitToWidth(true);

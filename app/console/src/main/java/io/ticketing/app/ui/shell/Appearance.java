@@ -7,7 +7,6 @@ import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.ui.kit.Dialogs;
 import java.util.List;
-import java.util.function.DoubleConsumer;
 import javafx.beans.InvalidationListener;
 import javafx.beans.WeakInvalidationListener;
 import javafx.collections.ObservableList;
@@ -23,19 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Appearance {
     private final SettingsStore settings;
-    private final DoubleConsumer resized;
     private final InvalidationListener systemChanged = _ -> refresh();
     private @Nullable Scene scene;
-    private int percent = DisplaySettings.DEFAULT_PERCENT;
 
-    /**
-     * Creates the appearance of one window.
-     *
-     * @param resized receives the factor by which the size has changed
-     */
-    Appearance(SettingsStore settings, DoubleConsumer resized) {
+    Appearance(SettingsStore settings) {
         this.settings = settings;
-        this.resized = resized;
         SystemTheme.colours().addListener(new WeakInvalidationListener(systemChanged));
     }
 
@@ -65,11 +56,6 @@ final class Appearance {
         Settings now = settings.current();
         Theming.apply(dressed, now.theme(), now.comfort().percent());
         List.copyOf(Window.getWindows()).forEach(window -> restyleDialog(window, dressed.getStylesheets()));
-        if (percent != now.comfort().percent()) {
-            double ratio = (double) now.comfort().percent() / percent;
-            percent = now.comfort().percent();
-            resized.accept(ratio);
-        }
     }
 
     /** Updates a dialog's stylesheets, which are a copy of its owner's from when it opened. */

@@ -60,7 +60,7 @@ public final class ConsoleWindow extends BorderPane {
         Theming.applyBase(given.settings().current().theme());
         this.services = given.boundTo(() -> state.target());
         this.navigation = Navigation.create(views, services);
-        this.appearance = new Appearance(services.settings(), views::resizeColumns);
+        this.appearance = new Appearance(services.settings());
         this.languages = new LanguageSwitch(services.settings(), this);
         this.layouts = new ServerLayouts(services.settings());
         this.notices = new Notices(services.clocks().pace(), services.names(), appearance::isMotionReduced);

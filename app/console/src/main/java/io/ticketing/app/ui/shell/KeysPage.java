@@ -52,7 +52,7 @@ final class KeysPage implements View {
     KeysPage(ConsoleServices services, Navigation navigation, KeyActions actions, ServerLayouts layouts) {
         this.settings = services.settings();
         this.layouts = layouts;
-        this.columns = new SavedColumns(settings, layouts);
+        this.columns = new SavedColumns(layouts);
         this.model = navigation.keys();
         this.events =
                 new EventsViewModel(services.recordings().wall(), services.names(), services.worker(), services.fx());
@@ -80,7 +80,7 @@ final class KeysPage implements View {
 
     /** Hides panes in a small window: first the empty ones, then the events. */
     private void fitPanes() {
-        double ratio = textRatio();
+        double ratio = (double) settings.current().comfort().percent() / DisplaySettings.DEFAULT_PERCENT;
         boolean hasEvents = !events.shown().isEmpty()
                 || !events.filterProperty().get().isEmpty()
                 || events.pausedProperty().get();
@@ -88,10 +88,6 @@ final class KeysPage implements View {
         view.showSide(
                 model.selectedKeyProperty().get() != null || view.getWidth() >= ratio * WIDTH_FOR_EMPTY_DETAILS,
                 ratio * DETAILS_WIDTH);
-    }
-
-    private double textRatio() {
-        return (double) settings.current().comfort().percent() / DisplaySettings.DEFAULT_PERCENT;
     }
 
     /**
@@ -108,7 +104,7 @@ final class KeysPage implements View {
 
     private void arrangeTable(Layout layout) {
         Layout.Filter filter = layout.filter();
-        keys.arrange(columns, textRatio());
+        keys.arrange(columns);
         keys.narrow(new KeyFilter(filter.text(), filter.contended(), filter.expired(), filter.ours()));
     }
 

@@ -1,8 +1,6 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.settings.Layout.Column;
-import io.ticketing.app.settings.Settings.DisplaySettings;
-import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.keys.ColumnPreferences;
 
@@ -11,11 +9,9 @@ import io.ticketing.app.ui.keys.ColumnPreferences;
  * default text size.
  */
 final class SavedColumns implements ColumnPreferences {
-    private final SettingsStore settings;
     private final ServerLayouts layouts;
 
-    SavedColumns(SettingsStore settings, ServerLayouts layouts) {
-        this.settings = settings;
+    SavedColumns(ServerLayouts layouts) {
         this.layouts = layouts;
     }
 
@@ -33,9 +29,6 @@ final class SavedColumns implements ColumnPreferences {
 
     @Override
     public void setWidth(String id, double width) {
-        double usual = width
-                * DisplaySettings.DEFAULT_PERCENT
-                / settings.current().comfort().percent();
-        layouts.change(now -> now.withColumn(id, new Column(of(id).visible(), usual)));
+        layouts.change(now -> now.withColumn(id, new Column(of(id).visible(), width)));
     }
 }

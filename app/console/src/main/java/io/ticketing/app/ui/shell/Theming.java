@@ -4,6 +4,7 @@ import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import io.ticketing.app.fx.SystemTheme;
 import io.ticketing.app.settings.Settings.Theme;
+import io.ticketing.app.ui.kit.Fonts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.application.Application;
 import javafx.scene.Scene;
 
@@ -21,6 +23,19 @@ import javafx.scene.Scene;
 final class Theming {
     private static final String FOLDER = "/io/ticketing/resources/theme/";
 
+    /** The shared controls come first, so that the rules of a view win over them. */
+    static final List<String> SHEETS = List.of(
+            "controls.css",
+            "window.css",
+            "forms.css",
+            "overview.css",
+            "keys.css",
+            "blocking.css",
+            "timeline.css",
+            "events.css",
+            "cluster.css",
+            "learn.css");
+
     private Theming() {}
 
     /**
@@ -29,7 +44,9 @@ final class Theming {
      */
     static void apply(Scene scene, Theme theme, int percent) {
         applyBase(theme);
-        scene.getStylesheets().setAll(List.of(address(isDark(theme) ? "dark.css" : "light.css"), rules(percent)));
+        scene.getStylesheets()
+                .setAll(Stream.concat(Stream.of(address(isDark(theme) ? "dark.css" : "light.css")), rules(percent))
+                        .toList());
     }
 
     /**
@@ -37,6 +54,7 @@ final class Theming {
      * theme.
      */
     static void applyBase(Theme theme) {
+        Fonts.load();
         Application.setUserAgentStylesheet(
                 (isDark(theme) ? new PrimerDark() : new PrimerLight()).getUserAgentStylesheet());
     }
@@ -50,8 +68,9 @@ final class Theming {
         };
     }
 
-    private static String rules(int percent) {
-        return percent == 100 ? address("console.css") : asAddress(CssScaler.of(read("console.css"), percent));
+    private static Stream<String> rules(int percent) {
+        return SHEETS.stream()
+                .map(name -> percent == 100 ? address(name) : asAddress(CssScaler.of(read(name), percent)));
     }
 
     private static String asAddress(String css) {
@@ -63,7 +82,7 @@ final class Theming {
                 .toExternalForm();
     }
 
-    private static String read(String name) {
+    static String read(String name) {
         try (InputStream in = Objects.requireNonNull(Theming.class.getResourceAsStream(FOLDER + name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {

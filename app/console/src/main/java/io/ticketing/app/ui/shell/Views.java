@@ -94,11 +94,6 @@ final class Views {
         open(CONNECT);
     }
 
-    /** Scales the columns of all tables by the given factor. */
-    void resizeColumns(double ratio) {
-        all.forEach(entry -> ColumnSizes.multiply(entry.view(), ratio));
-    }
-
     /** Translates all views, including hidden ones, into the current language. */
     void retranslate() {
         all.forEach(entry -> Retranslation.translateTree(entry.view()));

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.start;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.View;
@@ -48,7 +49,7 @@ public final class StartView extends ScrollPane implements View {
         Button button = Buttons.of("start-" + name, texts.text(name + ".title"), icon, action);
         button.setMaxWidth(Double.MAX_VALUE);
 
-        return Panes.column("card", 0, button, Labels.paragraph(texts.text(name + ".text"), "muted"));
+        return new Card(button, Labels.paragraph(texts.text(name + ".text"), "muted"));
     }
 
     private static Node recent(ConnectViewModel servers) {

@@ -14,8 +14,8 @@ import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyText;
@@ -36,7 +36,6 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -112,7 +111,7 @@ public final class TimelineView extends BorderPane implements View {
         });
     }
 
-    private FlowPane bar() {
+    private Toolbar bar() {
         Label title = Labels.uncut(texts.text("title"), "strip-title");
         subject.setId("timeline-subject");
         subject.setPromptText(texts.text("prompt"));
@@ -121,8 +120,7 @@ public final class TimelineView extends BorderPane implements View {
 
         subject.setOnAction(_ -> showTyped());
         ownerToggle.setId("timeline-owner");
-        FlowPane bar = Panes.flowingBar(title, subject, ownerToggle, problem, singleWaits(), follow());
-        bar.setHgap(8);
+        Toolbar bar = new Toolbar(title, subject, ownerToggle, problem, singleWaits(), follow());
         bar.getChildren()
                 .addAll(
                         button("zoom-in", MaterialDesignM.MAGNIFY_PLUS_OUTLINE, () -> zoom(1 / ZOOM, 0.5)),
@@ -188,7 +186,7 @@ public final class TimelineView extends BorderPane implements View {
         exact.setId("timeline-exact");
         exact.setMinWidth(0);
         HBox bar = new HBox(exact);
-        bar.getStyleClass().add("filter-bar");
+        bar.getStyleClass().add("toolbar");
         return bar;
     }
 

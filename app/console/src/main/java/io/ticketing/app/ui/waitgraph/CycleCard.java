@@ -5,6 +5,7 @@ import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.insight.client.ClientSnapshot;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
@@ -18,7 +19,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
@@ -26,7 +26,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
  * Shows a wait cycle as a chain of links from waiter to key to holder. It names the lease whose expiry breaks the cycle
  * first, and offers to release that lock now.
  */
-final class CycleCard extends VBox {
+final class CycleCard extends Card {
     private static final PseudoClass PASSING = PseudoClass.getPseudoClass("passing");
 
     private final WaitCycle cycle;
@@ -48,7 +48,7 @@ final class CycleCard extends VBox {
         release.getStyleClass().add("danger-button");
 
         release.managedProperty().bind(release.visibleProperty());
-        getStyleClass().addAll("card", "cycle-card");
+        getStyleClass().add("cycle-card");
         getChildren().addAll(circle(), Panes.row(8, end, Panes.spacer(), release), explanation);
     }
 

@@ -43,7 +43,7 @@ final class FairnessPane extends BorderPane {
         getStyleClass().add("fairness");
         verdict.setId("fairness-verdict");
         verdict.setWrapText(true);
-        VBox head = Panes.column("filter-bar", 4, Labels.title(texts.text("fairness")), verdict, footnote);
+        VBox head = Panes.column("toolbar", 4, Labels.title(texts.text("fairness")), verdict, footnote);
         ListView<Overtaking> list = new ListView<>(model.errors());
         list.setMinHeight(MIN_LIST_PIXELS);
         list.setId("overtakings");

@@ -13,9 +13,11 @@ final class WaitColumns extends Columns<WaitLink> {
         WaitGraphFormatter formatter = new WaitGraphFormatter(texts(), lookup);
         field("key", link -> new Cell.OfKey(link.key()))
                 .shown("KEY", 190, (link, _) -> lookup.key(link.key()))
+                .cutInMiddle()
                 .styled("subject-cell");
         field("waiterAddress", link -> Cell.text(link.waiter().address()))
-                .shown("WAITER", 210, (link, _) -> formatter.party(link.waiter()));
+                .shown("WAITER", 210, (link, _) -> formatter.party(link.waiter()))
+                .cutInMiddle();
         field("waiterConnection", link -> Cell.unsigned(link.waiter().connection()));
         field("waiterOwner", link -> new Cell.Unsigned(link.request().owner()));
         field("since", (link, now) -> now.time(link.request().sinceNanos()));
@@ -24,13 +26,13 @@ final class WaitColumns extends Columns<WaitLink> {
                 .alignedRight();
         field("waits", link -> new Cell.Whole(link.waits())).shown("WAITS", 70).alignedRight();
         field("holderAddress", link -> Cell.text(link.holder().address()))
-                .shown("HOLDER", 210, (link, _) -> formatter.party(link.holder()));
+                .shown("HOLDER", 210, (link, _) -> formatter.party(link.holder()))
+                .cutInMiddle();
         field("holderConnection", link -> Cell.unsigned(link.holder().connection()));
         field("holderOwner", link -> new Cell.Unsigned(link.holderOwner()));
         field("fencingToken", link -> Cell.unsigned(link.fencingToken()))
                 .shown("TOKEN", 110)
-                .styled("mono")
-                .neverCut();
+                .styled("mono");
         field("leaseEnds", (link, now) -> now.time(link.leaseEndsNanos()))
                 .shown("LEASE", 100, formatter::leaseEnds)
                 .alignedRight();

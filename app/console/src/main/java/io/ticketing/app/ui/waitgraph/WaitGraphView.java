@@ -14,6 +14,7 @@ import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.words.Texts;
@@ -26,7 +27,6 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
@@ -80,7 +80,6 @@ public final class WaitGraphView extends BorderPane implements View {
         this.fairness = new FairnessPane(model, formatter, texts);
         this.empty = new EmptyView(MaterialDesignG.GRAPH_OUTLINE, texts, "empty.none");
         getStyleClass().add("waitgraph-view");
-        table.fillWidth(0.7);
         table.onOpen(link -> open.accept(new Subject.OfKey(link.key())));
         table.onInteraction(() -> model.touch(clocks.paceNanos()));
         table.decorate(
@@ -98,10 +97,10 @@ public final class WaitGraphView extends BorderPane implements View {
         explain(EmptyReason.NONE);
     }
 
-    private HBox bar() {
+    private Toolbar bar() {
         Label title = Labels.uncut(texts.text("title"), "strip-title");
         EnumToggleBar<DisplayMode> looks = new EnumToggleBar<>("waits", one -> texts.text("look." + one), displayMode);
-        return Panes.bar(title, counts, leftOut, Panes.spacer(), looks);
+        return new Toolbar(title, counts, leftOut, Panes.spacer(), looks);
     }
 
     @Override

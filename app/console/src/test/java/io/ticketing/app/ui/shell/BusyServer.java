@@ -18,6 +18,10 @@ import java.util.Random;
  * waiter, and two clients that wait for each other.
  */
 final class BusyServer {
+    static final String UUID_KEY = "3f2b8c1e-7a4d-4e9b-b6c5-0d1f2a3b4c5d";
+
+    private static final String LONG_KEY = "tenant:9c7d2e10-55ab-4f3c-8e21-6b0a9d8c7e6f:payment:settle:2026-12";
+    private static final long TOKENS = 17_982_345_600_000L;
     private static final long MILLI = 1_000_000L;
     private static final long HISTORY_SECONDS = 240;
 
@@ -25,28 +29,31 @@ final class BusyServer {
     private final long endNanos;
     private final EventScript script;
     private final Random random = new Random(7);
-    private long token = 5_000;
+    private long token = TOKENS + 5_000;
     private long who = 10;
 
     BusyServer(FakeNetwork network, long endNanos) {
         this.network = network;
         this.endNanos = endNanos;
         this.script = new EventScript(endNanos - HISTORY_SECONDS * SECOND);
+        script.addresses = connection -> connection % 2 == 0
+                ? "10.200.113." + connection + ":54000"
+                : "[2001:db8:85a3:8d3:1319:8a2e:370:" + connection + "]:54000";
     }
 
     void play() {
         queueOn("stock:A", 400, 3);
-        queueOn("order:2026-1042", 1_500, 2);
-        queueOn("payment:77", 90, 1);
+        queueOn(UUID_KEY, 1_500, 2);
+        queueOn(LONG_KEY, 90, 1);
         refused();
         sendEvents(0);
         lastMinute();
         sendEvents(17);
         network.snapshot(
-                held("stock:A", 8_001, 41, 57, 3),
-                held("order:2026-1042", 8_002, 51, 39, 1),
-                held("job:nightly", 8_003, 61, 68, 1),
-                held("payment:77", 8_004, 71, 62, 0));
+                held("stock:A", TOKENS + 8_001, 41, 57, 3),
+                held(UUID_KEY, TOKENS + 8_002, 51, 39, 1),
+                held("job:nightly", TOKENS + 8_003, 61, 68, 1),
+                held(LONG_KEY, TOKENS + 8_004, 71, 62, 0));
     }
 
     private void sendEvents(long missed) {
@@ -94,15 +101,15 @@ final class BusyServer {
     /** Scripts the current state: a queue, an overtaken waiter, and two clients that wait for each other. */
     private void lastMinute() {
         script.now = endNanos - 20 * SECOND;
-        script.granted(41, 8_001, "stock:A").after(300 * MILLI).granted(51, 8_002, "order:2026-1042");
+        script.granted(41, TOKENS + 8_001, "stock:A").after(300 * MILLI).granted(51, TOKENS + 8_002, UUID_KEY);
         script.after(400 * MILLI)
-                .granted(62, 8_000, "job:nightly")
+                .granted(62, TOKENS + 8_000, "job:nightly")
                 .queued(63, "job:nightly")
                 .queued(61, "job:nightly");
-        script.after(2 * SECOND).released(MatrixRow.R1, 62, 8_000, 2_000, "job:nightly");
-        script.handed(MatrixRow.R1, 61, 8_003, 8_000, 2_000, "job:nightly");
-        script.after(SECOND).granted(71, 8_004, "payment:77");
-        script.queued(51, "stock:A").after(900 * MILLI).queued(41, "order:2026-1042");
+        script.after(2 * SECOND).released(MatrixRow.R1, 62, TOKENS + 8_000, 2_000, "job:nightly");
+        script.handed(MatrixRow.R1, 61, TOKENS + 8_003, TOKENS + 8_000, 2_000, "job:nightly");
+        script.after(SECOND).granted(71, TOKENS + 8_004, LONG_KEY);
+        script.queued(51, "stock:A").after(900 * MILLI).queued(41, UUID_KEY);
         script.after(2 * SECOND).queued(72, "stock:A").after(SECOND).queued(73, "stock:A");
     }
 
@@ -112,7 +119,7 @@ final class BusyServer {
                 fencingToken,
                 owner,
                 connection,
-                "10.0.3." + connection + ":4000",
+                script.addresses.apply(connection),
                 80_000,
                 endNanos + leaseSeconds * SECOND,
                 endNanos - 20 * SECOND,

@@ -41,6 +41,11 @@ final class Screenshots {
             long colours = onFx(() -> coloursDrawnBy(contentOf(node)));
             assertThat(colours).as("colours that the view in %s draws", name).isGreaterThanOrEqualTo(MIN_COLOURS);
         });
+        save(name, node);
+    }
+
+    /** Saves a screenshot of the node's window as it is now, without any check. */
+    static void save(String name, Node node) throws IOException {
         Files.createDirectories(DIRECTORY);
         ImageIO.write(
                 onFx(() -> windowOf(node)),

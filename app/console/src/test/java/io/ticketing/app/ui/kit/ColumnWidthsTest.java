@@ -1,0 +1,50 @@
+package io.ticketing.app.ui.kit;
+
+import static io.ticketing.app.table.Column.Priority.ESSENTIAL;
+import static io.ticketing.app.table.Column.Priority.NORMAL;
+import static io.ticketing.app.table.Column.Priority.OPTIONAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.ui.kit.ColumnWidths.Demand;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Test;
+
+class ColumnWidthsTest {
+    private static final Demand KEY = new Demand(ESSENTIAL, true, 40, 500, 200, false);
+    private static final Demand STATE = new Demand(NORMAL, false, 50, 70, 70, false);
+    private static final Demand OWNER = new Demand(OPTIONAL, false, 50, 60, 60, false);
+    private static final Demand TOKEN = new Demand(ESSENTIAL, false, 50, 120, 80, false);
+    private static final List<Demand> ALL = List.of(KEY, OWNER, STATE, TOKEN);
+
+    @Test
+    void spareWidthGoesToTheColumnWhoseTextIsCut() {
+        assertThat(ColumnWidths.share(ALL, 600)).containsExactly(350, 60, 70, 120);
+    }
+
+    @Test
+    void anOptionalColumnIsHiddenBeforeANormalOne() {
+        assertThat(ColumnWidths.share(ALL, 400)).containsExactly(210, 0, 70, 120);
+        assertThat(ColumnWidths.share(ALL, 380)).containsExactly(260, 0, 0, 120);
+    }
+
+    @Test
+    void aTokenStaysWholeWhileTheKeyCanStillShrink() {
+        assertThat(ColumnWidths.share(ALL, 170)).containsExactly(50, 0, 0, 120);
+    }
+
+    @Test
+    void aDraggedColumnKeepsItsWidth() {
+        Demand dragged = new Demand(ESSENTIAL, true, 40, 500, 150, true);
+
+        assertThat(ColumnWidths.share(List.of(dragged, TOKEN), 600)).containsExactly(150, 450);
+    }
+
+    @Test
+    void theColumnsNeverExceedTheTable() {
+        for (int available = 1; available < 1_200; available++) {
+            assertThat(DoubleStream.of(ColumnWidths.share(ALL, available)).sum())
+                    .isBetween(available - 4.0, (double) available);
+        }
+    }
+}
