@@ -4,6 +4,7 @@ import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.FilterKeys;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
@@ -61,6 +62,7 @@ final class SavedServers extends Card {
         search.setPromptText(texts.text("saved.search"));
         search.setAccessibleText(texts.text("saved.search"));
         search.textProperty().addListener(_ -> refresh());
+        FilterKeys.leadIntoList(search);
         none.setText(texts.text("saved.none"));
         none.managedProperty().bind(none.visibleProperty());
         prepareTree(show);

@@ -5,6 +5,7 @@ import io.ticketing.app.ui.events.EventFilterForm.Field;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldValidator;
+import io.ticketing.app.ui.kit.FilterKeys;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.LabelConverter;
 import io.ticketing.app.ui.kit.Labels;
@@ -59,6 +60,7 @@ final class SearchPane extends FlowPane {
         typed.setId("event-" + field.name().toLowerCase(Locale.ROOT));
         typed.textProperty().bindBidirectional(form.typed(field));
         Ems.prefWidth(typed, width);
+        FilterKeys.leadIntoList(typed);
         validator.check(typed, () -> form.problemOf(field).map(problem -> texts.text("problem." + problem)));
         if (field == Field.TOKEN || field == Field.OWNER) {
             Inputs.fitToNumber(typed);

@@ -30,7 +30,7 @@ public final class Inputs {
         return box;
     }
 
-    /** Creates a search field that fills the remaining width of its row. */
+    /** Creates a search field that fills the rest of its row. Enter and Down lead into the list below it. */
     public static TextField filter(String id, String prompt) {
         CustomTextField filter = (CustomTextField) TextFields.createClearableTextField();
         filter.setId(id);
@@ -39,6 +39,7 @@ public final class Inputs {
         filter.setLeft(Icons.of(MaterialDesignM.MAGNIFY, "filter-icon"));
         HBox.setHgrow(filter, Priority.ALWAYS);
         Ems.minWidth(filter, 90);
+        FilterKeys.leadIntoList(filter);
         return filter;
     }
 
