@@ -19,10 +19,15 @@ public final class EnumToggleBar<E extends Enum<E>> extends HBox {
      * @param chosen the selected value, which is kept in sync with the buttons in both directions
      */
     public EnumToggleBar(String id, Function<E, String> words, ObjectProperty<E> chosen) {
-        getStyleClass().add("chips");
+        getStyleClass().add("segments");
         setMinWidth(Region.USE_PREF_SIZE);
         for (E value : chosen.get().getDeclaringClass().getEnumConstants()) {
             getChildren().add(button(id, value, words, chosen));
+        }
+        for (int index = 0, last = getChildren().size() - 1; index <= last; index++) {
+            // These classes of the base theme join the buttons into one control.
+            String pill = index == 0 ? "left-pill" : index == last ? "right-pill" : "center-pill";
+            getChildren().get(index).getStyleClass().add(pill);
         }
         select(chosen.get());
         chosen.addListener((_, _, next) -> select(next));

@@ -8,6 +8,7 @@ import io.ticketing.app.ui.kit.FieldValidator;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.learn.CustomStepForm.Request;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 
 /** Lets a learner try out any request on a private lock table. */
@@ -50,7 +50,7 @@ final class CustomStepsPane extends StoryPane {
         disconnect.setOnAction(_ -> take(typed().disconnect()));
 
         request.addListener(_ -> updateEnabled());
-        FlowPane form = new FlowPane(12, 4, actorAndRequestFields(), values(), advanceTimeControls());
+        Toolbar form = new Toolbar(actorAndRequestFields(), values(), advanceTimeControls());
         form.getStyleClass().add("scenario-head");
         setTop(form);
         layOut(details());

@@ -6,12 +6,12 @@ import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.ui.classroom.ClassroomView;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.kit.EnumToggleBar;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -28,7 +28,6 @@ import javafx.scene.control.Toggle;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,12 +39,6 @@ public final class LearnView extends BorderPane implements View {
     private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.LESSONS);
     private final Map<Mode, Node> parts = new EnumMap<>(Mode.class);
     private final MatrixView live;
-    /**
-     * This pane always contains the view of the connected server's activity, even when that view is hidden, so that its
-     * table columns follow the text size.
-     */
-    private final StackPane middle = new StackPane();
-
     private final Executor worker;
     private final Executor fx;
     private final LongSupplier nanoTime;
@@ -83,9 +76,9 @@ public final class LearnView extends BorderPane implements View {
         getStyleClass().add("learn-view");
         setMinSize(0, 0);
         live.setMinSize(0, 0);
-        middle.getChildren().add(live);
-        setCenter(middle);
-        setTop(new Toolbar(new EnumToggleBar<>("learn", one -> texts.text("mode." + one), mode)));
+        setTop(new Toolbar(
+                Labels.uncut(texts.text("title"), "view-title"),
+                new EnumToggleBar<>("learn", one -> texts.text("mode." + one), mode)));
         mode.addListener((_, _, _) -> showMode());
         // Listen on the scene, because the navigation bar keeps the focus when it opens this view.
         EventHandler<KeyEvent> keys = this::press;
@@ -102,9 +95,7 @@ public final class LearnView extends BorderPane implements View {
     }
 
     private void showMode() {
-        Node part = parts.computeIfAbsent(mode.get(), this::createPart);
-        live.setVisible(part.equals(live));
-        middle.getChildren().setAll(live.isVisible() ? List.of(live) : List.of(live, part));
+        setCenter(parts.computeIfAbsent(mode.get(), this::createPart));
     }
 
     private Node createPart(Mode part) {

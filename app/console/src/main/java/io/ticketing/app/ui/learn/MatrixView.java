@@ -33,7 +33,7 @@ final class MatrixView extends BorderPane implements View {
     private final MatrixGrid grid = new MatrixGrid(this::clicked);
     private final ExchangePane exchange = new ExchangePane();
 
-    private final Label missed = Labels.paragraph("", "hint");
+    private final Label missed = Labels.paragraph("", "hint", "matrix-missed");
     private final Map<MatrixRow, Long> litUntilNanos = new EnumMap<>(MatrixRow.class);
     private final Set<MatrixRow> firedSinceTick = EnumSet.noneOf(MatrixRow.class);
 

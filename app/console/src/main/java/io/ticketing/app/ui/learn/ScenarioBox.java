@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
@@ -33,6 +34,8 @@ final class ScenarioBox extends ComboBox<Scenario> {
 
         Title(boolean withRows) {
             this.withRows = withRows;
+            // The whole title is also shown above the picture.
+            getStyleClass().add(Labels.CUT_AT_END);
         }
 
         @Override

@@ -252,7 +252,7 @@ class ScenarioViewModelTest {
                     .orElseThrow());
         }
         assertThat(new MatrixFormatter().answer(own.reports().getLast()))
-                .endsWith("ledger refuses token 1: it has seen token 2");
+                .endsWith("ledger rejects token 1, because it has seen token 2");
     }
 
     @Test

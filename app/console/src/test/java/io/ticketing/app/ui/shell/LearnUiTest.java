@@ -108,7 +108,7 @@ class LearnUiTest {
         assertThat(isLit(robot, ".tab-pane #row-A1")).isTrue();
         robot.clickOn("#story-step").clickOn(".tab-pane #row-A2");
         assertThat(text(robot, "#story-answer")).startsWith("It was A1, not A2.");
-        assertThat(text(robot, "#story-score")).isEqualTo("The end: 1 of 2 predictions right.");
+        assertThat(text(robot, "#story-score")).isEqualTo("The end: 1 of 2 answers right.");
     }
 
     @Test
@@ -201,7 +201,7 @@ class LearnUiTest {
         robot.clickOn("#story-steps");
         assertThat(robot.lookup(".outcome-failed").queryAllAs(Labeled.class))
                 .extracting(Labeled::getText)
-                .contains("ledger refuses token 1: it has seen token 2");
+                .contains("ledger rejects token 1, because it has seen token 2");
         robot.clickOn("#learn-own").clickOn("#own-ask").clickOn("#story-rows");
         Screenshots.take("learn-own", console.window);
         enlargeInGerman(robot);
