@@ -1,13 +1,8 @@
 package io.ticketing.app.ui.alarms;
 
-import io.ticketing.app.ui.kit.Dialogs;
-import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.words.Texts;
-import javafx.scene.control.ButtonType;
-import javafx.scene.control.Dialog;
-import javafx.scene.control.DialogPane;
 import javafx.stage.Window;
-import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +18,10 @@ public final class ThresholdsDialog {
         Texts texts = Texts.forPackageOf(ThresholdsDialog.class);
         form.syncWithSettings();
         ThresholdsEditor editor = new ThresholdsEditor(form);
-        Ems.prefWidth(editor, WIDTH);
-        Dialog<ButtonType> dialog = new Dialog<>();
-        Dialogs.setOwner(dialog, owner);
-        dialog.setTitle(texts.text("thresholds"));
-        DialogPane pane = dialog.getDialogPane();
-        pane.setContent(editor);
-        pane.getButtonTypes().add(ButtonType.CLOSE);
-        pane.lookupButton(ButtonType.CLOSE).setId("thresholds-close");
-        Subscription following = editor.follow(() -> Dialogs.fit(pane));
-        dialog.setOnHidden(_ -> following.unsubscribe());
+        ConsoleDialog dialog = new ConsoleDialog(owner, "thresholds", texts.text("thresholds"));
+        dialog.setContent(WIDTH, editor);
+        dialog.addClose();
+        dialog.onClosed(editor.follow(dialog::fit)::unsubscribe);
         dialog.show();
         editor.focusField();
     }

@@ -3,8 +3,7 @@ package io.ticketing.app.ui.classroom;
 import io.ticketing.app.teaching.ClassRoster;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Clipboards;
-import io.ticketing.app.ui.kit.Dialogs;
-import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
@@ -22,12 +21,9 @@ import javafx.event.EventHandler;
 import javafx.geometry.Insets;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
-import javafx.scene.control.Dialog;
-import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
@@ -88,26 +84,19 @@ public final class ClassroomView extends BorderPane implements View {
     }
 
     private void askToOpen(List<String> hosts) {
-        Dialog<ButtonType> dialog = new Dialog<>();
-        Dialogs.setOwner(dialog, getScene() == null ? null : getScene().getWindow());
-        dialog.setTitle(texts.text("open.title"));
+        ConsoleDialog dialog = new ConsoleDialog(
+                getScene() == null ? null : getScene().getWindow(), "class-dialog", texts.text("open.title"));
         VBox content = new VBox(
-                10, Labels.paragraph(texts.text(hosts.isEmpty() ? "open.none" : "open.means"), "class-warning"));
-        Ems.prefWidth(content, 460);
-        DialogPane pane = dialog.getDialogPane();
-        pane.setContent(content);
-        pane.getButtonTypes().add(ButtonType.CANCEL);
+                12, Labels.paragraph(texts.text(hosts.isEmpty() ? "open.none" : "open.means"), "class-warning"));
+        dialog.setContent(460, content);
+        dialog.addCancel("class-cancel", ButtonType.CANCEL.getText());
         if (!hosts.isEmpty()) {
             ComboBox<String> host = Inputs.list("class-host", hosts, hosts.getFirst(), address -> address);
             content.getChildren().add(Panes.row(8, Labels.forControl(texts.text("open.host"), host), host));
             // This is not the default button, so that pressing Enter does not expose the server to the network.
-            ButtonType confirm = new ButtonType(texts.text("open.confirm"), ButtonBar.ButtonData.OTHER);
-            pane.getButtonTypes().add(confirm);
-            pane.lookupButton(confirm).setId("class-confirm");
-            dialog.setOnHidden(_ -> {
-                if (confirm.equals(dialog.getResult())) {
-                    model.start(host.getValue());
-                }
+            dialog.addAction("class-confirm", texts.text("open.confirm"), () -> {
+                dialog.close();
+                model.start(host.getValue());
             });
         }
         dialog.show();

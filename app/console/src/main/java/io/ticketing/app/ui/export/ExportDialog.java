@@ -6,6 +6,7 @@ import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
 import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.EnumToggleBar;
@@ -25,23 +26,16 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
-import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
-import javafx.scene.control.ButtonType;
 import javafx.scene.control.ComboBox;
-import javafx.scene.control.Dialog;
-import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.stage.FileChooser;
-import javafx.stage.Modality;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -54,14 +48,13 @@ public final class ExportDialog {
 
     private final Texts texts = Texts.forPackageOf(ExportDialog.class);
     private final ThemeColours colours = new ThemeColours();
-    private final Dialog<ButtonType> dialog = new Dialog<>();
-    private final ButtonType exportType = new ButtonType(texts.text("export"), ButtonBar.ButtonData.OK_DONE);
-    private final ButtonType stopType = new ButtonType(texts.text("stop"), ButtonBar.ButtonData.LEFT);
+    private final ConsoleDialog dialog;
     private final Label note = new Label(BLANK_LINE);
     private final ExportViewModel model;
     private final BooleanBinding running;
 
-    private ExportDialog(List<Exportable> offers, Path folder, Executor worker, Executor fx) {
+    private ExportDialog(@Nullable Window owner, List<Exportable> offers, Path folder, Executor worker, Executor fx) {
+        this.dialog = new ConsoleDialog(owner, "export-dialog", texts.text("title"));
         this.model = new ExportViewModel(
                 offers,
                 new ExportViewModel.ExportEnvironment(folder, ZoneId.systemDefault(), Instant.now()),
@@ -81,7 +74,7 @@ public final class ExportDialog {
      */
     public static void show(
             @Nullable Window owner, List<Exportable> offers, Path folder, Executor worker, Executor fx) {
-        new ExportDialog(offers, folder, worker, fx).open(owner);
+        new ExportDialog(owner, offers, folder, worker, fx).open();
     }
 
     private Picture picture(Drawing drawing, PictureFormat format) {
@@ -91,11 +84,9 @@ public final class ExportDialog {
         };
     }
 
-    private void open(@Nullable Window owner) {
-        Dialogs.setOwner(dialog, owner);
+    private void open() {
         // A large export takes minutes, and the console must stay usable meanwhile.
-        dialog.initModality(Modality.NONE);
-        dialog.setTitle(texts.text("title"));
+        dialog.keepOwnerUsable();
         GridPane grid = new GridPane();
         grid.getStyleClass().add("form-grid");
         add(grid, "what", contentChoice());
@@ -108,32 +99,16 @@ public final class ExportDialog {
         grid.add(zone, 1, grid.getRowCount());
         grid.add(note, 1, grid.getRowCount());
         grid.getChildren().add(colours.node());
-        dialog.getDialogPane().setId("export-dialog");
-        dialog.getDialogPane().setContent(grid);
-        dialog.getDialogPane()
-                .getButtonTypes()
-                .setAll(stopType, exportType, new ButtonType(texts.text("close"), ButtonBar.ButtonData.CANCEL_CLOSE));
-        Button export = (Button) dialog.getDialogPane().lookupButton(exportType);
-        export.setId("export-button");
+        dialog.setContent(grid);
+        dialog.addAside("export-stop", texts.text("stop"), model::stop)
+                .visibleProperty()
+                .bind(running);
+        Button export = dialog.addDefault("export-button", texts.text("export"), model::export);
         export.disableProperty().bind(running);
-        export.addEventFilter(ActionEvent.ACTION, event -> {
-            event.consume();
-            model.export();
-        });
-        Button stop = (Button) dialog.getDialogPane().lookupButton(stopType);
-        stop.setId("export-stop");
-        stop.visibleProperty().bind(running);
-        stop.addEventFilter(ActionEvent.ACTION, event -> {
-            event.consume();
-            model.stop();
-        });
+        dialog.addCancel("export-close", texts.text("close"));
         model.noteProperty().addListener((_, _, said) -> showNote(said, export));
-        dialog.setOnShown(_ -> {
-            export.getScene().getWindow().requestFocus();
-            export.requestFocus();
-        });
-        dialog.setOnHidden(_ -> model.stop());
-        dialog.show();
+        dialog.onClosed(model::stop);
+        dialog.show(export);
     }
 
     private void add(GridPane grid, String name, Node control) {
@@ -181,7 +156,7 @@ public final class ExportDialog {
         if (now.getParentFile() != null && now.getParentFile().isDirectory()) {
             chooser.setInitialDirectory(now.getParentFile());
         }
-        File chosen = chooser.showSaveDialog(dialog.getDialogPane().getScene().getWindow());
+        File chosen = chooser.showSaveDialog(dialog.window());
         if (chosen != null) {
             model.fileProperty().set(chosen.getPath());
         }
@@ -191,7 +166,7 @@ public final class ExportDialog {
         note.setText(describe(said));
         note.getStyleClass().setAll("label", isProblem(said) ? "problem" : "hint");
         export.setText(texts.text(said instanceof ExportStatus.FileExists ? "replace" : "export"));
-        growToFit();
+        dialog.growToFit();
     }
 
     private static boolean isProblem(ExportStatus said) {
@@ -205,15 +180,6 @@ public final class ExportDialog {
                     ExportStatus.FileExists _,
                     ExportStatus.Ended(ExportOutcome.Cancelled _) -> false;
         };
-    }
-
-    /** Enlarges the window, but only if its content no longer fits. */
-    private void growToFit() {
-        DialogPane pane = dialog.getDialogPane();
-        pane.applyCss();
-        if (pane.prefHeight(Region.USE_COMPUTED_SIZE) > pane.getHeight()) {
-            pane.getScene().getWindow().sizeToScene();
-        }
     }
 
     /**

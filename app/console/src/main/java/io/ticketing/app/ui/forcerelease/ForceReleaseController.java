@@ -9,8 +9,7 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.keys.KeyRow;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.keys.LiveKeys;
-import io.ticketing.app.ui.kit.Dialogs;
-import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -24,9 +23,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.scene.control.ButtonBar;
-import javafx.scene.control.ButtonType;
-import javafx.scene.control.Dialog;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -140,16 +136,11 @@ public final class ForceReleaseController {
     }
 
     private void refuse(String why) {
-        Dialog<ButtonType> message = new Dialog<>();
-        Dialogs.setOwner(message, window.get());
-        message.setTitle(texts.text("title"));
+        ConsoleDialog message = new ConsoleDialog(window.get(), "force-refused", texts.text("title"));
         Label text = Labels.note("force-refusal");
         text.setText(why);
-        Ems.prefWidth(text, 420);
-        message.getDialogPane().setContent(text);
-        message.getDialogPane()
-                .getButtonTypes()
-                .add(new ButtonType(texts.text("close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        message.setContent(420, text);
+        message.addClose();
         message.show();
     }
 

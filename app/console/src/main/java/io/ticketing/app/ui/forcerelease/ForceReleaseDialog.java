@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
-import javafx.scene.control.ButtonType;
 import javafx.scene.control.Label;
 
 /**
@@ -53,7 +51,7 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
         this.holderState = HolderStates.among(Stream::empty).of(opened.seen());
         this.confirmation =
                 new ReleaseConfirmation(List.of(opened.lock()), context.server(), context.owner(), this::release);
-        this.wholeClient = confirmation.addButton("force-client", new ButtonType("", ButtonBar.ButtonData.LEFT), () -> {
+        this.wholeClient = confirmation.addButton("force-client", () -> {
             confirmation.close();
             askForClient.run();
         });

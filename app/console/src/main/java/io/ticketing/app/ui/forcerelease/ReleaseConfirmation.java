@@ -3,26 +3,20 @@ package io.ticketing.app.ui.forcerelease;
 import io.ticketing.app.release.ForceReleaseRequest;
 import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.ui.kit.Dialogs;
-import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
-import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
-import javafx.scene.control.ButtonType;
-import javafx.scene.control.Dialog;
-import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +30,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
  */
 final class ReleaseConfirmation {
     private final Texts texts = Texts.forPackageOf(ReleaseConfirmation.class);
-    private final Dialog<ButtonType> dialog = new Dialog<>();
-    private final ButtonType cancelType = new ButtonType(texts.text("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);
+    private final ConsoleDialog dialog;
     private final Button release;
     private final Button cancel;
     private final TextField reason = new TextField();
     private final TextField confirmation = new TextField();
-    private final VBox form = new VBox(10);
+    private final VBox form = new VBox(8);
     private final BooleanProperty isPossible = new SimpleBooleanProperty();
     private final List<SeenLock> locks;
     private final boolean production;
@@ -56,10 +49,8 @@ final class ReleaseConfirmation {
             List<SeenLock> locks, Target server, @Nullable Window owner, Consumer<ForceReleaseRequest> confirmed) {
         this.locks = locks;
         this.production = server.safeguards().production();
-        Dialogs.setOwner(dialog, owner);
-        dialog.setTitle(texts.text("title"));
-        pane().setId("force-release-dialog");
-        release = addButton("force-release", new ButtonType(texts.text("release"), ButtonBar.ButtonData.OTHER), () -> {
+        this.dialog = new ConsoleDialog(owner, "force-release-dialog", texts.text("title"));
+        release = dialog.addAction("force-release", texts.text("release"), () -> {
             isPossible.set(false);
             confirmed.accept(order());
         });
@@ -70,8 +61,8 @@ final class ReleaseConfirmation {
                         () -> !isPossible.get() || (production && !order().isConfirmed()),
                         isPossible,
                         confirmation.textProperty()));
-        cancel = addButton("force-cancel", cancelType, this::close);
-        dialog.setOnShown(_ -> cancel.requestFocus());
+        cancel = dialog.addCancel("force-cancel", texts.text("cancel"));
+        dialog.makeDefault(cancel);
         buildForm();
     }
 
@@ -82,19 +73,8 @@ final class ReleaseConfirmation {
     }
 
     /** Adds a button that runs the action and does not close the dialog by itself. */
-    Button addButton(String id, ButtonType type, Runnable action) {
-        pane().getButtonTypes().add(type);
-        Button button = (Button) pane().lookupButton(type);
-        button.setId(id);
-        // Size the button by its own text. The button bar would measure it before the styles have enlarged it.
-        ButtonBar.setButtonUniformSize(button, false);
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.managedProperty().bind(button.visibleProperty());
-        button.addEventFilter(ActionEvent.ACTION, event -> {
-            event.consume();
-            action.run();
-        });
-        return button;
+    Button addButton(String id, Runnable action) {
+        return dialog.addAside(id, "", action);
     }
 
     private void buildForm() {
@@ -117,22 +97,14 @@ final class ReleaseConfirmation {
                 locks, reason.getText().strip(), confirmation.getText().strip());
     }
 
-    private DialogPane pane() {
-        return dialog.getDialogPane();
-    }
-
     /**
      * Opens the dialog with the given nodes above the form, without blocking. The width is in pixels at the default
      * text size.
      */
     void show(double width, Node... parts) {
-        VBox content = new VBox(10, parts);
-        content.getChildren().add(form);
-        Ems.prefWidth(content, width);
-        pane().setContent(content);
-        // Set this last, because the pane chooses its default button again whenever a button is added.
-        cancel.setDefaultButton(true);
-        dialog.show();
+        dialog.setContent(
+                width, Stream.concat(Stream.of(parts), Stream.of(form)).toArray(Node[]::new));
+        dialog.show(cancel);
     }
 
     void setPossible(boolean possible) {
@@ -150,7 +122,7 @@ final class ReleaseConfirmation {
 
     /** Resizes the dialog after its texts have changed. */
     void fit() {
-        Dialogs.fit(pane());
+        dialog.fit();
     }
 
     boolean isShowing() {
@@ -158,7 +130,6 @@ final class ReleaseConfirmation {
     }
 
     void close() {
-        dialog.setResult(cancelType);
         dialog.close();
     }
 }

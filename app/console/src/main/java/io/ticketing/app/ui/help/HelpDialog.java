@@ -1,11 +1,8 @@
 package io.ticketing.app.ui.help;
 
-import io.ticketing.app.ui.kit.Dialogs;
-import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
-import javafx.scene.control.ButtonType;
-import javafx.scene.control.Dialog;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +45,9 @@ public final class HelpDialog {
             String[] parts = texts.text("word." + word).split(": ", 2);
             content.getChildren().add(new VBox(Labels.title(parts[0]), Labels.paragraph(parts[1])));
         }
-        Ems.prefWidth(content, WIDTH);
-        Dialog<ButtonType> dialog = new Dialog<>();
-        Dialogs.setOwner(dialog, owner);
-        dialog.setTitle(texts.text("title"));
-        dialog.getDialogPane().setContent(content);
-        dialog.getDialogPane().getButtonTypes().add(ButtonType.CLOSE);
+        ConsoleDialog dialog = new ConsoleDialog(owner, "help-dialog", texts.text("title"));
+        dialog.setContent(WIDTH, content);
+        dialog.addClose();
         dialog.show();
     }
 }

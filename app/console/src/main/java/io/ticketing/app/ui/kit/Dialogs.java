@@ -1,36 +1,19 @@
 package io.ticketing.app.ui.kit;
 
 import javafx.geometry.Rectangle2D;
-import javafx.scene.control.Dialog;
 import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Region;
 import javafx.stage.Screen;
 import javafx.stage.Window;
-import javafx.stage.WindowEvent;
-import org.jspecify.annotations.Nullable;
 
-/** Helper methods that all dialogs share. */
+/** Fits a {@link ConsoleDialog} and its texts to the space that they have. */
 public final class Dialogs {
     /** The allowance for the title bar and the borders, in pixels. */
     private static final double WINDOW_FRAME = 48;
 
     private Dialogs() {}
-
-    /** Sets the dialog's owner, copies the owner's stylesheets, and fits the dialog to the screen when it is shown. */
-    public static void setOwner(Dialog<?> dialog, @Nullable Window owner) {
-        dialog.initOwner(owner);
-        dialog.getDialogPane()
-                .getScene()
-                .getWindow()
-                .addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> fit(dialog.getDialogPane()));
-        // Some window managers open a dialog at its minimum height.
-        dialog.getDialogPane().setMinHeight(Region.USE_PREF_SIZE);
-        if (owner != null && owner.getScene() != null) {
-            dialog.getDialogPane().getStylesheets().setAll(owner.getScene().getStylesheets());
-        }
-    }
 
     /**
      * Sizes an open dialog to its content. Content that does not fit on the screen scrolls, so that the buttons stay

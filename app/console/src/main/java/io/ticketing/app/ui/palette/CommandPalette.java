@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.palette;
 
-import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -63,7 +62,7 @@ public final class CommandPalette {
     }
 
     private void build(@Nullable Window owner) {
-        Dialogs.setOwner(dialog, owner);
+        dialog.initOwner(owner);
         dialog.initStyle(StageStyle.UTILITY);
         dialog.setTitle(texts.text("title"));
         typed.setId("palette-typed");

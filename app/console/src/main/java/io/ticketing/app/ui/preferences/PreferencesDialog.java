@@ -2,11 +2,10 @@ package io.ticketing.app.ui.preferences;
 
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.DisplaySettings;
-import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -14,10 +13,7 @@ import java.util.function.UnaryOperator;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
-import javafx.scene.control.ButtonType;
 import javafx.scene.control.ComboBox;
-import javafx.scene.control.Dialog;
 import javafx.scene.layout.GridPane;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +42,7 @@ public final class PreferencesDialog {
     }
 
     private void open(@Nullable Window owner, Settings now) {
-        Dialog<ButtonType> dialog = new Dialog<>();
-        Dialogs.setOwner(dialog, owner);
-        Retranslation.bind(dialog.titleProperty(), () -> texts.text("title"));
+        ConsoleDialog dialog = new ConsoleDialog(owner, "preferences", texts.text("title"));
         grid.getStyleClass().add("form-grid");
         DisplaySettings settings = now.comfort();
         add("language", choice("language.", settings.language(), next -> changeDisplaySettings(was -> was.with(next))));
@@ -56,11 +50,8 @@ public final class PreferencesDialog {
         add("size", size(settings.percent()));
         add("motion", choice("motion.", settings.motion(), next -> changeDisplaySettings(was -> was.with(next))));
         grid.add(Labels.of(texts.text("hint"), "hint"), 0, grid.getRowCount(), 2, 1);
-        dialog.getDialogPane().setId("preferences");
-        dialog.getDialogPane().setContent(grid);
-        dialog.getDialogPane()
-                .getButtonTypes()
-                .add(new ButtonType(texts.text("close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        dialog.setContent(grid);
+        dialog.addCancel("preferences-close", texts.text("close"));
         dialog.show();
     }
 

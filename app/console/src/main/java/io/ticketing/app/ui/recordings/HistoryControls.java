@@ -4,7 +4,9 @@ import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.time.TimeText;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Clipboards;
+import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
@@ -17,11 +19,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
-import javafx.scene.control.ButtonType;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.TextInputDialog;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
@@ -97,26 +98,19 @@ public final class HistoryControls extends HBox {
     }
 
     private void askForTime() {
-        TextInputDialog dialog = new TextInputDialog();
-        ButtonType go = new ButtonType(texts.text("past.back"), ButtonBar.ButtonData.OK_DONE);
-        dialog.initOwner(getScene().getWindow());
-        dialog.setTitle(texts.text("past.back"));
-        dialog.setHeaderText(null);
-        dialog.setGraphic(null);
-        dialog.setContentText(texts.text("past.when"));
-        dialog.getEditor().setAccessibleText(texts.text("past.when"));
-        dialog.getDialogPane()
-                .getButtonTypes()
-                .setAll(go, new ButtonType(texts.text("past.cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
-        dialog.getDialogPane()
-                .lookupButton(go)
-                .disableProperty()
-                .bind(dialog.getEditor().textProperty().map(typed -> moment(typed)
-                        .isEmpty()));
-        dialog.setOnHidden(_ -> Optional.ofNullable(dialog.getResult())
-                .flatMap(HistoryControls::moment)
-                .ifPresent(this::goTo));
-        dialog.show();
+        ConsoleDialog dialog = new ConsoleDialog(getScene().getWindow(), "go-back-dialog", texts.text("past.back"));
+        TextField typed = new TextField();
+        typed.setId("go-back-typed");
+        Label question = Labels.paragraph(texts.text("past.when"));
+        question.setLabelFor(typed);
+        dialog.setContent(400, question, typed);
+        Button go = dialog.addDefault("go-back-go", texts.text("past.back"), () -> {
+            dialog.close();
+            moment(typed.getText()).ifPresent(this::goTo);
+        });
+        go.disableProperty().bind(typed.textProperty().map(text -> moment(text).isEmpty()));
+        dialog.addCancel("go-back-cancel", texts.text("past.cancel"));
+        dialog.show(typed);
     }
 
     private static Optional<Instant> moment(String typed) {

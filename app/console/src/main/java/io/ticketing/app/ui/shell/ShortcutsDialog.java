@@ -1,11 +1,9 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import java.util.List;
-import javafx.scene.control.ButtonType;
-import javafx.scene.control.Dialog;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.stage.Window;
@@ -42,11 +40,9 @@ final class ShortcutsDialog {
             Label keys = Labels.uncut(texts.text("keys." + name), "shortcut-keys");
             grid.addRow(grid.getRowCount(), keys, Labels.paragraph(texts.text("shortcuts." + name)));
         }
-        Dialog<ButtonType> dialog = new Dialog<>();
-        Dialogs.setOwner(dialog, owner);
-        dialog.setTitle(texts.text("shortcuts.title"));
-        dialog.getDialogPane().setContent(grid);
-        dialog.getDialogPane().getButtonTypes().add(ButtonType.CLOSE);
+        ConsoleDialog dialog = new ConsoleDialog(owner, "shortcuts-dialog", texts.text("shortcuts.title"));
+        dialog.setContent(grid);
+        dialog.addClose();
 
         dialog.show();
     }
