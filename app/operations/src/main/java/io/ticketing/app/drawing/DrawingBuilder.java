@@ -3,6 +3,7 @@ package io.ticketing.app.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A builder for a {@link Drawing}. This class is not thread-safe. */
 public final class DrawingBuilder {
@@ -14,6 +15,7 @@ public final class DrawingBuilder {
     private final double width;
     private final double height;
     private final double em;
+    private final UnaryOperator<String> drawable;
     private final List<DrawingElement> marks = new ArrayList<>();
 
     /**
@@ -22,6 +24,16 @@ public final class DrawingBuilder {
      * @param em the font size in pixels
      */
     public DrawingBuilder(double width, double height, double em) {
+        this(width, height, em, UnaryOperator.identity());
+    }
+
+    /**
+     * Creates an empty builder for a screen that may lack some letters.
+     *
+     * @param drawable replaces the letters that cannot be drawn, before a text is measured or truncated
+     */
+    public DrawingBuilder(double width, double height, double em, UnaryOperator<String> drawable) {
+        this.drawable = drawable;
         this.width = width;
         this.height = height;
         this.em = em;
@@ -44,7 +56,8 @@ public final class DrawingBuilder {
 
     /** Returns the approximate width of a text in pixels. */
     public double widthOf(String text) {
-        return text.codePointCount(0, text.length()) * LETTER_EMS * em;
+        String shown = drawable.apply(text);
+        return shown.codePointCount(0, shown.length()) * LETTER_EMS * em;
     }
 
     public void add(DrawingElement element) {
@@ -78,12 +91,14 @@ public final class DrawingBuilder {
     /** Adds a text that starts at {@code x} and is vertically centred on {@code y}. */
     public void text(double x, double y, String text, ThemeColour colour) {
         if (!text.isEmpty()) {
-            marks.add(new DrawingElement.Text(x, y, text, colour, em, text));
+            String shown = drawable.apply(text);
+            marks.add(new DrawingElement.Text(x, y, shown, colour, em, shown));
         }
     }
 
     /** Adds a text, truncated with an ellipsis if it is wider than {@code room}. */
-    public void text(double x, double y, String text, ThemeColour colour, double room) {
+    public void text(double x, double y, String original, ThemeColour colour, double room) {
+        String text = drawable.apply(original);
         int letters = (int) Math.max(1, room / (LETTER_EMS * em));
         boolean fits = text.codePointCount(0, text.length()) <= letters;
         if (fits) {

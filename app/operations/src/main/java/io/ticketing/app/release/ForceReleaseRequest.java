@@ -44,12 +44,14 @@ public record ForceReleaseRequest(List<SeenLock> locks, String reason, String co
 
     /**
      * Returns whether the operator typed the text from {@link #confirmationOf}. A key may also be typed without
-     * escapes.
+     * escapes, or with an escape for any of its letters.
      */
     public boolean isConfirmed() {
         return confirmation.equals(confirmationOf(locks))
                 || (locks.size() == 1
-                        && confirmation.equals(locks.getFirst().key().text()));
+                        && (confirmation.equals(locks.getFirst().key().text())
+                                || KeyText.ofField(confirmation)
+                                        .equals(locks.getFirst().key().text())));
     }
 
     /** Returns an error message if this number of locks is more than one force release may contain. */

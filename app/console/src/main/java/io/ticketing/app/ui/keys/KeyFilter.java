@@ -75,7 +75,14 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
         if (isRegex()) {
             return Pattern.compile(regex()).asPredicate();
         }
-        String wanted = text.strip().toLowerCase(Locale.ROOT);
+        String typed = text.strip();
+        // The table shows an escape for a letter that no font has, and the user may type what the table shows.
+        String meant = KeyText.ofField(typed);
+        return meant.equals(typed) ? containing(typed) : containing(typed).or(containing(meant));
+    }
+
+    private static Predicate<String> containing(String part) {
+        String wanted = part.toLowerCase(Locale.ROOT);
         return candidate -> candidate.toLowerCase(Locale.ROOT).contains(wanted);
     }
 

@@ -49,7 +49,7 @@ public final class DrawingPane extends Region {
 
     /** Redraws the pane. */
     public void draw() {
-        builder = new DrawingBuilder(canvas.getWidth(), canvas.getHeight(), colours.em());
+        builder = new DrawingBuilder(canvas.getWidth(), canvas.getHeight(), colours.em(), MissingLetters::escaped);
         renderer.accept(builder);
         painter.paint(builder.build());
     }

@@ -80,13 +80,13 @@ public final class Painter {
                 fill(text.colour(), 1);
                 canvas.setFont(Fonts.sans(text.size(), text.isBold()));
                 canvas.setTextAlign(TextAlignment.CENTER);
-                canvas.fillText(text.text(), text.x(), text.y());
+                canvas.fillText(MissingLetters.escaped(text.text()), text.x(), text.y());
                 canvas.setTextAlign(TextAlignment.LEFT);
             }
             case DrawingElement.Text text -> {
                 fill(text.colour(), 1);
                 canvas.setFont(Fonts.sans(text.size(), false));
-                canvas.fillText(text.text(), text.x(), text.y());
+                canvas.fillText(MissingLetters.escaped(text.text()), text.x(), text.y());
             }
         }
     }

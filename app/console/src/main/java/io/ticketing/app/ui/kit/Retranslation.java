@@ -54,7 +54,7 @@ public final class Retranslation {
     public static void bind(Property<String> text, Supplier<String> words, Observable... values) {
         Observable[] all = Stream.concat(Stream.of(values), Stream.of(Languages.currentLocale()))
                 .toArray(Observable[]::new);
-        text.bind(Bindings.createStringBinding(words::get, all));
+        text.bind(Bindings.createStringBinding(() -> MissingLetters.escaped(words.get()), all));
     }
 
     /** Translates the node and all its descendants, including hidden ones. */

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.ui.kit.MissingLetters;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,7 +41,7 @@ final class AcquirePane extends RequestPane {
 
     /** Fills in the key, if one is given, and focuses the next field to fill in. */
     void prepare(Optional<Key> wanted) {
-        wanted.ifPresent(known -> key.setText(KeyText.forField(known)));
+        wanted.ifPresent(known -> key.setText(MissingLetters.forField(known)));
         (wanted.isPresent() ? waitSeconds : key).requestFocus();
     }
 

@@ -5,6 +5,7 @@ import atlantafx.base.theme.PrimerLight;
 import io.ticketing.app.fx.SystemTheme;
 import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.ui.kit.Fonts;
+import io.ticketing.app.ui.kit.MissingLetters;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -55,6 +56,7 @@ final class Theming {
      */
     static void applyBase(Theme theme) {
         Fonts.load();
+        MissingLetters.install();
         Application.setUserAgentStylesheet(
                 (isDark(theme) ? new PrimerDark() : new PrimerLight()).getUserAgentStylesheet());
     }
