@@ -95,24 +95,36 @@ public final class FindingFormatter {
      * server is healthy.
      */
     public String scope(DiagnosisScope scope) {
+        return scope(
+                scope,
+                texts.text(
+                        "scope.live",
+                        scope.events(),
+                        time(scope.fromNanos()),
+                        span(scope.toNanos() - scope.fromNanos())));
+    }
+
+    /** Does the same as {@link #scope}, but in whole minutes and without a count, so that the text seldom changes. */
+    public String coarseScope(DiagnosisScope scope) {
+        long minutes = Math.round((scope.toNanos() - scope.fromNanos()) / (60.0 * Check.SECOND));
+        return scope(scope, minutes > 1 ? texts.text("scope.minutes", minutes) : texts.text("scope.minute"));
+    }
+
+    private String scope(DiagnosisScope scope, String whileLive) {
         List<String> sentences = new ArrayList<>();
         sentences.add(
                 switch (scope.observationState()) {
                     case NO_SERVER -> texts.text("scope.none");
                     case NOT_YET -> texts.text("scope.waiting");
                     case INTERRUPTED -> texts.text("scope.interrupted", time(scope.toNanos()));
-                    case LIVE ->
-                        texts.text(
-                                "scope.live",
-                                scope.events(),
-                                time(scope.fromNanos()),
-                                span(scope.toNanos() - scope.fromNanos()));
+                    case LIVE -> whileLive;
                 });
         if (scope.observationState() == DiagnosisScope.ObservationState.LIVE) {
             if (scope.isLoadingHistory()) {
                 sentences.add(texts.text("scope.loading"));
             } else if (scope.startedNanos().isPresent()) {
-                sentences.add(texts.text("scope.started"));
+                sentences.add(
+                        texts.text("scope.started", time(scope.startedNanos().getAsLong())));
             }
             if (scope.unobservedNanos() >= Check.SECOND) {
                 sentences.add(texts.text("scope.gaps", span(scope.unobservedNanos())));

@@ -28,7 +28,7 @@ public record LineChart(
     private static final double UNIT_EMS = 0.4;
     private static final double TOP_EMS = 1.4;
     private static final double AXIS_EMS = 1.7;
-    private static final double TICK_EMS = 8;
+    private static final double TICK_EMS = 5.5;
     private static final int STEP_PIXELS = 2;
     private static final double AREA_OPACITY = 0.14;
     private static final double BAR_OPACITY = 0.55;
@@ -162,7 +162,8 @@ public record LineChart(
         for (Ticks.Tick tick : ticks) {
             String time = Formats.clockTime(tick.wallMillis());
             String label = areMinutes ? time.substring(0, time.lastIndexOf(':')) : time;
-            double x = xOf(builder, tick.wallMillis());
+            // Whole pixels keep the tick sharp, and keep the drawing unchanged until the tick has moved by a pixel.
+            double x = Math.floor(xOf(builder, tick.wallMillis())) + 0.5;
             builder.line(x, base, x, base + builder.em() / 3, ThemeColour.LINE);
             builder.text(
                     Math.min(x - builder.widthOf(label) / 2, builder.width() - builder.widthOf(label)),

@@ -14,13 +14,18 @@ public final class AlarmColumns extends Columns<Alarm> {
 
     public AlarmColumns(NameLookup lookup) {
         AlarmFormatter formatter = new AlarmFormatter();
-        shown("ABOUT", 210, (alarm, _) -> formatter.subject(alarm, lookup)).styled("subject-cell");
+        shown("ABOUT", 210, (alarm, _) -> formatter.subject(alarm, lookup))
+                .styled("subject-cell")
+                .essential()
+                .cutInMiddle();
+        shown("STATE", 80, (alarm, _) -> texts().text(alarm.isActive() ? "state.active" : "state.ended"))
+                .essential();
         field("started", alarm -> time(alarm.start()))
                 .shown("STARTED", 110, (alarm, now) -> formatter.timestamp(alarm.start(), now));
         field("ended", alarm -> alarm.end().map(AlarmColumns::time).orElse(Cell.NOTHING))
                 .shown("ENDED", 110, (alarm, now) -> alarm.end()
                         .map(end -> formatter.timestamp(end, now))
-                        .orElseGet(() -> texts().text("state.going")));
+                        .orElse("–"));
         field("threshold", alarm -> new Cell.Text(alarm.threshold().text())).shown("THRESHOLD", 110);
         field("key", alarm -> alarm.about() instanceof AlarmSubject.OfKey of ? new Cell.OfKey(of.key()) : Cell.NOTHING);
         field(
@@ -29,9 +34,10 @@ public final class AlarmColumns extends Columns<Alarm> {
                         ? new Cell.Text(client.toString())
                         : Cell.NOTHING);
         field("worst", alarm -> new Cell.Fraction(alarm.worstInSeconds()))
-                .shown("WORST", 100, (alarm, _) -> formatter.worst(alarm));
+                .shown("WORST", 100, (alarm, _) -> formatter.worst(alarm))
+                .cutAtEnd();
         shown("LASTED", 90, formatter::duration).alignedRight();
-        screenOrder("ABOUT", "WORST", "THRESHOLD");
+        screenOrder("ABOUT", "STATE", "WORST", "THRESHOLD");
     }
 
     private static Cell time(ClockReading reading) {

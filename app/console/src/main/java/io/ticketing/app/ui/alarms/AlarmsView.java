@@ -6,6 +6,7 @@ import io.ticketing.app.export.RowSource;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
@@ -19,18 +20,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** The part of the overview that lists the alarms. */
-public final class AlarmsView extends VBox implements View {
+public final class AlarmsView extends Card implements View {
     private final Texts texts = Texts.forPackageOf(AlarmsView.class);
     private final AlarmsViewModel model;
     private final ThresholdsForm form;
     private final AlarmColumns columns;
     private final LiveTable<LiveRow<Alarm>> table;
-    private final Label leftOut = Labels.of("", "warning-text");
+    private final Label leftOut = Labels.wrapped("", "warning-text");
     private final Label empty = Labels.wrapped("", "muted");
 
     /**
@@ -48,7 +48,7 @@ public final class AlarmsView extends VBox implements View {
         this.model = model;
         this.form = form;
         this.table = new LiveTable<>("alarms-table", columns, model.shown(), LiveRow::value, nanoTime);
-        getStyleClass().add("overview-tile");
+        getStyleClass().add("alarms-card");
         table.onOpen(row -> open.accept(row.value()));
         table.decorate("ABOUT", (cell, row) -> {
             boolean stands = row.value().isActive();
@@ -62,8 +62,10 @@ public final class AlarmsView extends VBox implements View {
 
     @Override
     public List<Exportable> exports(Supplier<ClockMapping> now) {
-        return List.of(
-                new Exportable.Table("alarms", () -> columns.sheet(RowSource.of(LiveRow.values(model.shown())))));
+        return List.of(new Exportable.Table("alarms", () -> {
+            model.tick();
+            return columns.sheet(RowSource.of(LiveRow.values(model.shown())));
+        }));
     }
 
     @Override
@@ -72,10 +74,13 @@ public final class AlarmsView extends VBox implements View {
         empty.setText(form.target().isPresent() ? texts.text("empty") : "");
     }
 
-    /** Updates the list of alarms and their durations. */
+    /** Updates the list of alarms and their durations, unless the list is hidden. */
     @Override
     public void tick(long nowNanos) {
         form.syncWithSettings();
+        if (!isVisible()) {
+            return;
+        }
         LiveRow<Alarm> chosen = table.getSelectionModel().getSelectedItem();
         model.tick();
         if (table.getSelectionModel().getSelectedItem() != chosen) {

@@ -34,7 +34,7 @@ final class ThresholdsEditor extends VBox {
     private final Texts texts = Texts.forPackageOf(ThresholdsEditor.class);
     private final AlarmFormatter formatter = new AlarmFormatter();
     private final ThresholdsForm form;
-    private final FlowPane line = new FlowPane(6, 6);
+    private final FlowPane line = new FlowPane(8, 8);
     private final ObjectProperty<ThresholdsForm.Scope> scope = new SimpleObjectProperty<>();
     private final TextField field = new TextField();
     private final Button add = new Button(texts.text("add"));
@@ -42,7 +42,7 @@ final class ThresholdsEditor extends VBox {
     private final Label feedback = Labels.paragraph("");
 
     ThresholdsEditor(ThresholdsForm form) {
-        super(10);
+        super(12);
         this.form = form;
         scope.set(form.scopeProperty().get());
         scope.addListener((_, _, next) -> form.scopeProperty().set(next));
@@ -65,7 +65,7 @@ final class ThresholdsEditor extends VBox {
                         Labels.paragraph(texts.text("intro")),
                         scopes,
                         line,
-                        Panes.row(6, field, add),
+                        Panes.row(8, field, add),
                         feedback,
                         notifyBox);
         showChips();

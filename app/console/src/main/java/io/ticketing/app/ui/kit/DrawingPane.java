@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import javafx.geometry.Point2D;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.layout.Region;
+import javafx.scene.shape.Rectangle;
 
 /** A canvas that is redrawn whenever its size changes, and on request. Use it only on the JavaFX thread. */
 public final class DrawingPane extends Region {
@@ -32,6 +33,13 @@ public final class DrawingPane extends Region {
         this.renderer = renderer;
         canvas.setManaged(false);
         getChildren().add(canvas);
+        // This invisible shape changes its color with the theme, and the layout pass then redraws the canvas.
+        Rectangle themeProbe = new Rectangle();
+        themeProbe.getStyleClass().add("swatch-surface");
+        themeProbe.setManaged(false);
+        themeProbe.setVisible(false);
+        themeProbe.fillProperty().addListener((_, _, _) -> requestLayout());
+        getChildren().add(themeProbe);
     }
 
     @Override

@@ -27,16 +27,18 @@ import java.util.stream.Stream;
 
 /**
  * The overview's charts of server activity, such as waiters and grants, with descriptions of their markers. The charts
- * cover the last hour, or as much of it as is known. This class is immutable.
+ * cover the part of the last hour that has data. They end with the newest complete time interval, so that they change
+ * only once per point. This class is immutable.
  */
 public final class ActivityCharts {
-    private static final List<Integer> SPANS_MINUTES = List.of(2, 5, 15, 30, 60);
+    private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** The maximum distance, as a fraction of the chart's width, at which the pointer selects a marker. */
     private static final double NEAR = 0.025;
 
     private final Texts texts = Texts.forPackageOf(ActivityCharts.class);
     private final OverviewSnapshot snapshot;
-    private final int minutes;
+    private final long fromNanos;
+    private final long untilNanos;
     private final List<Note> notes;
 
     /** What a chart shows. */
@@ -83,20 +85,21 @@ public final class ActivityCharts {
     public ActivityCharts(OverviewSnapshot snapshot) {
         this.snapshot = snapshot;
         Series any = series(Metric.WAITING);
-        int unknown =
-                (int) any.values().stream().takeWhile(value -> value.isNaN()).count();
-        long knownNanos = (any.values().size() - unknown) * any.slotNanos();
-        this.minutes = SPANS_MINUTES.stream()
-                .filter(span -> TimeUnit.MINUTES.toNanos(span) >= knownNanos)
-                .findFirst()
-                .orElse(SPANS_MINUTES.getLast());
+        int first = any.unobservedAtStart();
+        boolean hasData = first < any.values().size();
+        long nowNanos = snapshot.now().nowNanos();
+        this.untilNanos = hasData ? Math.min(nowNanos, any.nanosAt(any.values().size())) : nowNanos;
+        this.fromNanos =
+                hasData ? Math.min(any.nanosAt(first + 1), untilNanos - any.slotNanos()) : nowNanos - MINUTE_NANOS;
+        // Each point stands at the end of its time interval, so the data begins one interval before the first point.
+        long oldestMillis = snapshot.now().wallMillisAt(fromNanos - any.slotNanos());
         this.notes = Stream.concat(
                         snapshot.insight().activity().markers().stream().map(this::note),
                         snapshot.allFindings().stream()
                                 .filter(finding -> finding.severity().isAtLeast(Severity.WARNING)
                                         && finding.kind() != FindingKind.RESTART)
                                 .map(this::note))
-                .filter(note -> note.marker().wallMillis() >= fromMillis())
+                .filter(note -> note.marker().wallMillis() >= oldestMillis)
                 .sorted(Comparator.comparingLong(note -> note.marker().wallMillis()))
                 .toList();
     }
@@ -139,7 +142,14 @@ public final class ActivityCharts {
                 key);
     }
 
+    /** Returns the complete time intervals of a metric. The newest interval is included only until there is a line. */
     private Series series(Metric metric) {
+        Series all = seriesUpToNow(metric);
+        Series complete = all.completeAt(snapshot.insight().statisticsNanos());
+        return complete.values().size() - complete.unobservedAtStart() < 2 ? all : complete;
+    }
+
+    private Series seriesUpToNow(Metric metric) {
         Activity activity = snapshot.insight().activity();
         return switch (metric) {
             case WAITING -> activity.waiting();
@@ -151,7 +161,21 @@ public final class ActivityCharts {
     }
 
     private long fromMillis() {
-        return snapshot.now().nowWallMillis() - TimeUnit.MINUTES.toMillis(minutes);
+        return snapshot.now().wallMillisAt(fromNanos);
+    }
+
+    private long untilMillis() {
+        return snapshot.now().wallMillisAt(untilNanos);
+    }
+
+    /** Returns whether these charts have the same points and markers as the other charts, and so need no redrawing. */
+    boolean looksLike(ActivityCharts other) {
+        return Stream.of(Metric.values()).allMatch(metric -> series(metric).equals(other.series(metric)))
+                && descriptions().equals(other.descriptions());
+    }
+
+    private List<String> descriptions() {
+        return notes.stream().map(Note::description).toList();
     }
 
     /** Returns the chart of a metric, including the markers. */
@@ -161,10 +185,16 @@ public final class ActivityCharts {
         return new LineChart(
                 series(metric).samples(now),
                 fromMillis(),
-                now.nowWallMillis(),
+                untilMillis(),
                 metric.colour,
-                notes.stream().map(Note::marker).toList(),
+                notes.stream().map(note -> withinChart(note.marker())).toList(),
                 metric == Metric.WAIT ? LineChart.Style.SECONDS : LineChart.Style.COUNTS);
+    }
+
+    /** Moves a marker from just before the first point or just after the last point onto the chart's edge. */
+    private LineChart.Marker withinChart(LineChart.Marker marker) {
+        return new LineChart.Marker(
+                Math.clamp(marker.wallMillis(), fromMillis(), untilMillis()), marker.sign(), marker.colour());
     }
 
     /**
@@ -177,7 +207,8 @@ public final class ActivityCharts {
         }
         ServerFacts facts = snapshot.state().facts();
         if (facts.statisticsNanos() == 0 || (metric != Metric.WAITING && metric != Metric.HELD)) {
-            return chart(metric).valueAt(snapshot.now().nowWallMillis());
+            List<Double> values = series(metric).values();
+            return values.isEmpty() ? Double.NaN : values.getLast();
         }
         return metric == Metric.WAITING
                 ? facts.figures().getWaiters()
@@ -198,8 +229,8 @@ public final class ActivityCharts {
 
     /** Returns the legend, which gives the time span of the charts and explains their markers. */
     public String legend() {
-        String span =
-                texts.text(snapshot.diagnosis().scope().isLoadingHistory() ? "legend.loading" : "legend", minutes);
+        long minutes = Math.ceilDiv(untilNanos - fromNanos, MINUTE_NANOS);
+        String span = minutes > 1 ? texts.text("legend", minutes) : texts.text("legend.minute");
         Stream<String> signs = Stream.of(MarkerSymbol.values())
                 .filter(symbol ->
                         notes.stream().anyMatch(note -> note.marker().sign().equals(symbol.shape)))
@@ -209,9 +240,9 @@ public final class ActivityCharts {
         return Stream.concat(Stream.of(span), signs).collect(Collectors.joining("   "));
     }
 
-    /** Returns how far back the charts reach. */
+    /** Returns how far back the charts reach, but at least a minute. */
     public long spanNanos() {
-        return TimeUnit.MINUTES.toNanos(minutes);
+        return Math.max(MINUTE_NANOS, snapshot.now().nowNanos() - fromNanos);
     }
 
     /** Returns the markers, oldest first. */
@@ -220,10 +251,11 @@ public final class ActivityCharts {
     }
 
     Optional<Note> noteNear(long wallMillis) {
-        ToLongFunction<Note> distance = note -> Math.abs(note.marker().wallMillis() - wallMillis);
+        ToLongFunction<Note> distance =
+                note -> Math.abs(withinChart(note.marker()).wallMillis() - wallMillis);
         return notes.stream()
                 .min(Comparator.comparingLong(distance))
-                .filter(note -> distance.applyAsLong(note) <= NEAR * TimeUnit.MINUTES.toMillis(minutes));
+                .filter(note -> distance.applyAsLong(note) <= NEAR * (untilMillis() - fromMillis()));
     }
 
     long nanosAt(long wallMillis) {
@@ -235,21 +267,15 @@ public final class ActivityCharts {
     Drawing drawing() {
         double title = 2 * Charts.EM;
         double each = 14 * Charts.EM;
-        return Charts.over(
-                legend(),
-                fromMillis(),
-                snapshot.now().nowWallMillis(),
-                Charts.WIDTH,
-                Metric.values().length * each,
-                page -> {
-                    double top = 0;
-                    for (Metric metric : Metric.values()) {
-                        DrawingBuilder builder = new DrawingBuilder(page.width(), each - title, page.em());
-                        chart(metric).draw(builder);
-                        page.text(0, top + title / 2, metric.title(), ThemeColour.TEXT);
-                        page.put(builder.build(), 0, top + title);
-                        top += each;
-                    }
-                });
+        return Charts.over(legend(), fromMillis(), untilMillis(), Charts.WIDTH, Metric.values().length * each, page -> {
+            double top = 0;
+            for (Metric metric : Metric.values()) {
+                DrawingBuilder builder = new DrawingBuilder(page.width(), each - title, page.em());
+                chart(metric).draw(builder);
+                page.text(0, top + title / 2, metric.title(), ThemeColour.TEXT);
+                page.put(builder.build(), 0, top + title);
+                top += each;
+            }
+        });
     }
 }

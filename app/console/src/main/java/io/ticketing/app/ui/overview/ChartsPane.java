@@ -2,6 +2,7 @@ package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.LineChart;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
@@ -28,6 +29,7 @@ final class ChartsPane extends VBox {
     private final List<Tile> all;
     private final TileGrid grid;
     private ActivityCharts charts;
+    private Locale language = Locale.getDefault();
 
     private Optional<Pointer> pointer = Optional.empty();
 
@@ -39,7 +41,7 @@ final class ChartsPane extends VBox {
      * @param minTileEms the minimum width of a chart
      */
     ChartsPane(OverviewSnapshot first, OverviewRoutes routes, double minTileEms) {
-        super(4);
+        super(8);
         charts = new ActivityCharts(first);
         all = Stream.of(Metric.values()).map(metric -> new Tile(metric, routes)).toList();
         grid = new TileGrid(minTileEms, all);
@@ -50,11 +52,16 @@ final class ChartsPane extends VBox {
     }
 
     void show(OverviewSnapshot snapshot) {
-        charts = new ActivityCharts(snapshot);
+        ActivityCharts next = new ActivityCharts(snapshot);
+        boolean hasChanged = !next.looksLike(charts) || !language.equals(Locale.getDefault());
+        charts = next;
+        language = Locale.getDefault();
         for (Tile tile : all) {
-            tile.chart = charts.chart(tile.metric);
             tile.now = charts.now(tile.metric);
-            tile.canvas.draw();
+            if (hasChanged) {
+                tile.chart = charts.chart(tile.metric);
+                tile.canvas.draw();
+            }
         }
         point(pointer);
     }
@@ -80,7 +87,7 @@ final class ChartsPane extends VBox {
                                         .orElse(Formats.clockTime(millis))));
     }
 
-    private final class Tile extends VBox {
+    private final class Tile extends Card {
         private final Metric metric;
         private final Label figure = Labels.uncut("", "tile-figure");
         private final DrawingPane canvas = new DrawingPane(this::draw);

@@ -7,6 +7,7 @@ import io.ticketing.app.diagnosis.NextStep;
 import io.ticketing.app.insight.client.ClientSnapshot;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.ItemLists;
@@ -29,7 +30,7 @@ import javafx.scene.layout.VBox;
  * Shows one finding (a diagnosed problem) with its advice, its chart, whom to contact, and buttons. The same controls
  * are reused while the finding changes.
  */
-final class FindingCard extends HBox {
+final class FindingCard extends Card {
     /** The fraction of the card's width that the chart takes. */
     private static final double CHART_SHARE = 0.28;
 
@@ -44,7 +45,7 @@ final class FindingCard extends HBox {
     private final FindingText text = new FindingText();
     private final StableHeightLabel advice = new StableHeightLabel("finding-advice");
     private final ContactPane contact;
-    private final CopyLabel clients = new CopyLabel(texts.text("clients.copy"), "finding-clients");
+    private final CopyLabel clients = new CopyLabel(texts.text("clients.copy"), "finding-clients", Labels.CUT_AT_END);
     private final Button step = button("finding-step", this::takeStep);
     private final Button back = button("finding-back", this::goBack);
     private final Button keys = button("finding-keys", this::showKeys);
@@ -74,7 +75,7 @@ final class FindingCard extends HBox {
         words.setMinWidth(0);
         // An HBox uses each child's height at its preferred width, so that width must not be less than the actual one.
         words.prefWidthProperty().bind(widthProperty());
-        setHgrow(words, Priority.ALWAYS);
+        HBox.setHgrow(words, Priority.ALWAYS);
         VBox.setVgrow(canvas, Priority.ALWAYS);
         chart.setMinWidth(USE_PREF_SIZE);
         chart.prefWidthProperty().bind(widthProperty().multiply(CHART_SHARE));
@@ -82,7 +83,9 @@ final class FindingCard extends HBox {
         clients.visibleProperty().bind(clients.textProperty().isNotEmpty());
         clients.managedProperty().bind(clients.visibleProperty());
         clients.maxWidthProperty().bind(words.widthProperty());
-        getChildren().addAll(words, chart);
+        HBox columns = new HBox(words, chart);
+        columns.getStyleClass().add("finding-columns");
+        getChildren().add(columns);
     }
 
     /** Creates a button that takes no space while it has no text. */

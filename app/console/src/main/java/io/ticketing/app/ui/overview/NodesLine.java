@@ -27,6 +27,14 @@ final class NodesLine extends FlowPane {
         getStyleClass().add("nodes-line");
     }
 
+    /** Returns the width of all entries in one line, so that they wrap only if the window is too narrow. */
+    @Override
+    protected double computePrefWidth(double height) {
+        return getChildren().stream()
+                .mapToDouble(link -> Math.ceil(link.prefWidth(-1) + getHgap()))
+                .sum();
+    }
+
     void show(ConsoleState state) {
         Nodes nodes = state.nodes();
         List<Entry> next = nodes.all().stream()

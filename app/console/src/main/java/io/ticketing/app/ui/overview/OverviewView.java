@@ -3,10 +3,12 @@ package io.ticketing.app.ui.overview;
 import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.ui.alarms.AlarmsView;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -19,7 +21,6 @@ import javafx.scene.Scene;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +42,7 @@ public final class OverviewView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(OverviewView.class);
     private final OverviewViewModel model;
     private final NodesLine nodes;
-    private final BorderPane top = new BorderPane();
-    private final FlowPane tools = new FlowPane();
+    private final FindingPace pace = new FindingPace();
     private final Headline headline = new Headline();
     private final FindingList activeList;
     private final FindingList ended;
@@ -76,34 +76,27 @@ public final class OverviewView extends BorderPane implements View {
                 "findings-ended",
                 routes,
                 paceNanos,
-                new VBox(
-                        Labels.paragraph(texts.text("ended"), "view-title"),
-                        Labels.paragraph(texts.text("ended.hint"), "hint")));
+                new VBox(Labels.title(texts.text("ended")), Labels.paragraph(texts.text("ended.hint"), "hint")));
         this.content = new VBox(headline, activeList, charts, ended, alarmsSwitch, alarms);
         this.scroll = Panes.scrolling(content);
         getStyleClass().add("overview");
-        tools.getChildren()
-                .addAll(
-                        Buttons.of(
-                                "overview-wall",
-                                texts.text("wall"),
-                                MaterialDesignF.FULLSCREEN,
-                                () -> WallDisplay.show(getScene().getWindow(), model, routes, dress)),
-                        Buttons.of(
-                                "overview-thresholds",
-                                texts.text("thresholds"),
-                                MaterialDesignT.TUNE,
-                                routes.thresholds()),
-                        saveIncident);
+        Toolbar bar = new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                nodes,
+                Panes.spacer(),
+                Buttons.of(
+                        "overview-wall",
+                        texts.text("wall"),
+                        MaterialDesignF.FULLSCREEN,
+                        () -> WallDisplay.show(getScene().getWindow(), model, routes, dress)),
+                Buttons.of("overview-thresholds", texts.text("thresholds"), MaterialDesignT.TUNE, routes.thresholds()),
+                saveIncident);
+        bar.getStyleClass().add("overview-bar");
+        setTop(bar);
         layOut();
     }
 
     private void layOut() {
-        tools.getStyleClass().add("overview-tools");
-        top.getStyleClass().add("overview-bar");
-        top.setCenter(nodes);
-        top.setRight(tools);
-        top.setMinWidth(0);
         content.getStyleClass().add("overview-content");
         content.setMinSize(0, USE_PREF_SIZE);
         alarms.setVisible(false);
@@ -112,8 +105,10 @@ public final class OverviewView extends BorderPane implements View {
         alarmsSwitch.setOnAction(_ -> showAlarms(!alarms.isVisible()));
         scroll.setId("overview-scroll");
         scroll.setFitToHeight(true);
-        setTop(top);
         setCenter(scroll);
+        // Sizes change during a layout pass, and nodes that are moved then would not be laid out again.
+        layoutBoundsProperty().addListener((_, _, _) -> FxBridge.later(this::placeCharts));
+        charts.widthProperty().addListener((_, _, _) -> FxBridge.later(this::placeCharts));
     }
 
     @Override
@@ -130,28 +125,16 @@ public final class OverviewView extends BorderPane implements View {
         if (snapshot != shown) {
             shown = snapshot;
             nodes.show(snapshot.state());
-            headline.show(Verdict.of(snapshot));
-            activeList.show(snapshot.activeFindings(), snapshot);
-            ended.show(snapshot.diagnosis().ended(), snapshot);
+            headline.show(Verdict.coarse(snapshot));
             charts.show(snapshot);
             nameAlarmsSwitch();
         }
-        placeTools();
+        if (pace.isDue(snapshot, model.isPaused())) {
+            activeList.show(snapshot.activeFindings(), snapshot);
+            ended.show(snapshot.diagnosis().ended(), snapshot);
+        }
         placeCharts();
         alarms.tick(nowNanos);
-    }
-
-    /** Moves the buttons above the list of cluster nodes if they do not fit next to that list. */
-    private void placeTools() {
-        double width = tools.getChildren().stream()
-                .mapToDouble(tool -> Math.ceil(tool.prefWidth(-1) + tools.getHgap()))
-                .sum();
-        tools.setPrefWrapLength(width);
-        boolean fit = getWidth() == 0 || nodes.minWidth(-1) + width <= top.getWidth();
-        if (fit != (top.getRight() != null)) {
-            top.getChildren().remove(tools);
-            (fit ? top.rightProperty() : top.topProperty()).set(tools);
-        }
     }
 
     /**

@@ -32,6 +32,7 @@ public final class OverviewViewModel {
     private OverviewSnapshot snapshot;
     private Locale language = Locale.getDefault();
     private long refreshedNanos;
+    private boolean isPaused;
 
     /** Creates the model without a server. {@code now} supplies the displayed time. */
     public OverviewViewModel(
@@ -64,12 +65,17 @@ public final class OverviewViewModel {
         refresh();
     }
 
+    /** Returns whether the displayed time stood still between the last two refreshes, as in a paused replay. */
+    boolean isPaused() {
+        return isPaused;
+    }
+
     /** Builds a new snapshot if the data behind it has changed. Otherwise the call is cheap. */
     public void refresh() {
         long nowNanos = now.get().nowNanos();
-        boolean standsStill = nowNanos == refreshedNanos;
+        isPaused = nowNanos == refreshedNanos;
         refreshedNanos = nowNanos;
-        if (!isCurrent() || (standsStill && !isSnapshotExactlyAt(nowNanos))) {
+        if (!isCurrent() || (isPaused && !isSnapshotExactlyAt(nowNanos))) {
             update();
         }
     }

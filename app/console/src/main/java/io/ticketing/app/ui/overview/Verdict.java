@@ -10,6 +10,7 @@ import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,8 +36,17 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
     }
 
     public static Verdict of(OverviewSnapshot snapshot) {
+        return of(snapshot, snapshot.formatter()::scope);
+    }
+
+    /** Returns the assessment for the screen, whose text changes only once a minute while nothing happens. */
+    static Verdict coarse(OverviewSnapshot snapshot) {
+        return of(snapshot, snapshot.formatter()::coarseScope);
+    }
+
+    private static Verdict of(OverviewSnapshot snapshot, Function<DiagnosisScope, String> formatScope) {
         VerdictLevel level = tone(snapshot);
-        return new Verdict(level, headline(level, snapshot), scope(snapshot), fault(snapshot.faults()));
+        return new Verdict(level, headline(level, snapshot), scope(snapshot, formatScope), fault(snapshot.faults()));
     }
 
     private static VerdictLevel tone(OverviewSnapshot snapshot) {
@@ -84,14 +94,14 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
                 .count();
     }
 
-    private static String scope(OverviewSnapshot snapshot) {
+    private static String scope(OverviewSnapshot snapshot, Function<DiagnosisScope, String> formatScope) {
         Diagnosis diagnosis = snapshot.diagnosis();
         List<String> sentences = new ArrayList<>();
         if (snapshot.state().link() instanceof Link.None) {
             return texts.text("scope.connect");
         }
         if (diagnosis.scope().observationState() != DiagnosisScope.ObservationState.NO_SERVER) {
-            sentences.add(snapshot.formatter().scope(diagnosis.scope()));
+            sentences.add(formatScope.apply(diagnosis.scope()));
         }
         if (diagnosis.active().stream().noneMatch(finding -> finding.kind() == FindingKind.UNREACHABLE)) {
             if (snapshot.state().link() instanceof Link.Lost lost) {

@@ -43,6 +43,7 @@ final class WallDisplay extends VBox {
     private final Label clock = Labels.uncut("", "view-title");
     private final Headline headline = new Headline();
     private final WallFindings findings = new WallFindings();
+    private final FindingPace pace = new FindingPace();
     private final ChartsPane charts;
     private @Nullable OverviewSnapshot shown;
 
@@ -70,9 +71,11 @@ final class WallDisplay extends VBox {
             // A running clock shows that the display is not frozen.
             clock.setText(now.state().target().map(Target::name).orElse("") + "   "
                     + Formats.clockTime(now.now().nowWallMillis()));
-            headline.show(Verdict.of(now));
-            findings.show(now);
+            headline.show(Verdict.coarse(now));
             charts.show(now);
+        }
+        if (pace.isDue(now, false)) {
+            findings.show(now);
         }
         findings.fit();
         charts.fit(

@@ -23,7 +23,7 @@ final class WallFindings extends VBox {
     private final FindingOrder order = new FindingOrder();
     private final List<FindingText> cards =
             Stream.generate(FindingText::new).limit(MAX_CARDS).toList();
-    private final Label rest = Labels.of("", "strip-title");
+    private final Label rest = Labels.of("", "strip-title", Labels.CUT_AT_END);
     private List<String> titles = List.of();
 
     WallFindings() {
@@ -31,7 +31,7 @@ final class WallFindings extends VBox {
         setMinHeight(0);
         rest.setId("wall-rest");
         for (FindingText card : cards) {
-            card.getStyleClass().add("finding-card");
+            card.getStyleClass().addAll("card", "finding-card");
             card.setVisible(false);
             card.managedProperty().bind(card.visibleProperty());
         }

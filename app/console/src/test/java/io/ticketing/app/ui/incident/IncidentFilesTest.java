@@ -56,7 +56,7 @@ class IncidentFilesTest {
 
         assertThat(saved.unrecorded()).isPresent();
         assertThat(Files.readString(saved.page()))
-                .contains("The state of the locks is unknown", "There is none: nobody listens")
+                .contains("The state of the locks is unknown", "No recording was saved: nobody listens")
                 .doesNotContain(".rec");
     }
 

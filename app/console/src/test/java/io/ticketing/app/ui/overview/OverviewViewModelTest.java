@@ -144,8 +144,6 @@ class OverviewViewModelTest {
                         diagnosis(DiagnosisScope.ObservationState.LIVE, true)))
                 .extracting(diagnosis -> Verdict.of(situation(diagnosis)).level())
                 .containsOnly(Verdict.VerdictLevel.UNKNOWN);
-        assertThat(new ActivityCharts(situation(diagnosis(DiagnosisScope.ObservationState.LIVE, true))).legend())
-                .isEqualTo("The last 2 minutes. The server's history is still being read.");
     }
 
     @Test
@@ -184,7 +182,7 @@ class OverviewViewModelTest {
         assertThat(live.when(hot)).doesNotContain("last seen");
         assertThat(situation(diagnosis(DiagnosisScope.ObservationState.INTERRUPTED, false, hot))
                         .when(hot))
-                .endsWith("as last seen at " + time(0));
+                .endsWith("last confirmed at " + time(0));
     }
 
     @Test
@@ -222,6 +220,48 @@ class OverviewViewModelTest {
     }
 
     @Test
+    void chartsChangeOncePerPoint() {
+        send(new Signal.Snapshot(List.of(held("seat", 12, START, List.of(waiter(8, START)))), 0, START));
+        verdictAt(100);
+        ActivityCharts drawn = new ActivityCharts(model.situation());
+
+        verdictAt(104);
+        assertThat(new ActivityCharts(model.situation()).looksLike(drawn)).isTrue();
+        verdictAt(105);
+        assertThat(new ActivityCharts(model.situation()).looksLike(drawn)).isFalse();
+    }
+
+    @Test
+    void theHeadlineOfASilentServerChangesOnceAMinute() {
+        verdictAt(150);
+        Verdict first = Verdict.coarse(model.situation());
+
+        verdictAt(209);
+        assertThat(Verdict.coarse(model.situation())).isEqualTo(first);
+        verdictAt(211);
+        assertThat(Verdict.coarse(model.situation()).scope()).contains("the last 4 minutes");
+    }
+
+    @Test
+    void cardsFollowInStepsButShowANewFindingAndAPausedMomentAtOnce() {
+        FindingPace pace = new FindingPace();
+        verdictAt(100);
+        assertThat(pace.isDue(model.situation(), false)).isTrue();
+        verdictAt(101);
+        assertThat(pace.isDue(model.situation(), false)).isFalse();
+        assertThat(pace.isDue(model.situation(), true)).as("paused").isTrue();
+        assertThat(pace.isDue(model.situation(), true)).as("still paused").isFalse();
+
+        alarms.setAlarms(List.of(FakeAlarms.of(1, "stock", START + 50 * SECOND)));
+        verdictAt(102);
+        assertThat(pace.isDue(model.situation(), false)).as("a new finding").isTrue();
+        verdictAt(104);
+        assertThat(pace.isDue(model.situation(), false)).isFalse();
+        verdictAt(105);
+        assertThat(pace.isDue(model.situation(), false)).as("the next step").isTrue();
+    }
+
+    @Test
     void aMomentInHistoryGetsItsClockEvenIfTheClockArrivesAfterTheStatistics() {
         insights.setSnapshot(insight.snapshot(InsightQuery.DEFAULT, START + 60 * SECOND));
         model.accept(Frame.unchanged(store.state()));
@@ -234,17 +274,18 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void chartsWidenToAnHourAndMarkFindingsWhichLeadToTheirKey() {
+    void chartsSpanOnlyTheTimeWithDataAndMarkFindingsWhichLeadToTheirKey() {
         send(new Signal.Snapshot(List.of(held("seat", 12, START + 20 * SECOND, List.of(waiter(8, START)))), 0, START));
         alarms.setAlarms(List.of(FakeAlarms.of(1, "stock", START + 50 * SECOND)));
         verdictAt(100);
-        assertThat(new ActivityCharts(model.situation()).legend()).startsWith("The last 2 minutes");
+        assertThat(new ActivityCharts(model.situation()).legend()).startsWith("Last 2 minutes");
 
         verdictAt(3_000);
         ActivityCharts charts = new ActivityCharts(model.situation());
         LineChart waiting = charts.chart(ActivityCharts.Metric.WAITING);
 
-        assertThat(waiting.untilMillis() - waiting.fromMillis()).isEqualTo(3_600_000);
+        assertThat(waiting.untilMillis() - waiting.fromMillis()).isBetween(2_985_000L, 2_995_000L);
+        assertThat(waiting.valueAt(waiting.fromMillis())).isNotNaN();
         assertThat(waiting.valueAt(waiting.untilMillis())).isEqualTo(1);
         assertThat(charts.now(ActivityCharts.Metric.WAIT)).isBetween(2_990.0, 3_000.0);
         assertThat(charts.noteNear((START + 59 * SECOND) / 1_000_000).flatMap(ActivityCharts.Note::key))

@@ -264,7 +264,7 @@ class OverviewUiTest {
         confirmRelease("payment:settle", "it hangs");
         Node ended = robot.lookup("#findings-ended").query();
         assertThat(onFx(() -> ShownTexts.of(ended)))
-                .anyMatch(text -> text.startsWith("Over."))
+                .anyMatch(text -> text.startsWith("Ended"))
                 .noneMatch(text -> text.startsWith("Release "));
 
         robot.interact(() -> ((Button) ended.lookup("#finding-back")).fire());
@@ -301,18 +301,18 @@ class OverviewUiTest {
                         "payment:settle (&lt;script&gt;",
                         "clients are blocked",
                         "Team Payments",
-                        "Ended in the last hour",
+                        "Ended findings",
                         "refund:batch",
-                        "Waiting requests: ",
+                        "Waiters: ",
                         "<svg",
                         "refund:batch was released by force",
-                        "blocks 36 directly and 4 behind those",
-                        "invoice:2026-1042, for which 4 wait",
-                        "<h2>Time line</h2>\n<svg",
+                        "blocks 36 directly and 4 indirectly",
+                        "invoice:2026-1042 has 4 waiters",
+                        "<h2>Timeline</h2>\n<svg",
                         "wait&gt;30s",
                         "<h2>Events",
                         "<td>account:bob",
-                        "<h2>What was done",
+                        "<h2>Actions from",
                         "it &lt;b&gt;died")
                 .containsOnlyOnce("timed out at once")
                 .doesNotContain("<script", "<b>", ">order:", "elsewhere");
@@ -357,7 +357,7 @@ class OverviewUiTest {
 
         server.awaitWaiters(0);
         await().until(() ->
-                robot.lookup("#overview-sentence").queryLabeled().getText().startsWith("No trouble"));
+                robot.lookup("#overview-sentence").queryLabeled().getText().startsWith("No active problems"));
         Screenshots.take("overview-calm", console.window);
     }
 

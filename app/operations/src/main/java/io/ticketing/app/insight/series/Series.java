@@ -20,6 +20,17 @@ public record Series(long fromNanos, long slotNanos, List<Double> values) {
         return fromNanos + slot * slotNanos;
     }
 
+    /** Returns this series without the time intervals that end after this instant. */
+    public Series completeAt(long nowNanos) {
+        int complete = Math.clamp(Math.floorDiv(nowNanos - fromNanos, slotNanos), 0, values.size());
+        return new Series(fromNanos, slotNanos, values.subList(0, complete));
+    }
+
+    /** Returns the number of time intervals before the first one that was observed. */
+    public int unobservedAtStart() {
+        return (int) values.stream().takeWhile(value -> value.isNaN()).count();
+    }
+
     /** Returns the highest value that is not NaN, or 0 if there is none. */
     public double highest() {
         return values.stream().filter(value -> !value.isNaN()).reduce(0.0, Math::max);
