@@ -94,6 +94,19 @@ public final class TicketingServer implements AutoCloseable {
      * @param random the source of handshake nonces
      */
     public static StartOutcome start(ServerConfig config, Clocks clocks, SecureRandom random) {
+        return start(config, clocks, random, Optional.empty());
+    }
+
+    /**
+     * Starts a server and plays the simulation on it, so that the server has a history when this method returns. The
+     * server must keep its locks in memory, and must have an observer port and memory for a history.
+     */
+    public static StartOutcome startAfter(Simulation simulation, ServerConfig config, Clocks clocks) {
+        return start(config, clocks, new SecureRandom(), Optional.of(simulation));
+    }
+
+    private static StartOutcome start(
+            ServerConfig config, Clocks clocks, SecureRandom random, Optional<Simulation> simulation) {
         try {
             List<CertificateDates> authorities = CertificateDates.ofAuthorities(config);
             Optional<ServerTls> tls = config.tls().isPresent()
@@ -106,7 +119,7 @@ public final class TicketingServer implements AutoCloseable {
             handles.shortageFor(config.limits()).ifPresent(LOG::warn);
             HeapEstimator.of(config).shortageToHold(config.limits().keys()).ifPresent(LOG::warn);
             ServerConfig fitted = config.withLimits(handles.fit(config.limits()));
-            return new TicketingServer(fitted, tls, expiry, clocks).open(clocks, random);
+            return new TicketingServer(fitted, tls, expiry, clocks).open(clocks, random, simulation);
         } catch (IOException unusable) {
             return new StartOutcome.Failed(
                     String.valueOf(unusable.getMessage()), unusable instanceof TransientStartException);
@@ -117,7 +130,7 @@ public final class TicketingServer implements AutoCloseable {
      * Opens the ports. The metrics port opens first, so that a slow start can be monitored. The observer port opens
      * before the client ports, so that its monitoring clients miss no events.
      */
-    private StartOutcome open(Clocks clocks, SecureRandom random) throws IOException {
+    private StartOutcome open(Clocks clocks, SecureRandom random, Optional<Simulation> simulation) throws IOException {
         loop().execute(() -> List.of(rowCounts(), new ConnectionLog()).forEach(loop()::watch));
         loop().keepReserve();
         loop().execute(() -> failWhenThreadEnds(Thread.currentThread()));
@@ -132,7 +145,9 @@ public final class TicketingServer implements AutoCloseable {
             }
             openListeners(new RateLimitedLog(LOG, clocks.nanoTime()), random);
             observerPort.keepHistory(
-                    HistoryLimits.of(config.settings()), welcome(serverId).build());
+                    HistoryLimits.of(config.settings()),
+                    welcome(serverId).build(),
+                    simulation.map(played -> () -> played.advance(this)));
             mode.afterPortsOpen();
         } catch (IOException failed) {
             close();

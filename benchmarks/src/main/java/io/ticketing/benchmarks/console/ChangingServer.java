@@ -1,6 +1,5 @@
 package io.ticketing.benchmarks.console;
 
-import io.ticketing.app.demo.DemoLoad;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.state.Target;
@@ -27,7 +26,7 @@ final class ChangingServer {
     private ChangingServer() {}
 
     public static void main(String[] arguments) throws Exception {
-        Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start);
+        Sandbox sandbox = new EmbeddedSandbox(MixedLoad::start);
         Target target = ((Sandbox.Start.Running) sandbox.start(true)).target();
         NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(target.client()));
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();

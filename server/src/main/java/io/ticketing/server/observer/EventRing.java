@@ -15,6 +15,7 @@ final class EventRing implements LockWatcher {
     private final int mask;
     private long lastSequence;
     private volatile long published;
+    private volatile long firstKept = 1;
 
     /** Creates a ring for this many events, which must be a power of two. */
     EventRing(int capacity) {
@@ -47,6 +48,14 @@ final class EventRing implements LockWatcher {
         published = recorded.sequence();
     }
 
+    /** Treats all events so far as overwritten, and frees their memory. Call it only on the lock table's thread. */
+    void forgetAll() {
+        firstKept = published + 1;
+        for (int slot = 0; slot < slots.length(); slot++) {
+            slots.setRelease(slot, null);
+        }
+    }
+
     int capacity() {
         return slots.length();
     }
@@ -58,7 +67,7 @@ final class EventRing implements LockWatcher {
 
     /** Returns the sequence number of the oldest event that has not been overwritten yet. */
     long oldest() {
-        return Math.max(1, published - mask);
+        return Math.max(firstKept, published - mask);
     }
 
     /** Returns the event with this sequence number, or null if it has been overwritten. */

@@ -5,6 +5,8 @@ import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.loop.AbstractLockLoop;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Records the server's history (its recent keys, events and statistics), whether or not observers are connected, and
@@ -30,6 +32,34 @@ final class HistoryService {
         lockLoop.execute(() -> lockLoop.watch(sampler.feed()));
         readAllKeys();
         sampleIfDue();
+    }
+
+    /**
+     * Plays simulated activity to its end, and takes a sample before and after each of its periods. Call it instead of
+     * {@link #start}, on the lock table's thread and before any other thread uses this object.
+     *
+     * @param advance plays the next period, and returns whether more follow
+     */
+    void recordSimulation(BooleanSupplier advance, Function<StateFeed, StateReader.Reading> read) {
+        lockLoop.watch(sampler.feed());
+        sampler.feed().activate(KeyScope.ALL);
+        sampleNow(read);
+        boolean hasMore;
+        do {
+            hasMore = advance.getAsBoolean();
+            sampleNow(read);
+        } while (hasMore);
+    }
+
+    private void sampleNow(Function<StateFeed, StateReader.Reading> read) {
+        StateReader.Reading reading;
+        do {
+            reading = read.apply(sampler.feed());
+            sampler.accept(
+                    reading.batch(),
+                    reading.figures().setHistoryMillis(ageMillis()).build(),
+                    reading.newestEvent());
+        } while (!reading.batch().complete());
     }
 
     /**

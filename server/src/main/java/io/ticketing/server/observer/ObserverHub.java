@@ -8,10 +8,14 @@ import io.ticketing.server.history.HistoryStore;
 import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.HeapEstimator;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -84,6 +88,32 @@ final class ObserverHub implements StateReader {
         service.start();
     }
 
+    /**
+     * Records simulated activity as fast as it can be played, and then keeps the history as {@link #keepHistory} does.
+     * The simulated part is sampled and written on the lock table's thread, because passing thousands of samples
+     * between three threads would take longer than the work itself. Any thread may call this method.
+     */
+    CompletableFuture<Void> keepHistoryAfter(
+            BooleanSupplier advance,
+            HistoryStore kept,
+            Executor thread,
+            Signal.Connected welcome,
+            HistoryLimits limits) {
+        AtomicReference<Executor> writing = new AtomicReference<>(Runnable::run);
+        HistoryWriter writer = new HistoryWriter(
+                kept, task -> Objects.requireNonNull(writing.get()).execute(task), welcome, names);
+        HistoryService service = new HistoryService(lockLoop, this, ring, writer, limits);
+        return CompletableFuture.runAsync(
+                        () -> {
+                            service.recordSimulation(advance, this::readNow);
+                            writing.set(thread);
+                            // Observers get these events from the history, and need not receive them twice.
+                            ring.forgetAll();
+                        },
+                        lockLoop)
+                .thenRunAsync(() -> history = Optional.of(service), observersLoop);
+    }
+
     LiveObservers live() {
         return live;
     }
@@ -129,11 +159,9 @@ final class ObserverHub implements StateReader {
     @Override
     public void read(StateFeed feed, Runnable arrived, Consumer<Reading> answer) {
         lockLoop.execute(() -> {
-            KeyChangeBatch batch = feed.take();
-            NodeFigures.Builder read =
-                    figures.read().setChanges(batch.changes()).setClock(clock());
-            long published = ring.published();
-            Runnable answering = () -> answer.accept(new Reading(batch, withObserverStatistics(read), published));
+            Reading read = readNow(feed);
+            Runnable answering = () -> answer.accept(
+                    new Reading(read.batch(), withObserverStatistics(read.figures()), read.newestEvent()));
             try {
                 observersLoop.execute(() -> {
                     arrived.run();
@@ -143,6 +171,12 @@ final class ObserverHub implements StateReader {
                 // The observer port was closed while the keys were being read, so nobody needs the answer.
             }
         });
+    }
+
+    /** Reads the next batch of changed keys. Call it only on the lock table's thread. */
+    private Reading readNow(StateFeed feed) {
+        KeyChangeBatch batch = feed.take();
+        return new Reading(batch, figures.read().setChanges(batch.changes()).setClock(clock()), ring.published());
     }
 
     private NodeFigures.Builder withObserverStatistics(NodeFigures.Builder read) {

@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
@@ -88,12 +89,19 @@ public final class ObserverPort implements AutoCloseable {
     /**
      * Starts recording the server's history, unless the observer port has not been opened or the limits give the
      * history no memory.
+     *
+     * @param simulation plays the next period of simulated activity on the lock table's thread, and returns whether
+     *     more follow. If it is present, this method returns when all periods are recorded.
      */
-    public void keepHistory(HistoryLimits limits, Welcome welcome) {
+    public void keepHistory(HistoryLimits limits, Welcome welcome, Optional<BooleanSupplier> simulation) {
         address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
             HistoryStore kept = new HistoryStore(limits);
             history = Optional.of(kept);
-            thread.execute(() -> hub.keepHistory(kept, historyThread, new Signal.Connected(own, welcome), limits));
+            Signal.Connected connected = new Signal.Connected(own, welcome);
+            simulation.ifPresentOrElse(
+                    advance -> hub.keepHistoryAfter(advance, kept, historyThread, connected, limits)
+                            .join(),
+                    () -> thread.execute(() -> hub.keepHistory(kept, historyThread, connected, limits)));
         });
     }
 

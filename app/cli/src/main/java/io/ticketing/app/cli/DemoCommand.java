@@ -22,11 +22,12 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "demo",
         description = {
-            "Start a server with a realistic load and open the console on it.",
+            "Start a server with simulated clients and open the console on it.",
+            "A single server begins with an hour of history from those clients.",
             "Without a display, the demo shows a live table in the terminal.",
             "",
             "Stories:",
-            "  everyday         A busy day with a little of everything (the default).",
+            "  everyday         A shop during a sale, with one hot key (the default).",
             "  payments         A hanging holder, a dead one and a deadlock at once.",
             "  hanging-holder   A worker hangs with a lock, and twelve others wait.",
             "  hot-key          Twenty workers queue for one key.",

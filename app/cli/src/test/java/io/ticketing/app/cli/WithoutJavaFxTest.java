@@ -3,9 +3,9 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.boot.Main;
-import io.ticketing.app.demo.DemoLoad;
+import io.ticketing.app.demo.DemoSandbox;
+import io.ticketing.app.demo.Story;
 import io.ticketing.app.intent.Sandbox;
-import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.state.Target;
 import java.io.File;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class WithoutJavaFxTest {
 
     @Test
     void commandsRunAndTheConsoleReportsWhatIsMissing() throws Exception {
-        try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
+        try (Sandbox sandbox = new DemoSandbox(Story.EVERYDAY, 0, _ -> {})) {
             Target target = ((Sandbox.Start.Running) sandbox.start(true)).target();
             String server = " --server " + target.client();
             String observer = server + " --observer " + target.observer();

@@ -23,16 +23,16 @@ final class ClientIncidents {
     static void hangingHolder(StoryRun play) throws IOException {
         String key = "payment:settle";
         for (int i = 1; i <= 12; i++) {
-            Worker billing = play.worker(2, i);
+            Worker billing = play.worker(DemoService.BILLING, i);
             play.repeat(0, 3_000, () -> billing.work(key, 120, HOUR, play.between(40, 80)));
         }
-        Worker hanging = play.worker(2, 0);
+        Worker hanging = play.worker(DemoService.BILLING, 0);
         play.after(2 * CALM_SECONDS, () -> hanging.acquire(key, 120, HOUR));
     }
 
     static void hotKey(StoryRun play) throws IOException {
         for (int i = 0; i < 20; i++) {
-            Worker checkout = play.worker(3, i);
+            Worker checkout = play.worker(DemoService.CHECKOUT, i);
             play.repeat(CALM_SECONDS, 100, () -> checkout.work("inventory:sku-4711", 60, 30, play.between(250, 350)));
         }
     }
@@ -41,7 +41,7 @@ final class ClientIncidents {
     static void leaseOverrun(StoryRun play) throws IOException {
         AtomicInteger runs = new AtomicInteger();
         for (int i = 0; i < 2; i++) {
-            Worker billing = play.worker(4, i);
+            Worker billing = play.worker(DemoService.INVOICING, i);
             play.repeat(
                     0,
                     500,
@@ -51,7 +51,7 @@ final class ClientIncidents {
 
     static void deadHolder(StoryRun play) throws IOException {
         int shards = 200;
-        Worker crashing = play.worker(5, 0);
+        Worker crashing = play.worker(DemoService.SHARD_WORKER, 0);
         play.after(0, () -> {
             for (int shard = 0; shard < shards; shard++) {
                 crashing.acquire(shardKey(shard), 5, HOUR);
@@ -60,7 +60,7 @@ final class ClientIncidents {
             crashing.close();
         });
         for (int i = 1; i <= 4; i++) {
-            Worker successor = play.worker(5, i);
+            Worker successor = play.worker(DemoService.SHARD_WORKER, i);
             play.repeat(
                     CALM_SECONDS + 2, 500, () -> successor.work(shardKey(play.between(0, shards - 1)), 10, HOUR, 500));
         }
@@ -75,7 +75,7 @@ final class ClientIncidents {
      * owner.
      */
     static void orphanedGrant(StoryRun play) throws IOException {
-        Worker fulfilment = play.worker(6, 0);
+        Worker fulfilment = play.worker(DemoService.FULFILMENT, 0);
         AtomicInteger orders = new AtomicInteger(7_000);
         play.repeat(0, 200, () -> {
             int order = orders.incrementAndGet();
@@ -89,25 +89,25 @@ final class ClientIncidents {
     static void starvation(StoryRun play) throws IOException {
         String key = "report:export";
         for (int i = 0; i < 2; i++) {
-            Worker waiting = play.worker(7, i);
+            Worker waiting = play.worker(DemoService.REPORTING, i);
             play.repeat(0, 20, () -> waiting.work(key, 30, 10, 1_000));
         }
         for (int i = 2; i < 5; i++) {
-            Worker polling = play.worker(7, i);
+            Worker polling = play.worker(DemoService.REPORTING, i);
             play.repeat(CALM_SECONDS, 100, () -> polling.work(key, 0, 10, 1_000));
         }
     }
 
     static void leak(StoryRun play) throws IOException {
-        Worker forgetful = play.worker(8, 0);
+        Worker forgetful = play.worker(DemoService.ORDER_API, 0);
         AtomicInteger orders = new AtomicInteger(100_000);
         play.repeat(0, 65, () -> forgetful.acquire("order:" + orders.incrementAndGet(), 5, HOUR));
     }
 
     static void deadlock(StoryRun play) throws IOException {
         CountDownLatch bothHold = new CountDownLatch(2);
-        Worker one = play.worker(9, 0);
-        Worker other = play.worker(9, 1);
+        Worker one = play.worker(DemoService.TRANSFERS, 0);
+        Worker other = play.worker(DemoService.TRANSFERS, 1);
         play.after(CALM_SECONDS, () -> transfer(one, "account:alice", "account:bob", bothHold));
         play.after(CALM_SECONDS, () -> transfer(other, "account:bob", "account:alice", bothHold));
     }
@@ -126,7 +126,7 @@ final class ClientIncidents {
     /** Makes 100 threads compete for one key, although the demo's server allows only 64 waiters for a key. */
     static void capacity(StoryRun play) throws IOException {
         for (int i = 0; i < 4; i++) {
-            Worker mailer = play.worker(10, i);
+            Worker mailer = play.worker(DemoService.MAILER, i);
             for (int thread = 0; thread < 25; thread++) {
                 play.repeat(CALM_SECONDS, 300, () -> mailer.work("mail:send", 60, 30, play.between(30, 70)));
             }
@@ -138,7 +138,7 @@ final class ClientIncidents {
      * {@code expiries>10/min}.
      */
     static void threshold(StoryRun play) throws IOException {
-        Worker notifier = play.worker(12, 0);
+        Worker notifier = play.worker(DemoService.NOTIFIER, 0);
         play.repeat(0, 500, () -> notifier.acquire("notified:user-" + play.between(1, 100_000), 0, 2));
     }
 }

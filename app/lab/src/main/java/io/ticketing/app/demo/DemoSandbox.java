@@ -39,7 +39,9 @@ public final class DemoSandbox implements Sandbox {
             endStory();
             return embedded.start(false);
         }
-        Start started = story.needsCluster() ? embedded.startCluster(NODES) : embedded.start(false);
+        Start started = story.needsCluster()
+                ? embedded.startCluster(NODES)
+                : embedded.startSimulated(ShopLoad.HISTORY, story::beginShop);
         return started instanceof Start.Running(Target target) ? play(target) : started;
     }
 

@@ -12,7 +12,7 @@ final class ServiceIncidents {
     private ServiceIncidents() {}
 
     static void restart(StoryRun play) throws IOException {
-        Worker importer = play.worker(11, 0);
+        Worker importer = play.worker(DemoService.IMPORTER, 0);
         play.after(0, () -> {
             for (int batch = 1; batch <= 120; batch++) {
                 importer.acquire("import:batch-" + batch, 5, 3_600);

@@ -1,5 +1,6 @@
 package io.ticketing.app.demo;
 
+import io.ticketing.app.sandbox.SimulatedClients;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -10,23 +11,23 @@ import java.util.Optional;
  * diagnosis reports under the same name.
  */
 public enum Story {
-    EVERYDAY(Backend.SERVER, play -> play.closeLater(DemoLoad.start(play.server()))),
+    EVERYDAY(Backend.SERVER, _ -> {}),
     PAYMENTS(Backend.SERVER, play -> play.closeLater(new PaymentsStory(play.server()).playInRealTime())),
-    HANGING_HOLDER(Backend.SERVER_WITH_SHOP, ClientIncidents::hangingHolder),
-    HOT_KEY(Backend.SERVER_WITH_SHOP, ClientIncidents::hotKey),
-    LEASE_OVERRUN(Backend.SERVER_WITH_SHOP, ClientIncidents::leaseOverrun),
-    DEAD_HOLDER(Backend.SERVER_WITH_SHOP, ClientIncidents::deadHolder),
-    ORPHANED_GRANT(Backend.SERVER_WITH_SHOP, ClientIncidents::orphanedGrant),
-    STARVATION(Backend.SERVER_WITH_SHOP, ClientIncidents::starvation),
-    LEAK(Backend.SERVER_WITH_SHOP, ClientIncidents::leak),
-    DEADLOCK(Backend.SERVER_WITH_SHOP, ClientIncidents::deadlock),
-    CAPACITY(Backend.SERVER_WITH_SHOP, ClientIncidents::capacity),
-    RESTART(Backend.SERVER_WITH_SHOP, ServiceIncidents::restart),
+    HANGING_HOLDER(Backend.SERVER, ClientIncidents::hangingHolder),
+    HOT_KEY(Backend.SERVER, ClientIncidents::hotKey),
+    LEASE_OVERRUN(Backend.SERVER, ClientIncidents::leaseOverrun),
+    DEAD_HOLDER(Backend.SERVER, ClientIncidents::deadHolder),
+    ORPHANED_GRANT(Backend.SERVER, ClientIncidents::orphanedGrant),
+    STARVATION(Backend.SERVER, ClientIncidents::starvation),
+    LEAK(Backend.SERVER, ClientIncidents::leak),
+    DEADLOCK(Backend.SERVER, ClientIncidents::deadlock),
+    CAPACITY(Backend.SERVER, ClientIncidents::capacity),
+    RESTART(Backend.SERVER, ServiceIncidents::restart),
     NO_LEADER(Backend.CLUSTER, ServiceIncidents::noLeader),
     NODE_DOWN(Backend.CLUSTER, ServiceIncidents::nodeDown),
     REPLICAS_DIFFER(Backend.RECORDING, _ -> {}),
-    UNREACHABLE(Backend.SERVER_WITH_SHOP, ServiceIncidents::unreachable),
-    THRESHOLD(Backend.SERVER_WITH_SHOP, ClientIncidents::threshold);
+    UNREACHABLE(Backend.SERVER, ServiceIncidents::unreachable),
+    THRESHOLD(Backend.SERVER, ClientIncidents::threshold);
 
     private final Backend backend;
 
@@ -35,10 +36,8 @@ public enum Story {
 
     /** The kind of lock service that a demo script runs against. */
     enum Backend {
-        /** The embedded server. */
+        /** The embedded server, with an hour of history and background traffic from {@link ShopLoad}. */
         SERVER,
-        /** The embedded server, with light, healthy lock traffic in the background ({@link BackgroundShopLoad}). */
-        SERVER_WITH_SHOP,
         /** A local cluster of three processes, which generates its own light lock traffic. */
         CLUSTER,
         /** No server runs. The demo replays a bundled recording ({@link DemoRecording}). */
@@ -77,10 +76,16 @@ public enum Story {
         return backend == Backend.RECORDING;
     }
 
-    void begin(StoryRun play) throws IOException {
-        if (backend == Backend.SERVER_WITH_SHOP) {
-            BackgroundShopLoad.open(play);
+    /** Starts the simulated shop, which has no trouble of its own while a script causes an incident. */
+    void beginShop(SimulatedClients clients) {
+        if (this == EVERYDAY) {
+            ShopLoad.busy(clients);
+        } else {
+            ShopLoad.calm(clients);
         }
+    }
+
+    void begin(StoryRun play) throws IOException {
         script.begin(play);
     }
 }

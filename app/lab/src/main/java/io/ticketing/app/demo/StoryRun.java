@@ -68,9 +68,9 @@ final class StoryRun implements AutoCloseable {
         return part;
     }
 
-    /** Creates a client whose source address is {@code 127.0.team.(10 + number)}. */
-    Worker worker(int team, int number) throws IOException {
-        return closeLater(new Worker(server, "127.0." + team + "." + (10 + number)));
+    /** Creates a client on one of the service's machines, which are numbered from 0. */
+    Worker worker(DemoService service, int number) throws IOException {
+        return closeLater(new Worker(server, service.host(number)));
     }
 
     /** Returns a random number between the two bounds, both inclusive. */

@@ -8,6 +8,7 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.Simulation;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
@@ -16,9 +17,11 @@ import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ public final class EmbeddedSandbox implements Sandbox {
     private final Consumer<String> announce;
     private @Nullable TicketingServer server;
     private @Nullable AutoCloseable running;
+    private @Nullable Consumer<SimulatedClients> script;
 
     /**
      * Creates a sandbox that will listen on free ports.
@@ -65,10 +69,57 @@ public final class EmbeddedSandbox implements Sandbox {
 
     @Override
     public synchronized Start start(boolean withLoad) {
-        if (server != null) {
-            return runningAt(server, withLoad);
+        return server != null ? runningAt(server, withLoad) : launch(TicketingServer::start, withLoad);
+    }
+
+    /**
+     * Starts the server with simulated clients in place of the load, unless such clients already run. A new server
+     * starts in the past, and has recorded what the clients did since then. A server that is already running keeps its
+     * locks, and gets no such history. {@code start(false)} stops the clients.
+     *
+     * @param history how long ago a new server starts
+     * @param script connects the clients and schedules their first requests
+     */
+    public synchronized Start startSimulated(Duration history, Consumer<SimulatedClients> script) {
+        this.script = script;
+        if (server == null) {
+            return launch(config -> startInThePast(config, history, script), true);
         }
-        return switch (listen()) {
+        if (running == null) {
+            running = simulate(server, script);
+        }
+        return runningAt(server, true);
+    }
+
+    private StartOutcome startInThePast(ServerConfig config, Duration history, Consumer<SimulatedClients> script) {
+        FastClocks clocks = new FastClocks(history);
+        AtomicReference<@Nullable SimulatedClients> begun = new AtomicReference<>();
+        Simulation simulation = starting -> {
+            SimulatedClients clients = begun.get();
+            if (clients == null) {
+                clients = new SimulatedClients(starting, history);
+                begun.set(clients);
+                script.accept(clients);
+            }
+            return clients.advance(clocks);
+        };
+        StartOutcome outcome = TicketingServer.startAfter(simulation, config, clocks.clocks());
+        SimulatedClients clients = begun.get();
+        running = clients == null ? null : clients::close;
+        return outcome;
+    }
+
+    private static AutoCloseable simulate(TicketingServer server, Consumer<SimulatedClients> script) {
+        SimulatedClients clients = new SimulatedClients(server, Duration.ZERO);
+        server.loop().execute(() -> {
+            clients.runInRealTime();
+            script.accept(clients);
+        });
+        return clients::close;
+    }
+
+    private Start launch(Function<ServerConfig, StartOutcome> starter, boolean withLoad) {
+        return switch (listen(starter)) {
             case StartOutcome.Started(TicketingServer started) -> {
                 server = started;
                 Start.Running there = runningAt(started, withLoad);
@@ -82,7 +133,8 @@ public final class EmbeddedSandbox implements Sandbox {
     }
 
     /**
-     * Stops the running server and starts another on the same ports. The new one has no locks.
+     * Stops the running server and starts another on the same ports. The new one has no locks. Simulated clients
+     * start afresh.
      *
      * @throws IOException if another program has taken a port in between; no server runs then
      */
@@ -90,30 +142,43 @@ public final class EmbeddedSandbox implements Sandbox {
         TicketingServer old = Objects.requireNonNull(server, "The sandbox is not running.");
         List<Listener> listeners = old.addresses();
         HostPort observer = old.observerAddress().orElseThrow();
+        Consumer<SimulatedClients> simulated = script;
+        if (simulated != null) {
+            closeQuietly(running);
+            running = null;
+        }
         old.close();
         server = null;
         server = switch (listen(
-                listeners.getFirst().address(), listeners.getLast().address(), observer)) {
+                TicketingServer::start,
+                listeners.getFirst().address(),
+                listeners.getLast().address(),
+                observer)) {
             case StartOutcome.Started(TicketingServer started) -> started;
             case StartOutcome.Failed(String problem, boolean _) -> throw new IOException(problem);
         };
+        if (simulated != null) {
+            running = simulate(server, simulated);
+        }
     }
 
-    private StartOutcome listen() {
+    private StartOutcome listen(Function<ServerConfig, StartOutcome> starter) {
         HostPort observer = wanted.observerByConvention();
         if (!wanted.equals(FREE) && !isListening(wanted) && !isListening(observer)) {
             HostPort next = wanted.withPort(wanted.port() + 1);
-            if (listen(wanted, isListening(next) ? FREE : next, observer) instanceof StartOutcome.Started started) {
+            if (listen(starter, wanted, isListening(next) ? FREE : next, observer)
+                    instanceof StartOutcome.Started started) {
                 return started;
             }
         }
-        return listen(FREE, FREE, FREE);
+        return listen(starter, FREE, FREE, FREE);
     }
 
-    private static StartOutcome listen(HostPort wire03, HostPort wire04, HostPort observer) {
+    private static StartOutcome listen(
+            Function<ServerConfig, StartOutcome> starter, HostPort wire03, HostPort wire04, HostPort observer) {
         List<Listener> listeners =
                 List.of(new Listener(WireVersion.V0_3, wire03), new Listener(WireVersion.V0_4, wire04));
-        return TicketingServer.start(new ServerConfig(listeners, Optional.of(observer), LIMITS, ClientToken.NONE));
+        return starter.apply(new ServerConfig(listeners, Optional.of(observer), LIMITS, ClientToken.NONE));
     }
 
     /**
@@ -145,6 +210,7 @@ public final class EmbeddedSandbox implements Sandbox {
         if (!withLoad) {
             closeQuietly(running);
             running = null;
+            script = null;
         } else if (running == null) {
             running = load.apply(client);
         }

@@ -10,6 +10,7 @@ import java.util.Optional;
 public final class ServerNames implements NameLookup {
     private final ReverseDnsCache reverse;
     private volatile NameTable table = NameTable.EMPTY;
+    private volatile NameTable builtIn = NameTable.EMPTY;
     private volatile boolean isLookupAllowed;
 
     /**
@@ -26,6 +27,20 @@ public final class ServerNames implements NameLookup {
         table = next;
     }
 
+    /** Sets the names that apply while the user has set none, such as those of the demo's clients. */
+    public void useBuiltIn(NameTable names) {
+        builtIn = names;
+    }
+
+    public NameTable builtIn() {
+        return builtIn;
+    }
+
+    private NameTable current() {
+        NameTable own = table;
+        return own.isEmpty() ? builtIn : own;
+    }
+
     /** Sets whether client addresses may be sent to a DNS server for reverse lookups. */
     public void allowLookup(boolean isAllowed) {
         isLookupAllowed = isAllowed;
@@ -33,12 +48,12 @@ public final class ServerNames implements NameLookup {
 
     @Override
     public Optional<Service> ofKey(String key) {
-        return table.ofKey(key);
+        return current().ofKey(key);
     }
 
     @Override
     public Optional<Service> ofAddress(String address) {
-        return table.ofAddress(address);
+        return current().ofAddress(address);
     }
 
     @Override
@@ -48,11 +63,11 @@ public final class ServerNames implements NameLookup {
 
     @Override
     public List<String> prefixes() {
-        return table.prefixes();
+        return current().prefixes();
     }
 
     @Override
     public boolean isEmpty() {
-        return table.isEmpty() && !isLookupAllowed;
+        return current().isEmpty() && !isLookupAllowed;
     }
 }

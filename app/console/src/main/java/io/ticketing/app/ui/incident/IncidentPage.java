@@ -53,17 +53,19 @@ import java.util.stream.Stream;
 final class IncidentPage {
     private static final String STYLE =
             """
-            body { font: 15px/1.5 system-ui, sans-serif; color: var(--TEXT); background: var(--SURFACE);
+            body { font: 15px/1.5 "IBM Plex Sans", system-ui, sans-serif; font-variant-numeric: tabular-nums;
+                   color: var(--TEXT); background: var(--SURFACE);
                    max-width: 76rem; margin: 2rem auto; padding: 0 1.5rem; overflow-wrap: anywhere }
             header, article { --tone: var(--MUTED) } header p, article p { margin: .2rem 0 } header { margin-bottom: 1rem }
             article { display: flex; flex-wrap: wrap; gap: .5rem 1.5rem; margin: .6rem 0; padding: .7rem 1rem; break-inside: avoid;
-              border: 1px solid var(--LINE); border-left: 5px solid var(--tone); border-radius: 6px }
+              border: 1px solid var(--LINE); border-left: 4px solid var(--tone); border-radius: 6px }
             article > div { flex: 3 1 26rem } article figure { flex: 1 1 18rem; max-width: 24rem } article figcaption { font-weight: 400 }
             h3 { font-size: 1.05rem; margin: 0 } h3 small { font-weight: 400; margin-left: .6rem } h1, h3 span { color: var(--tone) }
             .CRITICAL { --tone: var(--ALARM) } .WARNING { --tone: var(--WAITING) } .NOTICE { --tone: var(--ACCENT) } .CALM { --tone: var(--HELD) }
             h1 { font-size: 1.5rem; line-height: 1.3; margin: 0 0 .5rem } h2 { font-size: 1.15rem; margin: 2rem 0 .5rem }
             a { color: var(--ACCENT) } small, th { color: var(--MUTED) } summary { cursor: pointer }
             .charts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(28rem, 100%), 1fr)); gap: 1rem; margin-top: 1.5rem }
+            .charts figure { padding: .5rem .75rem; border: 1px solid var(--LINE); border-radius: 6px }
             figure { margin: 0 } figcaption { font-weight: 600 } svg { width: 100%; height: auto }
             rect { shape-rendering: crispEdges }
             details details, details ul { margin: 0 0 0 .3rem; padding-left: 1.3rem; border-left: 1px solid var(--LINE); list-style: none }

@@ -1,9 +1,11 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.demo.DemoService;
 import io.ticketing.app.desktop.DesktopNotifier;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
@@ -186,6 +188,9 @@ public final class ConsoleWindow extends BorderPane {
         state = frame.state();
         boolean isChosenNow = server.moveTo(state.target());
         names.moveTo(state.target());
+        if (!services.isReplay()) {
+            services.names().useBuiltIn(state.sandbox() ? DemoService.names() : NameTable.EMPTY);
+        }
         views.accept(frame);
         topBar.accept(state);
         if (!services.isReplay()) {
@@ -278,6 +283,7 @@ public final class ConsoleWindow extends BorderPane {
 
     /** Opens the view that is open in the other window, if this window has it, and selects the same key. */
     public void copyViewAndSelection(ConsoleWindow other) {
+        services.names().useBuiltIn(other.services.names().builtIn());
         keys().selectedKeyProperty().set(other.keys().selectedKeyProperty().get());
         open(other.views.openId());
     }

@@ -1,4 +1,4 @@
-package io.ticketing.app.demo;
+package io.ticketing.benchmarks.console;
 
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
  * lock, and fill a queue to its limit. The number of clients and requests is bounded, and a fixed seed makes their
  * choices repeatable.
  */
-public final class DemoLoad implements AutoCloseable {
+final class MixedLoad implements AutoCloseable {
     private static final long SEED = 20_261_201L;
 
     private final List<NettyTicketingClient> clients = new ArrayList<>();
@@ -30,26 +30,26 @@ public final class DemoLoad implements AutoCloseable {
     private final HostPort server;
     private final Random seeds = new Random(SEED);
 
-    private DemoLoad(HostPort server) {
+    private MixedLoad(HostPort server) {
         this.server = server;
     }
 
     /** Starts the load against the server at this address. Close the result to stop the load. */
-    public static DemoLoad start(HostPort server) {
-        DemoLoad load = new DemoLoad(server);
+    static MixedLoad start(HostPort server) {
+        MixedLoad load = new MixedLoad(server);
         load.begin();
         return load;
     }
 
     private void begin() {
         for (int i = 0; i < 6; i++) {
-            run(open(), DemoKeys.HOT, WorkerTiming.HASTY, 3);
+            run(open(), MixedLoadKeys.HOT, WorkerTiming.HASTY, 3);
         }
         for (int i = 0; i < 4; i++) {
-            run(open(), DemoKeys.ALL, WorkerTiming.STEADY, 2);
+            run(open(), MixedLoadKeys.ALL, WorkerTiming.STEADY, 2);
         }
-        run(open(), DemoKeys.SLOW, WorkerTiming.SLOW, 2);
-        run(open(), List.of(DemoKeys.CROWDED), WorkerTiming.CROWD, 72);
+        run(open(), MixedLoadKeys.SLOW, WorkerTiming.SLOW, 2);
+        run(open(), List.of(MixedLoadKeys.CROWDED), WorkerTiming.CROWD, 72);
         Random random = new Random(seeds.nextLong());
         repeat(() -> crashWhileHolding(random));
     }
@@ -98,7 +98,7 @@ public final class DemoLoad implements AutoCloseable {
 
     /** Acquires a key and disconnects without releasing it, so that its lease expires. */
     private int crashWhileHolding(Random random) throws InterruptedException {
-        KeySet key = oneOf(DemoKeys.ABANDONED, random);
+        KeySet key = oneOf(MixedLoadKeys.ABANDONED, random);
         try (TicketingClient client = NettyTicketingClient.open(ClientOptions.to(server))) {
             var _ = client.acquire(new AcquireRequest(key, 20, random.nextInt(6, 14), random.nextLong()))
                     .join();

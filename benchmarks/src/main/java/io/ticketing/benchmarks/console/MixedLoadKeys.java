@@ -1,9 +1,9 @@
-package io.ticketing.app.demo;
+package io.ticketing.benchmarks.console;
 
 import java.util.List;
 
-/** The keys that {@link DemoLoad} uses. */
-final class DemoKeys {
+/** The keys that {@link MixedLoad} uses. */
+final class MixedLoadKeys {
     /** The keys with heavy contention. */
     static final List<String> HOT = List.of("order:2026-1042", "stock:A", "payment:77", "주문-1042");
     /** The keys that are held for a long time. */
@@ -26,5 +26,5 @@ final class DemoKeys {
             "🎫-tickets",
             "주문-1042");
 
-    private DemoKeys() {}
+    private MixedLoadKeys() {}
 }

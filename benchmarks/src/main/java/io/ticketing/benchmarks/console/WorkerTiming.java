@@ -1,9 +1,9 @@
-package io.ticketing.app.demo;
+package io.ticketing.benchmarks.console;
 
 import java.util.Random;
 
 /**
- * The ranges from which a worker of {@link DemoLoad} picks its random waits, holds and pauses.
+ * The ranges from which a worker of {@link MixedLoad} picks its random waits, holds and pauses.
  *
  * @param waitSeconds the longest wait that the worker requests
  */
