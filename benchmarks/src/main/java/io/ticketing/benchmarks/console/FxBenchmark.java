@@ -125,11 +125,10 @@ public final class FxBenchmark extends Application {
                                 FxBridge::later),
                         Optional.empty())));
         Scene scene = new Scene(window, 1280, 800);
-        FxBridge bridge = new FxBridge(store);
-        bridge.addView(window::accept);
         Ticker ticker = new Ticker(System::nanoTime);
-        ticker.onTick(window::tick);
-        ticker.start();
+        FxBridge bridge = new FxBridge(store, ticker);
+        bridge.addView(window::accept);
+        window.refreshWith(ticker);
         scene.addPostLayoutPulseListener(this::pulseDone);
         new AnimationTimer() {
             @Override

@@ -12,6 +12,7 @@ import io.ticketing.app.drill.DrillResults;
 import io.ticketing.app.drill.DrillRunner;
 import io.ticketing.app.drill.Drills;
 import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.history.Backfill;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
@@ -48,13 +49,13 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import javafx.animation.PauseTransition;
 import javafx.application.Application;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
-import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -200,9 +201,10 @@ public final class ConsoleApp extends Application {
                 Objects.requireNonNull(audit),
                 archive,
                 new WindowMode.LiveMode(recordings, Optional.of(history))));
-        bridge = new FxBridge(store);
+        Ticker ticker = new Ticker(nanoTime);
+        bridge = new FxBridge(store, ticker);
         bridge.addView(window::accept);
-        ConsoleStage.setUp(stage, "Ticketing Console", window, nanoTime);
+        ConsoleStage.setUp(stage, "Ticketing Console", window, ticker);
         window.restoreBounds(stage);
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
         stage.setOnHidden(_ -> ConsoleStage.closeOthers(stage));
@@ -249,9 +251,9 @@ public final class ConsoleApp extends Application {
     private void scheduleClose(Stage stage) {
         String seconds = named().get("seconds");
         if (seconds != null) {
-            PauseTransition time = new PauseTransition(Duration.seconds(Double.parseDouble(seconds)));
-            time.setOnFinished(_ -> stage.close());
-            time.play();
+            long millis = Math.round(1_000 * Double.parseDouble(seconds));
+            CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, FxBridge::later)
+                    .execute(stage::close);
         }
     }
 

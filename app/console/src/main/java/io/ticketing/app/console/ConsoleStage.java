@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.function.LongSupplier;
 import javafx.scene.Scene;
 import javafx.scene.image.Image;
 import javafx.stage.PopupWindow;
@@ -24,13 +23,11 @@ final class ConsoleStage {
     /**
      * Puts the window on a stage that is not shown yet.
      *
-     * @param shownTime the clock that drives the window's countdowns while it is open
+     * @param ticker refreshes the window until the stage is closed
      */
-    static void setUp(Stage stage, String title, ConsoleWindow window, LongSupplier shownTime) {
+    static void setUp(Stage stage, String title, ConsoleWindow window, Ticker ticker) {
         Scene scene = new Scene(window, 1280, 800);
-        Ticker ticker = new Ticker(shownTime);
-        ticker.onTick(window::tick);
-        ticker.start();
+        window.refreshWith(ticker);
         stage.setScene(scene);
         stage.setTitle(title);
         ICON_SIZES.forEach(size -> addIcon(stage, size));

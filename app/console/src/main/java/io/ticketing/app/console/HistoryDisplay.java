@@ -57,8 +57,7 @@ public final class HistoryDisplay implements HistoryViewModel.Display {
         window.copyViewAndSelection(shown());
         key.ifPresent(window::show);
         Ticker ticker = new Ticker(replay::nowNanos);
-        ticker.onTick(window::tick);
-        ticker.start();
+
         closeHistory.run();
         closeHistory = () -> {
             ticker.stop();
@@ -68,6 +67,7 @@ public final class HistoryDisplay implements HistoryViewModel.Display {
         liveScene = Objects.requireNonNullElse(liveScene, stage.getScene());
         shown().closeDialogs();
         put(new Scene(window, stage.getScene().getWidth(), stage.getScene().getHeight()));
+        window.refreshWith(ticker);
         window.shownIn(stage);
         replay.start(new SteppedBridge(replay.store(), frame -> window.accept(frame.withTarget(target)))::show);
     }

@@ -5,6 +5,7 @@ import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.drill.Drills;
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.fx.SteppedBridge;
+import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.names.ReverseDnsCache;
 import io.ticketing.app.names.ServerNames;
@@ -49,7 +50,8 @@ public record ReplayWindowFactory(
         ComparisonViewModel comparison = comparisonOf(replay);
         ConsoleWindow window = window(replay, comparison, Optional.empty());
         Stage stage = new Stage();
-        ConsoleStage.setUp(stage, String.valueOf(replay.metadata().file().getFileName()), window, replay::nowNanos);
+        ConsoleStage.setUp(
+                stage, String.valueOf(replay.metadata().file().getFileName()), window, new Ticker(replay::nowNanos));
         stage.setOnHidden(_ -> {
             comparison.close();
             replay.close();

@@ -4,33 +4,39 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Store;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javafx.application.Platform;
 
 /**
- * The only path from the thread that updates the console's state to the JavaFX thread. At most one delivery is pending
- * at a time, and it carries all changes collected until it runs.
- *
- * <p>After a quiet period a delivery runs at once. Further deliveries are throttled to the rate of the {@link Ticker},
- * because a server with thousands of events per second would otherwise cause the tables to be redrawn in every pulse.
+ * The only path from the thread that updates the console's state to the JavaFX thread. The changes are collected, and
+ * delivered as one frame with the next tick of the window's {@link Ticker}, so that a busy server causes no more pulses
+ * than a silent one. Changes that the user waits for, such as a new connection, speed up the ticks.
  */
 public final class FxBridge implements AutoCloseable {
     private static final int MAX_EVENTS = 20_000;
 
+    /** With this many events waiting, a frame is delivered without a tick, so that a slow ticker loses no events. */
+    private static final int MANY_EVENTS = MAX_EVENTS / 4;
+
     private final FrameCollector collector = new FrameCollector(MAX_EVENTS);
-    private final AtomicBoolean deliveryPending = new AtomicBoolean();
+    private final AtomicBoolean hasChanges = new AtomicBoolean();
+    private final AtomicInteger waitingEvents = new AtomicInteger();
     private final List<Consumer<Frame>> views = new CopyOnWriteArrayList<>();
+    private final Ticker ticker;
     private final Store.Subscription subscription;
-    private volatile long deliveredNanos = System.nanoTime() - Ticker.INTERVAL_NANOS;
+    private volatile ConsoleState previous;
 
     /** Creates a bridge that listens to state changes until the bridge is closed. Call it on the JavaFX thread. */
-    public FxBridge(Store store) {
+    public FxBridge(Store store, Ticker ticker) {
+        this.ticker = ticker;
+        this.previous = store.state();
         this.subscription = store.listen(this::onStep);
         collector.add(store.state(), Changes.NONE);
+        ticker.onTick(_ -> deliver());
+        ticker.onHiddenTick(_ -> deliver());
     }
 
     /**
@@ -43,11 +49,19 @@ public final class FxBridge implements AutoCloseable {
 
     private void onStep(ConsoleState state, Changes changes) {
         collector.add(state, changes);
-        if (deliveryPending.compareAndSet(false, true)) {
-            long earlyNanos = deliveredNanos + Ticker.INTERVAL_NANOS - System.nanoTime();
-            CompletableFuture.delayedExecutor(earlyNanos, TimeUnit.NANOSECONDS, Platform::runLater)
-                    .execute(this::deliver);
+        hasChanges.set(true);
+        int before = waitingEvents.getAndAdd(changes.events().size());
+        if (before < MANY_EVENTS && before + changes.events().size() >= MANY_EVENTS) {
+            later(this::deliver);
         }
+        if (changes.replaceAll() || isAwaited(previous, state)) {
+            later(() -> ticker.hurry(TickPace.AFTER_INPUT_NANOS));
+        }
+        previous = state;
+    }
+
+    private static boolean isAwaited(ConsoleState before, ConsoleState after) {
+        return !before.target().equals(after.target()) || !before.requests().equals(after.requests());
     }
 
     /** Runs a task on the JavaFX thread, typically to deliver a worker's result. Any thread may call it. */
@@ -56,10 +70,11 @@ public final class FxBridge implements AutoCloseable {
     }
 
     private void deliver() {
-        deliveredNanos = System.nanoTime();
-        deliveryPending.set(false);
-        Frame frame = collector.take();
-        views.forEach(view -> view.accept(frame));
+        if (hasChanges.getAndSet(false)) {
+            waitingEvents.set(0);
+            Frame frame = collector.take();
+            views.forEach(view -> view.accept(frame));
+        }
     }
 
     /** Stops the deliveries. No view receives changes afterwards, even if a delivery is already pending. */

@@ -2,38 +2,120 @@ package io.ticketing.app.fx;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import javafx.animation.AnimationTimer;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.input.InputEvent;
+import javafx.stage.Stage;
 
 /**
- * Drives countdowns by calling its listeners with the local monotonic time about twenty times per second. The calls run
- * on the JavaFX thread as part of a pulse. That rate is enough, because the bar of a 30-second lease moves by less than
- * a pixel between two calls.
+ * Calls a window's listeners periodically on the JavaFX thread, as often as {@link TickPace} asks. Unlike an
+ * {@code AnimationTimer}, it requests no pulse, so JavaFX lays out and renders only if a listener has changed
+ * something. Use it only on the JavaFX thread.
  */
-public final class Ticker extends AnimationTimer {
-    static final long INTERVAL_NANOS = 50_000_000L;
+public final class Ticker {
+    private final LongSupplier shownNanos;
+    private final TickPace pace = new TickPace(System.nanoTime());
+    private final List<LongConsumer> whileHidden = new ArrayList<>();
+    private final List<LongConsumer> whileOnScreen = new ArrayList<>();
 
-    private final LongSupplier nanoTime;
-    private final List<LongConsumer> listeners = new ArrayList<>();
-    private long lastNanos;
+    private boolean isRunning;
+    private long tickedNanos = System.nanoTime() - TickPace.HIDDEN_NANOS;
+    private long dueNanos;
 
-    public Ticker(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
+    /** Identifies the newest scheduled tick. Earlier ones do nothing when their time comes. */
+    private long scheduled;
+
+    /**
+     * Creates a stopped ticker.
+     *
+     * @param shownNanos the clock whose time the listeners receive
+     */
+    public Ticker(LongSupplier shownNanos) {
+        this.shownNanos = shownNanos;
     }
 
-    /** Adds a listener. Call it on the JavaFX thread. */
-    public void onTick(LongConsumer listener) {
-        listeners.add(listener);
-    }
-
-    @Override
-    public void handle(long pulseNanos) {
-        if (pulseNanos - lastNanos < INTERVAL_NANOS) {
-            return;
+    /**
+     * Asks for the highest rate of ticks for a moment, because the node shows something that moves, such as a
+     * countdown. Call it in every tick for as long as the movement lasts. It does nothing for a node outside a scene.
+     */
+    public static void keepSmooth(Node moving) {
+        Scene scene = moving.getScene();
+        if (scene != null && scene.getProperties().get(Ticker.class) instanceof Ticker ticker) {
+            ticker.hurry(TickPace.AFTER_MOVEMENT_NANOS);
         }
-        lastNanos = pulseNanos;
-        long now = nanoTime.getAsLong();
-        listeners.forEach(listener -> listener.accept(now));
+    }
+
+    /** Adapts the rate to the scene: to whether it is on the screen, to its moving parts and to the user's input. */
+    public void follow(Scene scene) {
+        scene.getProperties().put(Ticker.class, this);
+        scene.addEventFilter(InputEvent.ANY, _ -> hurry(TickPace.AFTER_INPUT_NANOS));
+        scene.widthProperty().addListener((_, _, _) -> hurry(TickPace.AFTER_INPUT_NANOS));
+        scene.heightProperty().addListener((_, _, _) -> hurry(TickPace.AFTER_INPUT_NANOS));
+        scene.windowProperty()
+                .flatMap(window -> window instanceof Stage stage
+                        ? stage.showingProperty().and(stage.iconifiedProperty().not())
+                        : window.showingProperty())
+                .orElse(false)
+                .subscribe(isOnScreen -> {
+                    pace.setOnScreen(isOnScreen);
+                    hurry(TickPace.AFTER_INPUT_NANOS);
+                });
+    }
+
+    /** Adds a listener that is called while the scene is on the screen, after the listeners added before it. */
+    public void onTick(LongConsumer listener) {
+        whileOnScreen.add(listener);
+    }
+
+    /** Adds a listener that is called while the scene is off the screen, as in a minimised window. */
+    public void onHiddenTick(LongConsumer listener) {
+        whileHidden.add(listener);
+    }
+
+    public void start() {
+        isRunning = true;
+        schedule();
+    }
+
+    public void stop() {
+        isRunning = false;
+        scheduled++;
+    }
+
+    /** Runs at the highest rate for the given time, unless the scene is off the screen. */
+    void hurry(long forNanos) {
+        long now = System.nanoTime();
+        pace.hurryUntil(now + forNanos);
+        if (isRunning && tickedNanos + pace.intervalNanos(now) - dueNanos < 0) {
+            schedule();
+        }
+    }
+
+    private void schedule() {
+        long now = System.nanoTime();
+        long mine = ++scheduled;
+        dueNanos = tickedNanos + pace.intervalNanos(now);
+        CompletableFuture.delayedExecutor(dueNanos - now, TimeUnit.NANOSECONDS, FxBridge::later)
+                .execute(() -> {
+                    if (mine == scheduled) {
+                        tick();
+                    }
+                });
+    }
+
+    private void tick() {
+        tickedNanos = System.nanoTime();
+        try {
+            (pace.isOnScreen() ? whileOnScreen : whileHidden)
+                    .forEach(listener -> listener.accept(shownNanos.getAsLong()));
+        } finally {
+            if (isRunning) {
+                schedule();
+            }
+        }
     }
 }

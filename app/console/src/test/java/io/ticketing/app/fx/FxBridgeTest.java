@@ -12,7 +12,11 @@ import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.util.WaitForAsyncUtils;
@@ -24,12 +28,42 @@ class FxBridgeTest {
 
     private final AtomicLong frames = new AtomicLong();
     private final AtomicLong events = new AtomicLong();
+    private final Ticker ticker = new Ticker(System::nanoTime);
+
+    @BeforeEach
+    void startTicker() {
+        UiRobot.onFx(Executors.callable(ticker::start));
+    }
+
+    @AfterEach
+    void stopTicker() {
+        UiRobot.onFx(Executors.callable(ticker::stop));
+    }
+
+    @Test
+    void manyEventsAreDeliveredWithoutWaitingForATick() {
+        stopTicker();
+        try (Store store = new Store(System::nanoTime);
+                FxBridge bridge = UiRobot.onFx(() -> new FxBridge(store, ticker))) {
+            bridge.addView(this::count);
+            store.dispatch(new Action.TargetChosen(TARGET, false));
+            store.dispatch(new Action.Observed(
+                    TARGET,
+                    new Signal.Events(
+                            LongStream.rangeClosed(1, STEPS)
+                                    .mapToObj(sent -> Observed.granted(sent, "k", sent))
+                                    .toList(),
+                            0)));
+
+            await().until(() -> events.get() == STEPS);
+        }
+    }
 
     @Test
     void aFloodOfStepsIsBatchedIntoOneFramePerTickWithoutLosingEvents() throws Exception {
         try (Store store = new Store(System::nanoTime);
-                FxBridge bridge =
-                        WaitForAsyncUtils.asyncFx(() -> new FxBridge(store)).get()) {
+                FxBridge bridge = WaitForAsyncUtils.asyncFx(() -> new FxBridge(store, ticker))
+                        .get()) {
             WaitForAsyncUtils.asyncFx(() -> bridge.addView(this::count)).get();
             long begin = System.nanoTime();
             store.dispatch(new Action.TargetChosen(TARGET, false));
@@ -38,7 +72,7 @@ class FxBridgeTest {
                         new Action.Observed(TARGET, new Signal.Events(List.of(Observed.granted(sent, "k", sent)), 0)));
             }
             await().until(() -> events.get() == STEPS);
-            assertThat(frames.get()).isLessThanOrEqualTo((System.nanoTime() - begin) / Ticker.INTERVAL_NANOS + 2);
+            assertThat(frames.get()).isLessThanOrEqualTo((System.nanoTime() - begin) / TickPace.SMOOTH_NANOS + 3);
         }
     }
 
@@ -47,9 +81,9 @@ class FxBridgeTest {
         try (Store store = new Store(System::nanoTime)) {
             AtomicLong framesOfLaterBridge = new AtomicLong();
             FxBridge later = WaitForAsyncUtils.asyncFx(() -> {
-                        try (FxBridge bridge = new FxBridge(store)) {
+                        try (FxBridge bridge = new FxBridge(store, ticker)) {
                             bridge.addView(this::count);
-                            FxBridge next = new FxBridge(store);
+                            FxBridge next = new FxBridge(store, ticker);
                             next.addView(_ -> framesOfLaterBridge.incrementAndGet());
                             CountDownLatch sent = new CountDownLatch(1);
                             store.listen((_, _) -> sent.countDown());

@@ -1,12 +1,16 @@
 package io.ticketing.app.ui.kit;
 
+import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.DrawingBuilder;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.geometry.Point2D;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.layout.Region;
+import javafx.scene.paint.Paint;
 import javafx.scene.shape.Rectangle;
+import org.jspecify.annotations.Nullable;
 
 /** A canvas that is redrawn whenever its size changes, and on request. Use it only on the JavaFX thread. */
 public final class DrawingPane extends Region {
@@ -15,6 +19,10 @@ public final class DrawingPane extends Region {
     private final Painter painter;
     private final Consumer<DrawingBuilder> renderer;
     private DrawingBuilder builder = new DrawingBuilder(0, 0, 0);
+    private @Nullable Painted painted;
+
+    /** Everything that determines the pixels of the canvas. */
+    private record Painted(Drawing drawing, List<Paint> colours) {}
 
     /**
      * Creates a pane with its own theme colors.
@@ -55,10 +63,14 @@ public final class DrawingPane extends Region {
         return builder.truncatedTextAt(place.getX(), place.getY());
     }
 
-    /** Redraws the pane. */
+    /** Builds the drawing anew, and paints it unless the canvas already shows the same. */
     public void draw() {
         builder = new DrawingBuilder(canvas.getWidth(), canvas.getHeight(), colours.em(), MissingLetters::escaped);
         renderer.accept(builder);
-        painter.paint(builder.build());
+        Painted next = new Painted(builder.build(), colours.all());
+        if (!next.equals(painted)) {
+            painted = next;
+            painter.paint(next.drawing());
+        }
     }
 }

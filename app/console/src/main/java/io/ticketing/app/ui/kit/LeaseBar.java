@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.kit;
 
+import io.ticketing.app.fx.Ticker;
 import javafx.css.PseudoClass;
 import javafx.scene.layout.Region;
 
@@ -27,7 +28,11 @@ public final class LeaseBar extends Region {
 
     /** Sets the filled fraction of the bar, from 0 to 1. */
     public void setShare(double next) {
-        share = Math.clamp(next, 0, 1);
+        double clamped = Math.clamp(next, 0, 1);
+        if (clamped != share) {
+            Ticker.keepSmooth(this);
+        }
+        share = clamped;
         pseudoClassStateChanged(LOW, share < LOW_SHARE);
         placeFill();
     }

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.kit;
 
 import io.ticketing.app.drawing.ThemeColour;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import javafx.scene.Group;
@@ -48,6 +49,11 @@ public final class ThemeColours {
     public Paint of(ThemeColour colour) {
         Rectangle swatch = swatches.get(colour);
         return swatch == null ? Color.GRAY : swatch.getFill();
+    }
+
+    /** Returns the current theme's colors, in the order of {@link ThemeColour}. */
+    List<Paint> all() {
+        return swatches.values().stream().map(Rectangle::getFill).toList();
     }
 
     /** Returns all colors in CSS hex notation. */

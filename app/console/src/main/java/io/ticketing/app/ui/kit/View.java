@@ -16,7 +16,7 @@ public interface View {
 
     /**
      * Updates times and picks up new data. It is called only while the view is shown, and before an export from the
-     * view.
+     * view. The calls come four times per second, and twenty times after input or {@code Ticker.keepSmooth}.
      */
     default void tick(long nowNanos) {}
 

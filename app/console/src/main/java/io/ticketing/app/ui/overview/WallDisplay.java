@@ -8,6 +8,7 @@ import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
@@ -101,13 +102,17 @@ final class WallDisplay extends VBox {
         dress.accept(scene, (int) (100 * Math.min(screen.getWidth() / WIDTH, screen.getHeight() / HEIGHT)));
         scene.getAccelerators().put(new KeyCodeCombination(KeyCode.ESCAPE), stage::close);
         Ticker ticker = new Ticker(() -> 0);
-        ticker.onTick(_ -> {
+        ticker.follow(scene);
+        LongConsumer closeWithConsole = _ -> {
             if (!console.isShowing()) {
                 stage.close();
-            } else {
-                model.refresh();
-                wall.refresh(model.situation());
             }
+        };
+        ticker.onHiddenTick(closeWithConsole);
+        ticker.onTick(closeWithConsole);
+        ticker.onTick(_ -> {
+            model.refresh();
+            wall.refresh(model.situation());
         });
         stage.setOnShown(_ -> ticker.start());
         stage.setOnHidden(_ -> ticker.stop());

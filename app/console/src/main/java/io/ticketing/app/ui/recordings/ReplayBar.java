@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
+import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.replay.RecordingMetadata;
 import io.ticketing.app.replay.ReplayStatus;
@@ -154,6 +155,9 @@ public final class ReplayBar extends VBox {
         int leftOut = source.newest().leftOut().keys();
         partial.setText(leftOut == 0 ? "" : texts.text("past.partial", Formats.count(leftOut)));
         showPlaying(now.isPlaying());
+        if (now.isPlaying() || now.isReading()) {
+            Ticker.keepSmooth(this);
+        }
     }
 
     /** Returns the resource key of the banner. Loading that finishes quickly is not mentioned. */

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.shell;
 import io.ticketing.app.demo.DemoService;
 import io.ticketing.app.desktop.DesktopNotifier;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.names.NameTable;
@@ -205,16 +206,29 @@ public final class ConsoleWindow extends BorderPane {
         }
     }
 
+    /** Starts the ticker, and lets it refresh this window. Call it once the window is the root of a scene. */
+    public void refreshWith(Ticker ticker) {
+        ticker.follow(getScene());
+        ticker.onHiddenTick(this::announce);
+        ticker.onTick(this::tick);
+        ticker.start();
+    }
+
+    /** Reports new findings and lost connections. This work goes on while the window is minimised. */
+    private void announce(long nowNanos) {
+        names.tick(services.clocks().paceNanos());
+        notices.tick(nowNanos);
+        findingNotifier.tick(nowNanos);
+    }
+
     /** Updates everything that depends on the time. */
     public void tick(long nowNanos) {
         topBar.tick(state, nowNanos);
         footer.tick(state, nowNanos);
-        notices.tick(nowNanos);
-        findingNotifier.tick(nowNanos);
+        announce(nowNanos);
         navigation.patterns().followNames();
         views.tick(nowNanos);
         tour.tick();
-        names.tick(services.clocks().paceNanos());
     }
 
     /** Shows a notice at the bottom left. Repeated notices are suppressed. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.stage;
 
+import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.teaching.StageState;
 import io.ticketing.app.ui.kit.DrawingPane;
@@ -32,6 +33,9 @@ public final class StagePane extends StackPane {
      * Draws the state. Call it on every periodic refresh, so that the pane also follows changes of theme and language.
      */
     public void show(StageState state) {
+        if (!shown.equals(Optional.of(state))) {
+            Ticker.keepSmooth(this);
+        }
         shown = Optional.of(state);
         ScenarioKey key = state.key();
         setAccessibleText(texts.text(

@@ -124,10 +124,11 @@ final class ConsoleFixture {
                         new RecordingsViewModel(recorder, System::nanoTime, recordings::open, worker, FxBridge::later),
                         Optional.of(history))));
         scene = new Scene(window, width, height);
-        bridge = new FxBridge(store);
+        bridge = new FxBridge(store, ticker);
         bridge.addView(window::accept);
-        ticker.onTick(window::tick);
-        ticker.start();
+        window.refreshWith(ticker);
+        // Tests change the window without input events, which would otherwise raise the rate of ticks.
+        ticker.onTick(_ -> Ticker.keepSmooth(window));
         stage.setScene(scene);
         stage.show();
         window.shownIn(stage);

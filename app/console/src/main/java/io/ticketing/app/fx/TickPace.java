@@ -1,0 +1,50 @@
+package io.ticketing.app.fx;
+
+/** Decides how often a window is refreshed. See {@code docs/adr/0026-the-window-is-refreshed-at-three-rates.md}. */
+final class TickPace {
+    /** The interval while something moves. The bar of a 30-second lease moves by less than a pixel in this time. */
+    static final long SMOOTH_NANOS = 50_000_000L;
+
+    /** The interval while the window only shows values that change about once per second. */
+    static final long CALM_NANOS = 250_000_000L;
+
+    /** The interval while the window is minimised, and so the longest delay of a notification. */
+    static final long HIDDEN_NANOS = 1_000_000_000L;
+
+    /** How long the highest rate lasts after input, so that results from other threads appear without delay. */
+    static final long AFTER_INPUT_NANOS = 1_500_000_000L;
+
+    /** How long the highest rate lasts after a movement. It bridges a few ticks in which nothing moved. */
+    static final long AFTER_MOVEMENT_NANOS = 300_000_000L;
+
+    private boolean isOnScreen = true;
+
+    private long hurryEndNanos;
+
+    TickPace(long nowNanos) {
+        hurryEndNanos = nowNanos;
+    }
+
+    void setOnScreen(boolean next) {
+
+        isOnScreen = next;
+    }
+
+    boolean isOnScreen() {
+        return isOnScreen;
+    }
+
+    void hurryUntil(long endNanos) {
+        if (endNanos - hurryEndNanos > 0) {
+
+            hurryEndNanos = endNanos;
+        }
+    }
+
+    long intervalNanos(long nowNanos) {
+        if (!isOnScreen) {
+            return HIDDEN_NANOS;
+        }
+        return hurryEndNanos - nowNanos > 0 ? SMOOTH_NANOS : CALM_NANOS;
+    }
+}
