@@ -13,6 +13,9 @@ interface ConversationEvents {
 
     void signal(Signal signal);
 
+    /** Called after each part of a snapshot except the last. */
+    void progress(SnapshotProgress progress);
+
     /** Called with each chunk of the server's recorded history, if the history was requested. */
     default void history(HistoryPart part) {}
 

@@ -33,6 +33,7 @@ public final class ObserverClient implements ObserverSession {
 
     private final ObserverOptions options;
     private final Consumer<? super Signal> signals;
+    private final Consumer<? super SnapshotProgress> progress;
     private final TlsSetup tls;
     private final EventLoopGroup group;
     private final EventLoop loop;
@@ -50,11 +51,15 @@ public final class ObserverClient implements ObserverSession {
     private volatile boolean closed;
 
     private ObserverClient(
-            ObserverOptions options, ObserverSubscription subscription, Consumer<? super Signal> signals) {
+            ObserverOptions options,
+            ObserverSubscription subscription,
+            Consumer<? super Signal> signals,
+            Consumer<? super SnapshotProgress> progress) {
         this.options = options;
         this.tls = TlsSetup.of(options.tls());
         this.subscription = subscription;
         this.signals = signals;
+        this.progress = progress;
         this.group = EventLoops.single("ticketing-observer");
         this.loop = group.next();
     }
@@ -78,7 +83,21 @@ public final class ObserverClient implements ObserverSession {
      */
     public static ObserverClient start(
             ObserverOptions options, ObserverSubscription subscription, Consumer<? super Signal> signals) {
-        ObserverClient client = new ObserverClient(options, subscription, signals);
+        return start(options, subscription, signals, progress -> {});
+    }
+
+    /**
+     * Starts to watch a server, and also reports the progress of each snapshot that arrives in several parts.
+     *
+     * @param signals the listener for the server's data and for changes of the connection
+     * @param progress the listener for the progress; both are called on the session's thread and must not block
+     */
+    public static ObserverClient start(
+            ObserverOptions options,
+            ObserverSubscription subscription,
+            Consumer<? super Signal> signals,
+            Consumer<? super SnapshotProgress> progress) {
+        ObserverClient client = new ObserverClient(options, subscription, signals, progress);
         client.loop.execute(client::connect);
         return client;
     }
@@ -218,6 +237,13 @@ public final class ObserverClient implements ObserverSession {
                 if (channel != null && channel.isActive()) {
                     channel.pipeline().fireExceptionCaught(ofListener);
                 }
+            }
+        }
+
+        @Override
+        public void progress(SnapshotProgress next) {
+            if (!closed) {
+                progress.accept(next);
             }
         }
 

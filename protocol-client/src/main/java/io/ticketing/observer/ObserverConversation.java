@@ -48,7 +48,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         this.subscription = subscription;
         this.sequence = sequence;
         this.events = events;
-        this.stream = new StreamReader(sequence, events::signal);
+        this.stream = new StreamReader(sequence, events::signal, events::progress);
         this.roundTrips = new RoundTrips(options.nanoTime(), options.wall());
     }
 

@@ -14,12 +14,15 @@ import java.util.function.Consumer;
 final class StreamReader {
     private final EventSequence sequence;
     private final Consumer<Signal> signals;
-    private final List<ReportedKey> snapshot = new ArrayList<>();
+    private final Consumer<SnapshotProgress> progress;
+    private List<ReportedKey> snapshot = new ArrayList<>();
+    private List<ReportedKey> firstKeys = List.of();
     private long generation;
 
-    StreamReader(EventSequence sequence, Consumer<Signal> signals) {
+    StreamReader(EventSequence sequence, Consumer<Signal> signals, Consumer<SnapshotProgress> progress) {
         this.sequence = sequence;
         this.signals = signals;
+        this.progress = progress;
     }
 
     /**
@@ -27,7 +30,7 @@ final class StreamReader {
      * subscription.
      */
     long begin() {
-        snapshot.clear();
+        dropSnapshot();
         generation++;
         return generation;
     }
@@ -40,8 +43,16 @@ final class StreamReader {
         part.getKeysList().forEach(state -> snapshot.add(reader.key(state)));
         if (part.getLast()) {
             signals.accept(new Signal.Snapshot(List.copyOf(snapshot), part.getKeysInAll(), arrivedNanos));
-            snapshot.clear();
+            dropSnapshot();
+        } else {
+            firstKeys = firstKeys.isEmpty() ? List.copyOf(snapshot) : firstKeys;
+            progress.accept(new SnapshotProgress(firstKeys, snapshot.size(), part.getKeysInAll()));
         }
+    }
+
+    private void dropSnapshot() {
+        snapshot = new ArrayList<>();
+        firstKeys = List.of();
     }
 
     void read(Delta delta, long arrivedNanos) {

@@ -66,6 +66,22 @@ class ObserverConversationTest {
     }
 
     @Test
+    void eachEarlierPartOfASnapshotReportsProgressWithTheKeysOfTheFirstPart() {
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.sendReply(part(1, false, state("a")));
+        it.sendReply(part(1, false, state("b")));
+        it.conversation.subscribe(ObserverSubscription.EVERYTHING);
+        it.sendReply(part(2, false, state("c")));
+        it.sendReply(part(2, true, state("d")));
+
+        assertThat(it.progress).extracting(SnapshotProgress::received).containsExactly(1, 2, 1);
+        assertThat(it.progress)
+                .flatExtracting(SnapshotProgress::firstKeys)
+                .extracting(key -> key.key().text())
+                .containsExactly("a", "a", "c");
+    }
+
+    @Test
     void durationsBecomeInstantsOfTheLocalClock() {
         ObserverFixture it = ObserverFixture.welcomed();
         it.passMillis(500);

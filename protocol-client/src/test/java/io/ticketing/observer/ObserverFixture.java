@@ -33,6 +33,7 @@ final class ObserverFixture implements ConversationEvents {
     static final long START_NANOS = 5_000_000_000L;
 
     final List<Signal> signals = new ArrayList<>();
+    final List<SnapshotProgress> progress = new ArrayList<>();
     final List<String> refusals = new ArrayList<>();
     final List<String> losses = new ArrayList<>();
     final EmbeddedChannel channel;
@@ -159,6 +160,11 @@ final class ObserverFixture implements ConversationEvents {
     @Override
     public void welcomed(Welcome welcome) {
         signals.add(new Signal.Connected(ADDRESS, welcome));
+    }
+
+    @Override
+    public void progress(SnapshotProgress next) {
+        progress.add(next);
     }
 
     @Override

@@ -61,7 +61,9 @@ public final class FxBridge implements AutoCloseable {
     }
 
     private static boolean isAwaited(ConsoleState before, ConsoleState after) {
-        return !before.target().equals(after.target()) || !before.requests().equals(after.requests());
+        return !before.target().equals(after.target())
+                || !before.requests().equals(after.requests())
+                || !before.nodes().arriving().equals(after.nodes().arriving());
     }
 
     /** Runs a task on the JavaFX thread, typically to deliver a worker's result. Any thread may call it. */

@@ -67,7 +67,11 @@ final class Connections implements AutoCloseable {
 
     private ObserverSession observe(HostPort node, ObserverSubscription subscription) {
         return network.observe(
-                target, node, subscription, signal -> store.dispatch(new Action.Observed(target, node, signal)));
+                target,
+                node,
+                subscription,
+                signal -> store.dispatch(new Action.Observed(target, node, signal)),
+                progress -> store.dispatch(new Action.KeysArriving(target, node, progress)));
     }
 
     /** Subscribes to the wait queues of these keys at the node from which the console gets the lock state. */

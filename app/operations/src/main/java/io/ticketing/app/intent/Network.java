@@ -6,6 +6,7 @@ import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,6 +25,12 @@ public interface Network {
      * Opens an observer (monitoring) session with one node of a server or cluster.
      *
      * @param node the address of the node's observer port
+     * @param progress called while a large snapshot arrives
      */
-    ObserverSession observe(Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> signals);
+    ObserverSession observe(
+            Target target,
+            HostPort node,
+            ObserverSubscription subscription,
+            Consumer<Signal> signals,
+            Consumer<SnapshotProgress> progress);
 }

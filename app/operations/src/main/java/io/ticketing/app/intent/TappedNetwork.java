@@ -7,6 +7,7 @@ import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,12 +24,21 @@ public record TappedNetwork(Network network, SignalBuffer tap) implements Networ
 
     @Override
     public ObserverSession observe(
-            Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> signals) {
+            Target target,
+            HostPort node,
+            ObserverSubscription subscription,
+            Consumer<Signal> signals,
+            Consumer<SnapshotProgress> progress) {
         tap.opened(target, node);
-        ObserverSession session = network.observe(target, node, subscription, signal -> {
-            tap.onSignal(target, node, signal);
-            signals.accept(signal);
-        });
+        ObserverSession session = network.observe(
+                target,
+                node,
+                subscription,
+                signal -> {
+                    tap.onSignal(target, node, signal);
+                    signals.accept(signal);
+                },
+                progress);
         return new Tapped(session, target, node, tap);
     }
 

@@ -8,6 +8,7 @@ import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.util.List;
@@ -30,7 +31,11 @@ public record TcpNetwork(Optional<IdentityFingerprint> identity) implements Netw
 
     @Override
     public ObserverSession observe(
-            Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> signals) {
-        return ObserverClient.start(target.observerOptions(node, "ticketing console"), subscription, signals);
+            Target target,
+            HostPort node,
+            ObserverSubscription subscription,
+            Consumer<Signal> signals,
+            Consumer<SnapshotProgress> progress) {
+        return ObserverClient.start(target.observerOptions(node, "ticketing console"), subscription, signals, progress);
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.state;
 
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
@@ -35,6 +36,9 @@ public sealed interface Action {
             this(target, target.observer(), signal);
         }
     }
+
+    /** A part of a large snapshot has arrived from the node with this monitoring address. It changes no keys. */
+    record KeysArriving(Target target, HostPort node, SnapshotProgress progress) implements Action {}
 
     /**
      * The server's history (its record of past lock activity) has been read.

@@ -1,5 +1,6 @@
 package io.ticketing.app.state;
 
+import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.protocol.HostPort;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param snapshotGeneration a counter that is incremented whenever the source's keys must be read again
  * @param leadership the current leader and the recent leader changes
  * @param divergences the pairs of nodes whose states differ
+ * @param arriving how much of the source's snapshot has arrived, while a large one is being read
  */
 public record Nodes(
         List<NodeState> all,
@@ -21,9 +23,10 @@ public record Nodes(
         boolean isRead,
         int snapshotGeneration,
         ObservedLeadership leadership,
-        Divergences divergences) {
-    public static final Nodes NONE =
-            new Nodes(List.of(), Optional.empty(), false, 0, ObservedLeadership.NONE, Divergences.NONE);
+        Divergences divergences,
+        Optional<SnapshotProgress> arriving) {
+    public static final Nodes NONE = new Nodes(
+            List.of(), Optional.empty(), false, 0, ObservedLeadership.NONE, Divergences.NONE, Optional.empty());
 
     /**
      * Returns the nodes that the operator entered. A single address is assumed to be a single server until the server
@@ -32,7 +35,7 @@ public record Nodes(
     public static Nodes of(Target target) {
         List<NodeState> all = target.endpoints().stream().map(NodeState::given).toList();
         Optional<HostPort> source = all.size() == 1 ? Optional.of(all.getFirst().id()) : Optional.empty();
-        return new Nodes(all, source, false, 0, ObservedLeadership.NONE, Divergences.NONE);
+        return new Nodes(all, source, false, 0, ObservedLeadership.NONE, Divergences.NONE, Optional.empty());
     }
 
     /** Returns whether the target is a cluster and not a single server, as far as is known. */
@@ -156,7 +159,7 @@ public record Nodes(
     }
 
     Nodes withAll(List<NodeState> next) {
-        return new Nodes(next, source, isRead, snapshotGeneration, leadership, divergences);
+        return new Nodes(next, source, isRead, snapshotGeneration, leadership, divergences, arriving);
     }
 
     Nodes with(NodeState next) {
@@ -164,11 +167,16 @@ public record Nodes(
     }
 
     Nodes withEarlier(List<LeaderChange> earlier) {
-        return new Nodes(all, source, isRead, snapshotGeneration, leadership.withEarlier(earlier), divergences);
+        return new Nodes(
+                all, source, isRead, snapshotGeneration, leadership.withEarlier(earlier), divergences, arriving);
+    }
+
+    Nodes withArriving(SnapshotProgress next) {
+        return new Nodes(all, source, isRead, snapshotGeneration, leadership, divergences, Optional.of(next));
     }
 
     Nodes withDivergences(Divergences next) {
-        return new Nodes(all, source, isRead, snapshotGeneration, leadership, next);
+        return new Nodes(all, source, isRead, snapshotGeneration, leadership, next, arriving);
     }
 
     /** Returns whether the node with this monitoring address supplies the keys and events. */
@@ -182,13 +190,13 @@ public record Nodes(
      */
     Nodes read(NodeState node, boolean complete) {
         return isSource(node.id())
-                ? new Nodes(all, source, complete, snapshotGeneration, leadership, divergences)
+                ? new Nodes(all, source, complete, snapshotGeneration, leadership, divergences, Optional.empty())
                 : this;
     }
 
     /** Requests a new snapshot from the node that supplies the keys. The current keys stay visible in the meantime. */
     Nodes readAgain() {
-        return new Nodes(all, source, isRead, snapshotGeneration + 1, leadership, divergences);
+        return new Nodes(all, source, isRead, snapshotGeneration + 1, leadership, divergences, arriving);
     }
 
     /**
@@ -203,8 +211,8 @@ public record Nodes(
         Optional<HostPort> leader = leader().map(NodeState::id);
         boolean stays = leader.isEmpty() || leader.equals(source);
         return stays
-                ? new Nodes(all, source, isRead, snapshotGeneration, next, divergences)
-                : new Nodes(all, leader, false, snapshotGeneration + 1, next, divergences);
+                ? new Nodes(all, source, isRead, snapshotGeneration, next, divergences, arriving)
+                : new Nodes(all, leader, false, snapshotGeneration + 1, next, divergences, Optional.empty());
     }
 
     /**
@@ -212,6 +220,6 @@ public record Nodes(
      * leader is known.
      */
     Nodes withoutSource() {
-        return new Nodes(all, Optional.empty(), false, snapshotGeneration, leadership, divergences);
+        return new Nodes(all, Optional.empty(), false, snapshotGeneration, leadership, divergences, Optional.empty());
     }
 }

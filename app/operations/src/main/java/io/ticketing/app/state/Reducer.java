@@ -44,6 +44,7 @@ final class Reducer {
                     case Action.SandboxStarting _ -> unchanged(state.starting());
                     case Action.SandboxFailed failed -> unchanged(state.withProblem(failed.problem()));
                     case Action.Observed observed -> observed(state, observed);
+                    case Action.KeysArriving arriving -> unchanged(withProgress(state, arriving));
                     case Action.HistoryRead read ->
                         unchanged(read.isWanted().getAsBoolean() ? withHistory(state, read) : state);
                     case Action.PortsDiffer differ -> portsDiffer(state, differ);
@@ -75,6 +76,13 @@ final class Reducer {
         if (changes.replaceAll()) {
             inherited.retain(keys);
         }
+    }
+
+    private static ConsoleState withProgress(ConsoleState state, Action.KeysArriving arriving) {
+        boolean isAwaited = state.target().filter(arriving.target()::equals).isPresent()
+                && state.nodes().isSource(arriving.node())
+                && state.link().isReading();
+        return isAwaited ? state.withNodes(state.nodes().withArriving(arriving.progress())) : state;
     }
 
     private ConsoleState withHistory(ConsoleState state, Action.HistoryRead read) {

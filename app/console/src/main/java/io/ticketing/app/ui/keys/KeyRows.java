@@ -23,6 +23,7 @@ final class KeyRows {
     /** The rows created or changed since the last call of {@link #takeChanged}, without duplicates. */
     private List<KeyRow> changed = new ArrayList<>();
 
+    private volatile boolean isPreview;
     private int round = 1;
     private boolean rowsAddedOrRemoved;
 
@@ -49,6 +50,17 @@ final class KeyRows {
         return frame.snapshot().size() + frame.keys().size() + (frame.replaceAll() ? rows.size() : 0);
     }
 
+    /** Returns whether the rows are only the first keys of a snapshot that has not arrived completely. */
+    boolean isPreview() {
+        return isPreview;
+    }
+
+    /** Adds the first keys of a snapshot to the empty rows. The next complete snapshot replaces them. */
+    void preview(List<ReportedKey> firstKeys) {
+        isPreview = true;
+        firstKeys.forEach(this::put);
+    }
+
     /** Applies the frame (a batch of key changes), and returns whether rows were added or removed. */
     boolean apply(Frame frame) {
         rowsAddedOrRemoved = false;
@@ -60,6 +72,9 @@ final class KeyRows {
         frame.snapshot().forEach(this::put);
         frame.keys().forEach((key, state) -> state.ifPresentOrElse(this::put, () -> drop(key)));
         before.stream().filter(row -> row.isMissing).forEach(row -> drop(row.key()));
+        if (frame.replaceAll()) {
+            isPreview = false;
+        }
         return rowsAddedOrRemoved;
     }
 

@@ -5,7 +5,6 @@ import io.ticketing.app.export.Exportable;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
-import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Inputs;
@@ -36,6 +35,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
@@ -58,6 +58,7 @@ public final class KeysView extends BorderPane {
     private final Tooltip filterProblem = new Tooltip();
     private final Runnable connect;
     private final EmptyView empty;
+    private final LoadingProgress loading = new LoadingProgress();
     private boolean isShowingFilter;
 
     /**
@@ -108,7 +109,9 @@ public final class KeysView extends BorderPane {
         hideWhenNarrow(title, TITLE_EMS, new SimpleBooleanProperty(false));
         switches.forEach(chip -> hideWhenNarrow(chip, CHIPS_EMS, chip.selectedProperty()));
         hideWhenNarrow(count, CHIPS_EMS, filterField.textProperty().isNotEmpty());
-        return new Toolbar(title, filterField, chips, count);
+        StackPane amount = new StackPane(count);
+        loading.visibleProperty().subscribe(isLoading -> amount.getChildren().setAll(isLoading ? loading : count));
+        return new Toolbar(title, filterField, chips, amount);
     }
 
     private void hideWhenNarrow(Node part, double belowEms, ObservableValue<Boolean> stays) {
@@ -234,14 +237,7 @@ public final class KeysView extends BorderPane {
 
     /** Returns the export of the keys that pass the filter, in display order. */
     public List<Exportable> exports(Supplier<ClockMapping> now) {
-        return List.of(new Exportable.Table(
-                "keys",
-                () -> KeyColumns.ALL.sheet(
-                        model.shown().stream()
-                                .filter(row -> !row.isGone())
-                                .map(KeyRow::state)
-                                .toList(),
-                        now.get())));
+        return List.of(new Exportable.Table("keys", () -> model.sheet(now.get())));
     }
 
     /** Shows the key changes that have arrived since the previous call. */
@@ -303,6 +299,7 @@ public final class KeysView extends BorderPane {
     /** Updates the countdowns. */
     public void tick(long nowNanos) {
         model.tick();
+        loading.show(model);
         table.render(nowNanos);
     }
 

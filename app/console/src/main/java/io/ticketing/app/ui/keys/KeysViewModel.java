@@ -1,11 +1,16 @@
 package io.ticketing.app.ui.keys;
 
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.export.Sheet;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.SnapshotProgress;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.Comparator;
@@ -75,6 +80,7 @@ public final class KeysViewModel {
     private boolean valuesChanged;
     private boolean ordering;
     private boolean isNewColumn;
+    private boolean showsPreview;
     private int framesAtWorker;
     private ConsoleState state = ConsoleState.EMPTY;
     /**
@@ -125,6 +131,18 @@ public final class KeysViewModel {
     /** Returns the rows in display order. */
     public RowList shown() {
         return shown;
+    }
+
+    /** Returns the keys that pass the filter, in display order. Writing the result fails until all keys are loaded. */
+    Sheet<ReportedKey> sheet(ClockMapping now) {
+        Sheet<ReportedKey> sheet = KeyColumns.ALL.sheet(
+                shown.stream().filter(row -> !row.isGone()).map(KeyRow::state).toList(), now);
+        if (isPartial() || (shown.isEmpty() && state.link().isReading())) {
+            return new Sheet<>(sheet.fields(), _ -> {
+                throw new ProblemException(AppProblem.of("keys.loading"));
+            });
+        }
+        return sheet;
     }
 
     /** Returns the number of keys before filtering, at the time when the displayed rows were computed. */
@@ -290,8 +308,11 @@ public final class KeysViewModel {
         return marked;
     }
 
-    /** Selects all rows that pass the filter. */
+    /** Selects all rows that pass the filter. It does nothing until all keys are loaded. */
     public void markAll() {
+        if (isPartial()) {
+            return;
+        }
         if (!shown.isEmpty() && shown.indexOfKey(selectedKey.get()) < 0) {
             selectedKey.set(shown.getFirst().key());
         }
@@ -338,6 +359,19 @@ public final class KeysViewModel {
                 });
             });
         }
+        if (isEmpty()) {
+            state.nodes().arriving().ifPresent(this::preview);
+        }
+    }
+
+    private void preview(SnapshotProgress arriving) {
+        rows.preview(arriving.firstKeys());
+        orderFromScratch();
+    }
+
+    /** Returns whether the table shows only the first keys of the server, because the others are not loaded yet. */
+    public boolean isPartial() {
+        return rows.isPreview() || showsPreview;
     }
 
     private void applied(boolean cameOrWent) {
@@ -407,6 +441,7 @@ public final class KeysViewModel {
         valuesChanged = false;
         orderedNanos = clocks.paceNanos();
         List<KeyRow> changed = rows.takeChanged();
+        boolean isPreview = rows.isPreview();
         boolean sortsAll = isNewColumn;
         isNewColumn = false;
         Optional<Supplier<Predicate<KeyRow>>> wanted = isNarrowed() ? Optional.of(passes()) : Optional.empty();
@@ -420,7 +455,10 @@ public final class KeysViewModel {
             List<KeyRow> all = rowOrder.update(changed, byColumn, sortsAll);
             List<KeyRow> passed =
                     wanted.map(Supplier::get).map(rowOrder::passing).orElse(all);
-            fx.execute(() -> ordered(passed, all.size(), isAfresh));
+            fx.execute(() -> {
+                showsPreview = isPreview;
+                ordered(passed, all.size(), isAfresh);
+            });
         });
     }
 

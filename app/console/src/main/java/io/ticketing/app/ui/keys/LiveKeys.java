@@ -28,9 +28,9 @@ public final class LiveKeys {
         return rows.find(key).map(row -> corrected(row.state()));
     }
 
-    /** Returns all keys in no particular order. */
+    /** Returns all keys in no particular order. It returns none while only the first keys have arrived. */
     public Stream<ReportedKey> states() {
-        return rows.all().stream().map(row -> corrected(row.state()));
+        return rows.isPreview() ? Stream.empty() : rows.all().stream().map(row -> corrected(row.state()));
     }
 
     /** Returns the key without any connection and address that the server has wrongly attributed to its holder. */

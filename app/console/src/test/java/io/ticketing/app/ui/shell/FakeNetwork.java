@@ -14,6 +14,7 @@ import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
@@ -49,6 +50,9 @@ final class FakeNetwork implements Network {
     /** If this field is set, all calls are delegated to the real network in it. */
     volatile @Nullable Network real;
 
+    /** Reports the progress of a snapshot to the newest session. */
+    volatile Consumer<SnapshotProgress> progress = _ -> {};
+
     private final Map<HostPort, Consumer<Signal>> sessions = new ConcurrentHashMap<>();
 
     @Override
@@ -64,17 +68,27 @@ final class FakeNetwork implements Network {
 
     @Override
     public ObserverSession observe(
-            Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> listener) {
+            Target target,
+            HostPort node,
+            ObserverSubscription subscription,
+            Consumer<Signal> listener,
+            Consumer<SnapshotProgress> progress) {
         if (real != null) {
             // Drop the notifications that the server fell silent or resumed, so that a busy test machine does not look
             // like a silent server.
-            return real.observe(target, node, subscription, signal -> {
-                if (!(signal instanceof Signal.Silent || signal instanceof Signal.Heard)) {
-                    listener.accept(signal);
-                }
-            });
+            return real.observe(
+                    target,
+                    node,
+                    subscription,
+                    signal -> {
+                        if (!(signal instanceof Signal.Silent || signal instanceof Signal.Heard)) {
+                            listener.accept(signal);
+                        }
+                    },
+                    progress);
         }
         sessions.put(node, listener);
+        this.progress = progress;
         listener.accept(new Signal.Connected(node, welcomes.apply(node)));
         // Do this last, because tests wait for the subscription and then send data at once.
         subscriptions.add(subscription);
