@@ -22,6 +22,10 @@ import java.util.stream.Stream;
  */
 final class Training {
     private static final String CACHE = "ticketing.aot";
+
+    /** The configuration of the launcher that only opens the console, which exists on Windows. */
+    private static final String CONSOLE_LAUNCHER = "Ticketing Console.cfg";
+
     /** With this option the JVM silently ignores a cache that does not match, for example after a jar was replaced. */
     private static final String QUIET = "-Xlog:aot*=off,cds*=off";
 
@@ -40,15 +44,17 @@ final class Training {
         Path directory = Path.of(arguments[0]);
         Training training = new Training(
                 directoryContaining(directory, "release"), directoryContaining(directory, "ticketing.cfg"));
+        Path checkout = Path.of(arguments[1]);
+        Path consoleOptions = checkout.resolve(".mvn/console.jvm");
         training.rehearse(Rehearsal.class, CACHE);
         if (Platform.current().system() == Platform.OperatingSystem.LINUX) {
-            Path checkout = Path.of(arguments[1]);
+            Files.copy(consoleOptions, training.app.resolve("console.jvm"));
             Path options =
                     Files.copy(checkout.resolve(".mvn/short-commands.jvm"), training.app.resolve("short-commands.jvm"));
             training.rehearse(CommandsRehearsal.class, "short-commands.aot", "@" + options);
             LinuxLauncher.install(checkout, directory.resolve("ticketing"), training.options());
         } else {
-            training.configureLaunchers();
+            training.configureLaunchers(consoleOptions);
         }
     }
 
@@ -84,11 +90,22 @@ final class Training {
         }
     }
 
-    private void configureLaunchers() throws IOException {
+    private void configureLaunchers(Path consoleOptions) throws IOException {
         String options = "java-options=-XX:AOTCache=$APPDIR/" + CACHE + "\njava-options=" + QUIET + "\n";
         for (Path launcher : configurations()) {
             Files.writeString(launcher, options, StandardOpenOption.APPEND);
+            if (launcher.endsWith(CONSOLE_LAUNCHER)) {
+                Files.write(launcher, asLauncherOptions(consoleOptions), StandardOpenOption.APPEND);
+            }
         }
+    }
+
+    /** Converts a file with one JVM option in each line to lines of a launcher's configuration. */
+    private static List<String> asLauncherOptions(Path file) throws IOException {
+        return Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith("-"))
+                .map(option -> "java-options=" + option)
+                .toList();
     }
 
     /** Returns the configuration file of each launcher. */

@@ -75,6 +75,7 @@ final class ZipPackage {
         copy(built.resolve("javafx"), lib, _ -> true);
         new NativeLibraries(lib, platform).extract();
         Files.copy(checkout.resolve(".mvn/ticketing.jvm"), lib.resolve("ticketing.jvm"));
+        Files.copy(checkout.resolve(".mvn/console.jvm"), lib.resolve("console.jvm"));
     }
 
     private static List<String> javaFxModules(Path jars) throws IOException {

@@ -42,6 +42,7 @@ class ZipPackageTest {
         }
         file("LICENSE", "");
         file(".mvn/ticketing.jvm", "");
+        file(".mvn/console.jvm", "");
         try (Stream<Path> templates = Files.list(Path.of("zip"))) {
             for (Path template : templates.toList()) {
                 file("installer/" + template, Files.readString(template));
@@ -57,7 +58,8 @@ class ZipPackageTest {
         assertThat(top.toFile().list())
                 .containsOnly("ticketing.cmd", "ticketing-console.cmd", "lib", "manual", "LICENSE");
         assertThat(top.resolve("lib").toFile().list())
-                .containsOnly("javafx-graphics-25-target.jar", "glass.dll", "ticketing.jvm", "find-java.cmd");
+                .containsOnly(
+                        "javafx-graphics-25-target.jar", "glass.dll", "ticketing.jvm", "console.jvm", "find-java.cmd");
         assertThat(top.resolve("lib/find-java.cmd")).content().contains("\r\n").doesNotContainPattern("[^\r]\n");
     }
 

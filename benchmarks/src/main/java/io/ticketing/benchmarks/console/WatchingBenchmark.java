@@ -8,11 +8,8 @@ import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.kit.LiveRow;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -87,24 +84,13 @@ final class WatchingBenchmark {
                 measured.busyPercent(),
                 measured.longestCpuMillis(),
                 measured.longestMillis(),
-                peakResidentMemory());
+                WindowProcess.memory(ProcessHandle.current().pid(), "VmHWM"));
     }
 
     private static boolean isReadingHistory() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         return Stream.of(threads.getThreadInfo(threads.getAllThreadIds()))
                 .anyMatch(thread -> thread != null && thread.getThreadName().equals("console-backfill"));
-    }
-
-    /** Returns the peak resident memory of this process. Only Linux reports it. */
-    private static String peakResidentMemory() throws IOException {
-        Path status = Path.of("/proc/self/status");
-        return (Files.exists(status) ? Files.readAllLines(status) : List.<String>of())
-                .stream()
-                        .filter(line -> line.startsWith("VmHWM"))
-                        .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1_024 + " MiB")
-                        .findFirst()
-                        .orElse("unknown");
     }
 
     /**

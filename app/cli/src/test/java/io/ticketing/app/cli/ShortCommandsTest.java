@@ -58,6 +58,7 @@ class ShortCommandsTest {
         "serve, false",
         "cluster --nodes 3, false",
         "console keys, false",
+        "demo, false",
         "watch, false"
     })
     void bothLaunchersPassTheseJvmOptionsOnlyToShortCommands(String arguments, boolean isShort, @TempDir Path folder)
@@ -75,6 +76,7 @@ class ShortCommandsTest {
                         .lines())
                 .hasSize(2)
                 .allMatch(line -> line.endsWith(("Main " + arguments).strip()))
-                .allMatch(line -> line.contains("short-commands.jvm") == isShort);
+                .allMatch(line -> line.contains("short-commands.jvm") == isShort)
+                .allMatch(line -> line.contains("console.jvm") == arguments.matches("console.*|demo"));
     }
 }

@@ -3,6 +3,9 @@ package io.ticketing.app.localcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.server.config.ServerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,9 +33,13 @@ final class NodeProcessLauncherTest {
     }
 
     @Test
-    void theNodesOfAConsoleCompileAsEarlyAsOthers() {
-        assertThat(NodeProcessLauncher.flags(List.of("-XX:-AOTReplayTraining", "-XX:CompileThresholdScaling=3")))
-                .isEqualTo(NodeProcessLauncher.flags(List.of()));
+    void theNodesOfAConsoleInheritNoneOfItsOptions() throws IOException {
+        List<String> options = Files.readAllLines(Path.of("../../.mvn/console.jvm")).stream()
+                .filter(line -> line.startsWith("-XX:") && !line.contains("Unlock"))
+                .toList();
+
+        assertThat(options).isNotEmpty();
+        assertThat(NodeProcessLauncher.flags(options)).isEqualTo(NodeProcessLauncher.flags(List.of()));
     }
 
     @Test

@@ -24,7 +24,7 @@ final class NodeProcessLauncher {
 
     /**
      * The prefixes of the JVM flags that a child must not inherit: agents, debugger and JMX ports, the package
-     * launcher's properties, the writing of a start-up cache, and the console's JIT settings.
+     * launcher's properties, the writing of a start-up cache, and the console's options in {@code .mvn/console.jvm}.
      */
     private static final List<String> UNINHERITED_FLAGS = List.of(
             "-agentlib:",
@@ -34,7 +34,11 @@ final class NodeProcessLauncher {
             "-Dcom.sun.management.jmxremote",
             "-Djpackage.",
             "-XX:-AOTReplayTraining",
-            "-XX:CompileThresholdScaling=",
+            "-XX:CompilationMode=",
+            "-XX:InitialRAMPercentage=",
+            "-XX:MinHeapFreeRatio=",
+            "-XX:MaxHeapFreeRatio=",
+            "-XX:G1PeriodicGCInterval=",
             "-XX:AOTCacheOutput=",
             "-XX:+AutoCreateSharedArchive");
 
