@@ -57,6 +57,8 @@ class TickerTest {
 
     @Test
     void aMinimisedWindowGetsOnlyHiddenTicksUntilItIsRestored() {
+        // GTK restores a window that is minimised before it has appeared.
+        await().until(() -> ticks.get() >= 10);
         onFx(() -> {
             stage.setIconified(true);
             ticks.set(0);
