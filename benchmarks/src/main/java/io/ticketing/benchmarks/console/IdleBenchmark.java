@@ -84,15 +84,16 @@ final class IdleBenchmark {
         console.send("keys");
         measure("Keys, 10 locks a second", each);
         console.send("overview");
-        console.send(MeasuredWindow.MINIMISE);
-        empty.send(MeasuredWindow.MINIMISE);
-        measure("minimised, 10 locks a second", each);
-        console.send(MeasuredWindow.RESTORE);
-        empty.send(MeasuredWindow.RESTORE);
+
         for (long step = 1; step <= afterwards.dividedBy(WATCH_STEP); step++) {
             measure("Overview, " + step * WATCH_STEP.toMinutes() + " minutes later", WATCH_STEP);
         }
+        // This case is the last, because a window cannot be restored on a virtual screen without a window manager.
+        console.send(MeasuredWindow.MINIMISE);
+        empty.send(MeasuredWindow.MINIMISE);
+        measure("minimised, 10 locks a second", each);
         load.cancel(false);
+        measure("minimised, silent server", each);
     }
 
     private void lock() {

@@ -14,12 +14,11 @@ import javafx.stage.Window;
 
 /**
  * The process that {@link IdleBenchmark} measures. It runs the program with the given arguments or, without arguments,
- * shows an empty window of the same size. Each line on its standard input is a command: {@link #MINIMISE},
- * {@link #RESTORE} or the id of a view to open. The process exits when that input is closed.
+ * shows an empty window of the same size. Each line on its standard input is a command: {@link #MINIMISE}
+ * or the id of a view to open. The process exits when that input is closed.
  */
 public final class MeasuredWindow {
     static final String MINIMISE = "minimise";
-    static final String RESTORE = "restore";
 
     /** The line that the process prints when its window is open, and after each command. */
     static final String DONE = "done";
@@ -63,10 +62,10 @@ public final class MeasuredWindow {
 
     private static void obey(String command) {
         Stage stage = (Stage) Window.getWindows().getFirst();
-        switch (command) {
-            case MINIMISE -> stage.setIconified(true);
-            case RESTORE -> stage.setIconified(false);
-            default -> ((ConsoleWindow) stage.getScene().getRoot()).open(command);
+        if (command.equals(MINIMISE)) {
+            stage.setIconified(true);
+        } else {
+            ((ConsoleWindow) stage.getScene().getRoot()).open(command);
         }
     }
 }

@@ -66,7 +66,12 @@ class TickerTest {
         await().until(() -> hiddenTicks.get() > 0);
         assertThat(ticks).hasValue(0);
 
-        onFx(() -> stage.setIconified(false));
+        // Without a window manager, as on a virtual screen, GTK restores a window only when it is shown again.
+        onFx(() -> {
+            stage.hide();
+            stage.setIconified(false);
+            stage.show();
+        });
         await().until(() -> ticks.get() > 0);
     }
 
