@@ -167,9 +167,10 @@ class DoctorTest {
     void anIpv6AddressMayHaveBracketsAndWithoutThemHasNoPort() throws Exception {
         int port = TestPorts.next().port();
         assertThat(step(examine("[::1]:" + port, Optional.empty()), "address"))
-                .isEqualTo(new CheckResult("address", CheckStatus.PASSED, "host ::1, port " + port, ""));
+                .returns(CheckStatus.PASSED, CheckResult::verdict)
+                .returns("host ::1, port " + port, CheckResult::detail);
         // Only parse the address, because the test must not depend on what listens on the default port.
-        DoctorResultBuilder read = new DoctorResultBuilder("::1");
+        DoctorResultBuilder read = new DoctorResultBuilder("::1", (_, _) -> {});
         AddressCheck.read("::1", read);
         CheckResult bare = step(read.build(), "address");
         assertThat(bare.verdict()).isEqualTo(CheckStatus.WARNED);

@@ -1,5 +1,7 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
@@ -15,10 +17,7 @@ final class AddressCheck {
         try {
             return usable(text, AddressText.toConnect(text, HostPort.DEFAULT), diagnosis);
         } catch (IllegalArgumentException unreadable) {
-            diagnosis.failed(
-                    STEP,
-                    String.valueOf(unreadable.getMessage()),
-                    "Write the address as HOST:PORT, such as 127.0.0.1:5225.");
+            diagnosis.failed(STEP, Problem.from(unreadable), AppProblem.of("doctor.address.form"));
             return Optional.empty();
         }
     }
@@ -28,10 +27,10 @@ final class AddressCheck {
         if (isBare) {
             diagnosis.warned(
                     STEP,
-                    "interpreted as the IPv6 address " + address.host() + " and port " + address.port(),
-                    "To include a port in an IPv6 address, write [ADDRESS]:PORT.");
+                    AppProblem.of("doctor.address.bare", address.host(), address.port()),
+                    AppProblem.of("doctor.address.brackets"));
         } else {
-            diagnosis.passed(STEP, "host " + address.host() + ", port " + address.port());
+            diagnosis.passed(STEP, AppProblem.of("doctor.address", address.host(), address.port()));
         }
         return Optional.of(address);
     }

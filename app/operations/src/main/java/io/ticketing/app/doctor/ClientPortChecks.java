@@ -1,10 +1,13 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.Refusal;
 import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
@@ -43,8 +46,7 @@ final class ClientPortChecks {
             return checkState(settled.get(2 * request.timeout().toMillis(), TimeUnit.MILLISECONDS), client);
         } catch (ExecutionException | TimeoutException impossible) {
             return unknown(
-                    address + " accepted the connection but sent no greeting.",
-                    "Check that this is the server's client port, and that the server is not overloaded.");
+                    AppProblem.of("doctor.wire.silent", address), Optional.of(AppProblem.of("doctor.wire.check")));
         }
     }
 
@@ -54,8 +56,8 @@ final class ClientPortChecks {
         }
     }
 
-    private boolean unknown(String sentence, String advice) {
-        results.failed(WIRE, sentence, advice);
+    private boolean unknown(Problem finding, Optional<Problem> remedy) {
+        results.failed(WIRE, finding, remedy);
         return false;
     }
 
@@ -63,20 +65,23 @@ final class ClientPortChecks {
         return switch (state) {
             case ConnectionState.Connected connected -> checkConnected(connected.wire(), client);
             case ConnectionState.Rejected(var _, Refusal refusal) -> rejected(refusal);
-            case ConnectionState.Waiting waiting -> unknown(waiting.reason(), identifyService());
+            case ConnectionState.Waiting waiting ->
+                unknown(ProblemSentences.problemOf(waiting.reason()), identifyService());
             case ConnectionState.Connecting _, ConnectionState.Closed _ ->
                 throw new IllegalStateException("The connection attempt has no result: " + state);
         };
     }
 
-    private String identifyService() throws InterruptedException {
-        return request.tls() instanceof ClientTls.Off ? new OtherServiceProbe(address, request).advice() : "";
+    private Optional<Problem> identifyService() throws InterruptedException {
+        return request.tls() instanceof ClientTls.Off
+                ? new OtherServiceProbe(address, request).advice()
+                : Optional.empty();
     }
 
     private boolean rejected(Refusal refusal) {
         return switch (refusal.reason()) {
             case AUTH_FAILED, BAD_REQUEST -> {
-                results.failed(AUTHENTICATION, refusal.sentence(), tokenAdvice());
+                results.failed(AUTHENTICATION, refusal.problem(), tokenAdvice());
                 yield true;
             }
             case NO_CONNECTION,
@@ -87,22 +92,24 @@ final class ClientPortChecks {
                     NO_LEADER,
                     TOO_MANY_IN_FLIGHT,
                     OWNER_IN_USE,
-                    CLOSED -> unknown(refusal.sentence(), "");
+                    CLOSED -> unknown(refusal.problem(), Optional.empty());
         };
     }
 
-    private String tokenAdvice() {
+    private Problem tokenAdvice() {
         return request.clientToken().isNone()
-                ? "Set TICKETING_CLIENT_TOKEN, or pass a token file with --client-token-file."
-                : "Compare the token with the server's. On wire 0.4, also compare the identity fingerprint.";
+                ? AppProblem.of("doctor.token.missing")
+                : AppProblem.of("doctor.token.wrong");
     }
 
     private boolean checkConnected(WireVersion wire, NettyTicketingClient client) throws InterruptedException {
-        results.passed(WIRE, wire.label());
+        results.passed(WIRE, Problem.verbatim(wire.label()));
         if (wire == WireVersion.V0_4) {
             accepted();
         }
-        if (wire == WireVersion.V0_4 && request.identity().isPresent()) {
+        if (request.readOnly()) {
+            skipRequestsAsReadOnly(wire);
+        } else if (wire == WireVersion.V0_4 && request.identity().isPresent()) {
             skipRequestsForClusterNode();
         } else {
             ProbeRequests.Answer answer = new ProbeRequests(client, request.timeout()).send();
@@ -111,18 +118,23 @@ final class ClientPortChecks {
         return true;
     }
 
+    /** Skips the test requests. In protocol version 0.3, the client token cannot be checked without them. */
+    private void skipRequestsAsReadOnly(WireVersion wire) {
+        if (wire == WireVersion.V0_3) {
+            results.skippedAsReadOnly(AUTHENTICATION);
+        }
+        results.skippedAsReadOnly(REQUESTS);
+    }
+
     /**
      * Skips the test requests for a cluster node that uses protocol version 0.4. That version identifies the leader by
      * its position in the node list, so a client can follow a redirect only if it has the addresses of all nodes.
      */
     private void skipRequestsForClusterNode() {
         if (request.addresses().size() > 1) {
-            results.skipped(REQUESTS, "checked below for the whole cluster");
+            results.skipped(REQUESTS, AppProblem.of("doctor.requests.below"));
         } else {
-            results.warned(
-                    REQUESTS,
-                    "Requests to a cluster cannot be tested with the address of only one node.",
-                    "List the addresses of all nodes in slot order, separated by commas.");
+            results.warned(REQUESTS, AppProblem.of("doctor.requests.node"), AppProblem.of("doctor.requests.list"));
         }
     }
 
@@ -130,8 +142,8 @@ final class ClientPortChecks {
         results.passed(
                 AUTHENTICATION,
                 request.clientToken().isNone()
-                        ? "the server requires no client token"
-                        : "the client token is accepted");
+                        ? AppProblem.of("doctor.token.none")
+                        : AppProblem.of("doctor.token.accepted"));
     }
 
     /**

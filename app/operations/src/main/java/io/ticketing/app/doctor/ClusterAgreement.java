@@ -1,7 +1,9 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -46,19 +48,21 @@ record ClusterAgreement(List<QueriedNode> nodes) {
     }
 
     /** Describes which leader the nodes report. */
-    String describeLeader() {
+    Problem describeLeader() {
+        NodeFigures any = nodes.getFirst().figures();
         return agreesOnLeader()
-                ? "all " + nodes.size() + " nodes report that slot "
-                        + nodes.getFirst().figures().getLeaderSlot() + " is the leader in term "
-                        + nodes.getFirst().figures().getTerm()
-                : nodes.stream().map(ClusterAgreement::describeNode).collect(Collectors.joining("; "));
+                ? AppProblem.of("doctor.leader", nodes.size(), any.getLeaderSlot(), any.getTerm())
+                : nodes.stream()
+                        .map(ClusterAgreement::describeNode)
+                        .reduce((first, second) -> AppProblem.of("doctor.list", first, second))
+                        .orElseThrow();
     }
 
-    private static String describeNode(QueriedNode said) {
-        NodeFigures figures = said.figures();
-        String leader =
-                figures.getLeaderSlot() < 0 ? "no leader" : "slot " + figures.getLeaderSlot() + " as the leader";
-        return said.address() + " reports " + leader + " in term " + figures.getTerm();
+    private static Problem describeNode(QueriedNode node) {
+        NodeFigures figures = node.figures();
+        return figures.getLeaderSlot() < 0
+                ? AppProblem.of("doctor.leader.none", node.address(), figures.getTerm())
+                : AppProblem.of("doctor.leader.slot", node.address(), figures.getLeaderSlot(), figures.getTerm());
     }
 
     /**
@@ -76,10 +80,12 @@ record ClusterAgreement(List<QueriedNode> nodes) {
     }
 
     /** Describes the applied index of each node. */
-    String describeIndexes() {
+    Problem describeIndexes() {
         return nodes.stream()
-                .map(said -> said.address() + " is at index " + said.figures().getAppliedIndex())
-                .collect(Collectors.joining(", "));
+                .map(node -> AppProblem.of(
+                        "doctor.state.index", node.address(), node.figures().getAppliedIndex()))
+                .reduce((first, second) -> AppProblem.of("doctor.comma", first, second))
+                .orElseThrow();
     }
 
     /**

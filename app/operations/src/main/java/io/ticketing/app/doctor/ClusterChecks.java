@@ -1,5 +1,6 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.proto.NodeFigures;
@@ -13,20 +14,22 @@ import java.util.Optional;
 final class ClusterChecks {
     private static final String LEADER = "leader";
     private static final String STATE = "state";
+    private static final String REQUESTS = "requests";
     private static final long POLL_INTERVAL_MILLIS = 100;
     private static final long MAX_LAG = 1_000;
 
     private final DoctorRequest request;
     private final List<ExaminedServer> nodes;
     private final List<HostPort> addresses;
-    private final DoctorResultBuilder results = new DoctorResultBuilder(DoctorResult.CLUSTER);
+    private final DoctorResultBuilder results;
 
     /**
      * Creates the checks.
      *
      * @param nodes the examined nodes, all of which must have valid addresses
      */
-    ClusterChecks(DoctorRequest request, List<ExaminedServer> nodes) {
+    ClusterChecks(DoctorRequest request, List<ExaminedServer> nodes, DoctorResultBuilder results) {
+        this.results = results;
         this.request = request;
         this.nodes = nodes;
         this.addresses = request.clients();
@@ -35,7 +38,11 @@ final class ClusterChecks {
     DoctorResult compare() throws InterruptedException {
         new NodeListCheck(welcomes(), addresses).compare(results);
         compareStates();
-        sendTestRequests();
+        if (request.readOnly()) {
+            results.skippedAsReadOnly(REQUESTS);
+        } else {
+            sendTestRequests();
+        }
         return results.build();
     }
 
@@ -48,17 +55,13 @@ final class ClusterChecks {
     private void compareStates() throws InterruptedException {
         ClusterAgreement agreement = agreement();
         if (agreement.nodes().size() < 2) {
-            results.skipped(LEADER, "fewer than two nodes respond on their observer port");
+            results.skipped(LEADER, AppProblem.of("doctor.leader.few"));
             return;
         }
         if (agreement.agreesOnLeader()) {
             results.passed(LEADER, agreement.describeLeader());
         } else {
-            results.failed(
-                    LEADER,
-                    agreement.describeLeader(),
-                    "A leader needs a majority of nodes that can reach each other. Check the connections between"
-                            + " the nodes' log ports.");
+            results.failed(LEADER, agreement.describeLeader(), AppProblem.of("doctor.leader.majority"));
         }
         compareReplicas(agreement);
     }
@@ -91,18 +94,16 @@ final class ClusterChecks {
         if (agreement.isDiverged()) {
             results.failed(
                     STATE,
-                    "Nodes have different states at the same log index: " + agreement.describeIndexes() + ".",
-                    "Stop the node that differs, keep its data directory, and report this as a bug.");
+                    AppProblem.of("doctor.state.diverged", agreement.describeIndexes()),
+                    AppProblem.of("doctor.state.bug"));
         } else if (agreement.lag() > MAX_LAG) {
-            results.warned(
-                    STATE, agreement.describeIndexes(), "Check the disk and the network of the node that is behind.");
+            results.warned(STATE, agreement.describeIndexes(), AppProblem.of("doctor.state.behind"));
         } else {
             results.passed(
                     STATE,
-                    agreement.describeIndexes()
-                            + (agreement.hasSharedIndex()
-                                    ? ""
-                                    : "; the locks were not compared, because no two nodes are at the same index"));
+                    agreement.hasSharedIndex()
+                            ? agreement.describeIndexes()
+                            : AppProblem.of("doctor.state.uncompared", agreement.describeIndexes()));
         }
     }
 
@@ -111,7 +112,7 @@ final class ClusterChecks {
         ClientOptions options = ProbeRequests.options(
                 request, ClientOptions.to(addresses.getFirst()).withAddresses(addresses));
         try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
-            new ProbeRequests(client, request.timeout()).send().note("requests", results);
+            new ProbeRequests(client, request.timeout()).send().note(REQUESTS, results);
         }
     }
 }

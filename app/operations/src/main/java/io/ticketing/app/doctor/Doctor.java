@@ -1,5 +1,6 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.tls.TlsSetup;
 import java.time.InstantSource;
@@ -10,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -19,6 +21,7 @@ import java.util.stream.IntStream;
 public final class Doctor {
     private final DoctorRequest request;
     private final InstantSource clock;
+    private final BiConsumer<String, CheckResult> progress;
 
     /**
      * Creates a doctor for one request.
@@ -26,13 +29,23 @@ public final class Doctor {
      * @param clock the clock against which the expiry of certificates is checked
      */
     public Doctor(DoctorRequest request, InstantSource clock) {
+        this(request, clock, (_, _) -> {});
+    }
+
+    /**
+     * Creates a doctor that reports each check as soon as it has finished.
+     *
+     * @param progress receives the {@linkplain DoctorResult#subject subject} and the result; several threads may call it at once
+     */
+    public Doctor(DoctorRequest request, InstantSource clock, BiConsumer<String, CheckResult> progress) {
+        this.progress = progress;
         this.request = request;
         this.clock = clock;
     }
 
     /**
      * Returns one report for each address, in order, and for a cluster one more report about all nodes together. The
-     * checks change nothing on the servers.
+     * checks take no lock and change nothing on the servers.
      */
     public List<DoctorResult> examine() throws InterruptedException {
         List<ExaminedServer> nodes = examineEach();
@@ -40,7 +53,8 @@ public final class Doctor {
             List<DoctorResult> findings =
                     new ArrayList<>(nodes.stream().map(ExaminedServer::result).toList());
             if (nodes.size() > 1 && findings.stream().noneMatch(DoctorResult::hasInvalidAddress)) {
-                findings.add(new ClusterChecks(request, nodes).compare());
+                findings.add(new ClusterChecks(request, nodes, new DoctorResultBuilder(DoctorResult.CLUSTER, progress))
+                        .compare());
             }
             return findings;
         } finally {
@@ -67,13 +81,13 @@ public final class Doctor {
     /** Runs all checks for the server at this index. Each check depends on the ones before it. */
     private ExaminedServer examine(int index) throws InterruptedException {
         String text = request.addresses().get(index);
-        DoctorResultBuilder diagnosis = new DoctorResultBuilder(text);
+        DoctorResultBuilder diagnosis = new DoctorResultBuilder(text, progress);
         Optional<HostPort> address = AddressCheck.read(text, diagnosis);
         Optional<ObserverProbe> look = Optional.empty();
         if (address.isPresent() && checkClientPort(address.get(), diagnosis)) {
             look = new ObserverChecks(request, diagnosis).run(address.get(), observer(index));
         } else {
-            diagnosis.skipped("the rest", "not checked, because an earlier check failed");
+            diagnosis.skipped("the rest", AppProblem.of("doctor.rest"));
         }
         return new ExaminedServer(text, diagnosis.build(), look);
     }

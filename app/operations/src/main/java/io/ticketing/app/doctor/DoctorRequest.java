@@ -4,6 +4,7 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
+import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.Optional;
  * @param observers the address of each server's observer (monitoring) port, or an empty list to use each client port +
  *     100
  * @param timeout the timeout of each check that waits for the network
+ * @param wire the protocol version that the server must speak, or empty to accept either
+ * @param readOnly whether to skip the checks that send a request to the client port
  */
 public record DoctorRequest(
         List<String> addresses,
@@ -25,10 +28,24 @@ public record DoctorRequest(
         ObserverToken observerToken,
         Optional<IdentityFingerprint> identity,
         ClientTls tls,
-        Duration timeout) {
+        Duration timeout,
+        Optional<WireVersion> wire,
+        boolean readOnly) {
     public DoctorRequest {
         addresses = List.copyOf(addresses);
         observers = List.copyOf(observers);
+    }
+
+    /** Creates a request for all checks, which accepts either protocol version. */
+    public DoctorRequest(
+            List<String> addresses,
+            List<String> observers,
+            ClientToken clientToken,
+            ObserverToken observerToken,
+            Optional<IdentityFingerprint> identity,
+            ClientTls tls,
+            Duration timeout) {
+        this(addresses, observers, clientToken, observerToken, identity, tls, timeout, Optional.empty(), false);
     }
 
     /**

@@ -1,15 +1,16 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.proto.Listener;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeAddress;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Checks that the nodes belong to one cluster and that the user's addresses match the cluster's configuration. It
@@ -24,24 +25,22 @@ record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
 
     void compare(DoctorResultBuilder diagnosis) {
         if (welcomes.isEmpty()) {
-            diagnosis.skipped(STEP, "no node responds on its observer port");
+            diagnosis.skipped(STEP, AppProblem.of("doctor.members.silent"));
         } else if (welcomes.stream().anyMatch(welcome -> welcome.getMode() != Mode.MODE_CLUSTER)) {
-            diagnosis.failed(
-                    STEP,
-                    "At least one of these servers is not a cluster node.",
-                    "List only the nodes of one cluster.");
+            diagnosis.failed(STEP, AppProblem.of("doctor.members.single"), AppProblem.of("doctor.members.only"));
         } else if (welcomes.stream().map(NodeListCheck::lists).distinct().count() > 1) {
             diagnosis.failed(
-                    STEP,
-                    "The nodes have different member lists: " + differences() + ".",
-                    "Start all nodes with the same --peers.");
+                    STEP, AppProblem.of("doctor.members.differ", differences()), AppProblem.of("doctor.members.peers"));
         } else {
             compareWithGiven(lists(welcomes.getFirst()), diagnosis);
         }
     }
 
-    private String differences() {
-        return welcomes.stream().map(welcome -> lists(welcome).toString()).collect(Collectors.joining(" versus "));
+    private Problem differences() {
+        return welcomes.stream()
+                .map(welcome -> Problem.verbatim(lists(welcome).toString()))
+                .reduce((first, second) -> AppProblem.of("doctor.versus", first, second))
+                .orElseThrow();
     }
 
     /** Returns, for each protocol version, the client addresses of the nodes in their configured order. */
@@ -59,12 +58,10 @@ record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
     private void compareWithGiven(Map<String, List<String>> lists, DoctorResultBuilder diagnosis) {
         List<String> named = given.stream().map(HostPort::toString).toList();
         if (lists.containsValue(named)) {
-            diagnosis.passed(STEP, "the nodes are configured with these addresses in this order");
+            diagnosis.passed(STEP, AppProblem.of("doctor.members"));
         } else {
             diagnosis.failed(
-                    STEP,
-                    "The nodes are configured with the addresses " + lists + ", but you gave " + named + ".",
-                    "Clients must list all nodes in slot order, spelled exactly as configured.");
+                    STEP, AppProblem.of("doctor.members.other", lists, named), AppProblem.of("doctor.members.order"));
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.ticketing.app.doctor;
 
 import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeyText;
@@ -40,7 +42,7 @@ final class ObserverChecks {
             return Optional.empty();
         }
         ObserverProbe probe = new ObserverProbe(address.get(), request);
-        Optional<String> refusal = probe.refusal();
+        Optional<Problem> refusal = probe.refusal();
         if (refusal.isPresent()) {
             probe.close();
             recordRefusal(address.get(), named.isPresent(), refusal.get());
@@ -57,73 +59,66 @@ final class ObserverChecks {
             return Optional.of(
                     named.map(text -> AddressText.observer(text, client)).orElseGet(client::observerByConvention));
         } catch (IllegalArgumentException none) {
-            results.failed(OBSERVER, String.valueOf(none.getMessage()), "Specify the observer port with --observer.");
+            results.failed(OBSERVER, Problem.from(none), AppProblem.of("doctor.observer.specify"));
             return Optional.empty();
         }
     }
 
     private void recordWelcome(HostPort address, Welcome welcome) {
+        String version = KeyText.escaped(welcome.getServerVersion());
         results.passed(
                 OBSERVER,
-                address + ", server version " + KeyText.escaped(welcome.getServerVersion()) + ", "
-                        + (welcome.getMode() == Mode.MODE_CLUSTER
-                                ? "slot " + welcome.getSlot() + " of a cluster of " + welcome.getNodesCount()
-                                : "single mode"));
+                welcome.getMode() == Mode.MODE_CLUSTER
+                        ? AppProblem.of(
+                                "doctor.observer.node", address, version, welcome.getSlot(), welcome.getNodesCount())
+                        : AppProblem.of("doctor.observer.single", address, version));
     }
 
     /**
      * Records that the observer port could not be used. A closed port is only a warning unless the user named it,
      * because a server need not have an observer port or expose it to other machines.
      */
-    private void recordRefusal(HostPort address, boolean isNamed, String sentence) {
+    private void recordRefusal(HostPort address, boolean isNamed, Problem refusal) {
         if (!isNamed && PortProbe.of(address, request.timeout()) instanceof PortProbe.Closed) {
-            results.warned(
-                    OBSERVER,
-                    sentence,
-                    "The console and the keys and watch commands need the observer port. If it has another address,"
-                            + " specify it with --observer. By default it listens only on loopback, and older servers"
-                            + " have no observer port.");
+            results.warned(OBSERVER, refusal, AppProblem.of("doctor.observer.closed"));
         } else {
-            results.failed(OBSERVER, sentence, "");
+            results.failed(OBSERVER, refusal, Optional.empty());
         }
     }
 
     private void notePairing(Endpoint endpoint) throws InterruptedException {
+        if (request.readOnly()) {
+            results.skippedAsReadOnly(PORTS);
+            return;
+        }
         PortPairing pairing = new PortPairing(
                 ProbeRequests.options(request, ClientOptions.to(endpoint.client())),
                 node -> ObserverProbe.options(node, request),
                 request.timeout());
         switch (pairing.check(endpoint)) {
-            case SAME -> results.passed(PORTS, "both ports belong to the same server or cluster");
-            case UNKNOWN -> results.skipped(PORTS, "could not check whether both ports belong to the same server");
+            case SAME -> results.passed(PORTS, AppProblem.of("doctor.ports.same"));
+            case UNKNOWN -> results.skipped(PORTS, AppProblem.of("doctor.ports.unknown"));
             case DIFFERENT ->
                 results.failed(
                         PORTS,
-                        "The observer port " + endpoint.observer() + " belongs to another server than the client port "
-                                + endpoint.client() + ".",
-                        "Specify this server's observer port with --observer.");
+                        AppProblem.of("doctor.ports.different", endpoint.observer(), endpoint.client()),
+                        AppProblem.of("doctor.ports.specify"));
         }
     }
 
     private void noteClock(Optional<Signal.RoundTrip> measured) {
         if (measured.isEmpty()) {
-            results.failed(
-                    CLOCK, "The server did not answer pings in time.", "Check whether the server is overloaded.");
+            results.failed(CLOCK, AppProblem.of("doctor.clock.silent"), AppProblem.of("doctor.clock.check"));
             return;
         }
         Signal.RoundTrip trip = measured.get();
         long offset = trip.wallOffsetMillis();
-        String detail = String.format(
-                Locale.ROOT,
-                "%+d ms relative to this machine's clock, round trip %.1f ms",
-                offset,
-                trip.roundTripNanos() / NANOS_PER_MILLI);
+        Problem detail = AppProblem.of(
+                "doctor.clock",
+                String.format(Locale.ROOT, "%+d", offset),
+                String.format(Locale.ROOT, "%.1f", trip.roundTripNanos() / NANOS_PER_MILLI));
         if (Math.abs(offset) > MAX_CLOCK_OFFSET_MILLIS) {
-            results.warned(
-                    CLOCK,
-                    detail,
-                    "Synchronize both clocks with NTP. Leases do not depend on the clock, but certificates and log"
-                            + " timestamps do.");
+            results.warned(CLOCK, detail, AppProblem.of("doctor.clock.synchronize"));
         } else {
             results.passed(CLOCK, detail);
         }

@@ -1,11 +1,13 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,7 +28,7 @@ final class ObserverProbe implements AutoCloseable {
     private static final int FIGURES_EVERY_MILLIS = 100;
     private static final int TRIPS = 3;
 
-    private final CompletableFuture<Optional<String>> greeted = new CompletableFuture<>();
+    private final CompletableFuture<Optional<Problem>> greeted = new CompletableFuture<>();
     private final CompletableFuture<Signal.RoundTrip> measured = new CompletableFuture<>();
     private final CompletableFuture<NodeFigures> described = new CompletableFuture<>();
     private final AtomicInteger trips = new AtomicInteger();
@@ -59,9 +61,8 @@ final class ObserverProbe implements AutoCloseable {
                 welcome = connected.welcome();
                 greeted.complete(Optional.empty());
             }
-            case Signal.Refused refused ->
-                greeted.complete(Optional.of(refused.problem().toString()));
-            case Signal.Lost lost -> greeted.complete(Optional.of(lost.problem().toString()));
+            case Signal.Refused refused -> greeted.complete(Optional.of(refused.problem()));
+            case Signal.Lost lost -> greeted.complete(Optional.of(lost.problem()));
             case Signal.Figures(NodeFigures newest, var _) -> {
                 figures = newest;
                 described.complete(newest);
@@ -78,9 +79,9 @@ final class ObserverProbe implements AutoCloseable {
     }
 
     /** Returns why the observer connection failed or timed out, or empty if the server accepted it. */
-    Optional<String> refusal() throws InterruptedException {
+    Optional<Problem> refusal() throws InterruptedException {
         return within(greeted, timeout.multipliedBy(2))
-                .orElseGet(() -> Optional.of("The observer port did not respond in time."));
+                .orElseGet(() -> Optional.of(AppProblem.of("doctor.observer.silent")));
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.net.BlockingDialer;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,6 +10,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.util.List;
+import java.util.Optional;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -30,15 +33,15 @@ final class OtherServiceProbe {
         this.request = request;
     }
 
-    /** Returns what the service is and how to connect instead, or an empty string if it cannot be identified. */
-    String advice() throws InterruptedException {
+    /** Returns what the service is and how to connect instead, or empty if it cannot be identified. */
+    Optional<Problem> advice() throws InterruptedException {
         if (isWebServer()) {
-            return "This port belongs to a web server. Use the Ticketing server's client port.";
+            return Optional.of(AppProblem.of("doctor.port.web"));
         }
         if (speaksTls()) {
-            return "This port uses TLS. Connect with --tls or --tls-ca FILE.";
+            return Optional.of(AppProblem.of("doctor.port.tls"));
         }
-        return isObserverPort() ? "This is an observer port. By default, the client port is 100 lower." : "";
+        return isObserverPort() ? Optional.of(AppProblem.of("doctor.port.observer")) : Optional.empty();
     }
 
     private boolean isWebServer() {

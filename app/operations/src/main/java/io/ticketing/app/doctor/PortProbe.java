@@ -1,7 +1,9 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.net.BlockingDialer;
 import io.ticketing.net.ConnectFailure;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,15 +23,15 @@ sealed interface PortProbe {
     /** The host refused the connection, because nothing listens on the port. */
     record Closed() implements PortProbe {}
 
-    /** The host could not be reached. The sentence describes the error. */
-    record Unreachable(String sentence) implements PortProbe {}
+    /** The host could not be reached. */
+    record Unreachable(Problem problem) implements PortProbe {}
 
     /** Resolves the host and connects to the first of its addresses that accepts. */
     static PortProbe of(HostPort address, Duration patience) {
         try {
             return of(List.of(InetAddress.getAllByName(address.host())), address.port(), patience);
         } catch (UnknownHostException unknown) {
-            return new Unreachable("The host name " + address.host() + " cannot be resolved.");
+            return new Unreachable(AppProblem.of("doctor.name.unknown", address.host()));
         }
     }
 
@@ -39,14 +41,14 @@ sealed interface PortProbe {
         try {
             return BlockingDialer.connect(addresses, port, patience, PortProbe::open);
         } catch (SocketTimeoutException silent) {
-            return new Unreachable(
-                    addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "))
-                            + " did not respond within " + patience.toSeconds()
-                            + " s.");
+            return new Unreachable(AppProblem.of(
+                    "doctor.connection.silent",
+                    addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")),
+                    patience.toSeconds()));
         } catch (IOException failed) {
             return ConnectFailure.isRefusal(failed, System.nanoTime() - start)
                     ? new Closed()
-                    : new Unreachable(failed.getMessage() + ".");
+                    : new Unreachable(Problem.verbatim(failed.getMessage() + "."));
         }
     }
 

@@ -1,10 +1,13 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.Refusal;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.time.Duration;
@@ -23,6 +26,7 @@ import java.util.concurrent.TimeoutException;
 final class ProbeRequests {
     private static final int TRIES = 5;
     private static final double NANOS_PER_MILLI = 1e6;
+    private static final Problem NO_REPLY = AppProblem.of("doctor.requests.silent");
 
     private final TicketingClient client;
     private final Duration timeout;
@@ -42,7 +46,7 @@ final class ProbeRequests {
                 request.clientToken(),
                 request.identity(),
                 request.tls(),
-                base.wire(),
+                request.wire(),
                 base.retry(),
                 request.timeout(),
                 request.timeout(),
@@ -67,21 +71,24 @@ final class ProbeRequests {
                 case ReleaseOutcome.NotCurrent _, ReleaseOutcome.Released _, ReleaseOutcome.OtherKeySet _ ->
                     diagnosis.passed(step, latency());
                 case ReleaseOutcome.Moved moved ->
-                    diagnosis.passed(step, "redirected to the leader at " + moved.leader());
-                case ReleaseOutcome.Refused(Refusal refusal) -> diagnosis.failed(step, refusal.sentence(), "");
+                    diagnosis.passed(step, AppProblem.of("doctor.requests.moved", moved.leader()));
+                case ReleaseOutcome.Refused(Refusal refusal) ->
+                    diagnosis.failed(step, refusal.problem(), Optional.empty());
                 case ReleaseOutcome.Unknown unknown ->
-                    diagnosis.failed(
-                            step, unknown.what(), "Check the server's log, and whether the server is overloaded.");
+                    diagnosis.failed(step, finding(unknown), AppProblem.of("doctor.requests.check"));
             }
         }
 
-        private String latency() {
-            return String.format(
-                    Locale.ROOT,
-                    "answered in %.1f to %.1f ms (%d requests)",
-                    nanos.getMin() / NANOS_PER_MILLI,
-                    nanos.getMax() / NANOS_PER_MILLI,
-                    nanos.getCount());
+        private static Problem finding(ReleaseOutcome.Unknown unknown) {
+            return unknown.what().equals(NO_REPLY.toString()) ? NO_REPLY : ProblemSentences.problemOf(unknown.what());
+        }
+
+        private Problem latency() {
+            return AppProblem.of("doctor.requests", millis(nanos.getMin()), millis(nanos.getMax()), nanos.getCount());
+        }
+
+        private static String millis(long nanos) {
+            return String.format(Locale.ROOT, "%.1f", nanos / NANOS_PER_MILLI);
         }
     }
 
@@ -114,7 +121,7 @@ final class ProbeRequests {
             return client.release(new ReleaseRequest(KeySet.of(key), 1))
                     .get(2 * timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException silent) {
-            return new ReleaseOutcome.Unknown("The server did not reply to a test request in time.");
+            return new ReleaseOutcome.Unknown(NO_REPLY.toString());
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -39,18 +41,17 @@ final class ReachabilityChecks {
         Thread.ofVirtual().start(lookUp);
         try {
             List<InetAddress> found = List.of(lookUp.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
-            results.passed(NAME, found.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
+            results.passed(
+                    NAME,
+                    Problem.verbatim(
+                            found.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "))));
             return found;
         } catch (ExecutionException unknown) {
             results.failed(
-                    NAME,
-                    "The host name " + address.host() + " cannot be resolved.",
-                    "Check its spelling and this machine's DNS settings.");
+                    NAME, AppProblem.of("doctor.name.unknown", address.host()), AppProblem.of("doctor.name.check"));
         } catch (TimeoutException silent) {
             results.failed(
-                    NAME,
-                    "The DNS lookup did not finish within " + timeout.toSeconds() + " s.",
-                    "Check this machine's DNS settings, or use the server's IP address.");
+                    NAME, AppProblem.of("doctor.name.slow", timeout.toSeconds()), AppProblem.of("doctor.name.dns"));
         }
         return List.of();
     }
@@ -62,27 +63,27 @@ final class ReachabilityChecks {
             case PortProbe.Closed _ ->
                 results.failed(
                         CONNECTION,
-                        "Nothing listens on " + withPort(found) + ".",
-                        "Start the server there, or check the host and port. By default, a server listens only on"
-                                + " loopback.");
-            case PortProbe.Unreachable(String sentence) ->
-                results.failed(CONNECTION, sentence, "Check the network and any firewalls between the two machines.");
+                        AppProblem.of("doctor.connection.closed", withPort(found)),
+                        AppProblem.of("doctor.connection.start"));
+            case PortProbe.Unreachable(Problem problem) ->
+                results.failed(CONNECTION, problem, AppProblem.of("doctor.connection.network"));
         }
         return probe instanceof PortProbe.Open;
     }
 
-    private String describe(PortProbe.Open open, List<InetAddress> found) {
-        String made = String.format(Locale.ROOT, "connected in %.1f ms", open.nanos() / NANOS_PER_MILLI);
+    private Problem describe(PortProbe.Open open, List<InetAddress> found) {
+        String millis = String.format(Locale.ROOT, "%.1f", open.nanos() / NANOS_PER_MILLI);
         InetAddress reached = open.address().getAddress();
         List<InetAddress> failed = found.subList(0, found.indexOf(reached));
         return failed.isEmpty()
-                ? made
-                : made + " to " + withPort(List.of(reached)) + ", after failing to connect to " + withPort(failed);
+                ? AppProblem.of("doctor.connection", millis)
+                : AppProblem.of("doctor.connection.second", millis, withPort(List.of(reached)), withPort(failed));
     }
 
-    private String withPort(List<InetAddress> hosts) {
+    private Problem withPort(List<InetAddress> hosts) {
         return hosts.stream()
-                .map(host -> new HostPort(host.getHostAddress(), address.port()).toString())
-                .collect(Collectors.joining(" or "));
+                .map(host -> Problem.verbatim(new HostPort(host.getHostAddress(), address.port()).toString()))
+                .reduce((first, second) -> AppProblem.of("doctor.or", first, second))
+                .orElseThrow();
     }
 }

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslHandler;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.net.EventLoops;
 import io.ticketing.net.TcpDialer;
 import io.ticketing.problem.Problem;
@@ -25,7 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
@@ -51,16 +52,16 @@ final class TlsProbe {
     boolean isSecured(TlsSetup setup) throws InterruptedException {
         return switch (setup) {
             case TlsSetup.Plain _ -> {
-                results.skipped(STEP, "not requested");
+                results.skipped(STEP, AppProblem.of("doctor.tls.off"));
                 yield true;
             }
-            case TlsSetup.Broken broken -> failed(broken.sentence(), "");
+            case TlsSetup.Broken broken -> failed(broken.problem(), Optional.empty());
             case TlsSetup.Ready ready -> handshake(ready);
         };
     }
 
-    private boolean failed(String detail, String advice) {
-        results.failed(STEP, detail, advice);
+    private boolean failed(Problem finding, Optional<Problem> remedy) {
+        results.failed(STEP, finding, remedy);
         return false;
     }
 
@@ -83,13 +84,12 @@ final class TlsProbe {
         } catch (ExecutionException refused) {
             return failed(
                     TlsFailure.problem(address, Objects.requireNonNull(refused.getCause()))
-                            .orElseGet(() -> Problem.of("tls.cut", address))
-                            .toString(),
-                    "");
+                            .orElseGet(() -> Problem.of("tls.cut", address)),
+                    Optional.empty());
         } catch (TimeoutException silent) {
             return failed(
-                    "The TLS handshake did not finish within " + timeout.toSeconds() + " s.",
-                    "Check whether this port uses TLS, and whether the server is overloaded.");
+                    AppProblem.of("doctor.tls.slow", timeout.toSeconds()),
+                    Optional.of(AppProblem.of("doctor.tls.check")));
         } finally {
             var _ = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         }
@@ -97,15 +97,20 @@ final class TlsProbe {
 
     private boolean note(SSLSession session) {
         List<X509Certificate> chain = chainOf(session);
-        String detail = session.getProtocol() + ", " + session.getCipherSuite() + "; "
-                + chain.stream().map(TlsProbe::describe).collect(Collectors.joining("; "));
+        Problem detail = Stream.concat(
+                        Stream.of(Problem.verbatim(session.getProtocol() + ", " + session.getCipherSuite())),
+                        chain.stream().map(TlsProbe::describe))
+                .reduce((first, second) -> AppProblem.of("doctor.list", first, second))
+                .orElseThrow();
         expiringSoon(chain)
                 .ifPresentOrElse(
                         last -> results.warned(
                                 STEP,
                                 detail,
-                                "The certificate of " + name(last) + " expires on "
-                                        + last.getNotAfter().toInstant() + ". Renew it before then."),
+                                AppProblem.of(
+                                        "doctor.tls.expires",
+                                        name(last),
+                                        last.getNotAfter().toInstant())),
                         () -> results.passed(STEP, detail));
         return true;
     }
@@ -126,10 +131,12 @@ final class TlsProbe {
         }
     }
 
-    private static String describe(X509Certificate certificate) {
-        return name(certificate) + " issued by "
-                + KeyText.escaped(certificate.getIssuerX500Principal().getName()) + ", valid until "
-                + certificate.getNotAfter().toInstant();
+    private static Problem describe(X509Certificate certificate) {
+        return AppProblem.of(
+                "doctor.tls.certificate",
+                name(certificate),
+                KeyText.escaped(certificate.getIssuerX500Principal().getName()),
+                certificate.getNotAfter().toInstant());
     }
 
     private static String name(X509Certificate certificate) {

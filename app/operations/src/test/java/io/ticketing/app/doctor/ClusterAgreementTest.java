@@ -26,7 +26,8 @@ class ClusterAgreementTest {
         ClusterAgreement agreement = new ClusterAgreement(
                 List.of(node("a:1", Role.ROLE_FOLLOWER, 1, 4, 10, 7), node("b:1", Role.ROLE_LEADER, 1, 4, 10, 7)));
         assertThat(agreement.agreesOnLeader()).isTrue();
-        assertThat(agreement.describeLeader()).isEqualTo("all 2 nodes report that slot 1 is the leader in term 4");
+        assertThat(agreement.describeLeader().toString())
+                .isEqualTo("all 2 nodes report that slot 1 is the leader in term 4");
     }
 
     @Test
@@ -34,7 +35,7 @@ class ClusterAgreementTest {
         ClusterAgreement agreement = new ClusterAgreement(
                 List.of(node("a:1", Role.ROLE_CANDIDATE, -1, 5, 10, 7), node("b:1", Role.ROLE_LEADER, 1, 4, 10, 7)));
         assertThat(agreement.agreesOnLeader()).isFalse();
-        assertThat(agreement.describeLeader())
+        assertThat(agreement.describeLeader().toString())
                 .isEqualTo("a:1 reports no leader in term 5; b:1 reports slot 1 as the leader in term 4");
     }
 
@@ -74,6 +75,6 @@ class ClusterAgreementTest {
                 List.of(node("a:1", Role.ROLE_LEADER, 0, 4, 10, 7), node("b:1", Role.ROLE_FOLLOWER, 0, 4, 4, 8)));
         assertThat(agreement.lag()).isEqualTo(6);
         assertThat(agreement.hasSharedIndex()).isFalse();
-        assertThat(agreement.describeIndexes()).isEqualTo("a:1 is at index 10, b:1 is at index 4");
+        assertThat(agreement.describeIndexes().toString()).isEqualTo("a:1 is at index 10, b:1 is at index 4");
     }
 }

@@ -28,7 +28,7 @@ class NodeListCheckTest {
     }
 
     private static CheckResult compared(List<Welcome> welcomes, String... typed) {
-        DoctorResultBuilder notes = new DoctorResultBuilder(DoctorResult.CLUSTER);
+        DoctorResultBuilder notes = new DoctorResultBuilder(DoctorResult.CLUSTER, (_, _) -> {});
         new NodeListCheck(welcomes, requestFor(typed).clients()).compare(notes);
         return notes.build().steps().getFirst();
     }
