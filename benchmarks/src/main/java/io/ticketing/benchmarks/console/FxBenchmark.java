@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -92,6 +93,7 @@ public final class FxBenchmark extends Application {
                 TokenStore.beside(file),
                 Tokens.NONE,
                 FxBenchmark::ignore,
+                (_, _) -> CompletableFuture.completedFuture(null),
                 worker,
                 FxBridge::later,
                 InstantSource.system());

@@ -130,11 +130,15 @@ public final class ConsoleApp extends Application {
         }
         SettingsStore saved = new SettingsStore(file, loaded.settings(), this::showProblemLater);
         settings = saved;
+        RequestGuard guard = new RequestGuard(
+                named().containsKey("read-only"),
+                nodes -> saved.current().profiles().safeguardsOf(nodes));
         servers = new ConnectViewModel(
                 settings,
                 TokenStore.beside(file),
                 secrets.tokens(),
                 this::run,
+                new ConnectionDoctor(guard, secrets.identity(), ConnectionDoctor.DEFAULT_TIMEOUT),
                 slowWork,
                 FxBridge::later,
                 InstantSource.system());
@@ -152,9 +156,7 @@ public final class ConsoleApp extends Application {
                 sandbox,
                 nanoTime,
                 AuditTrail.ofThisProcess(audit, this::showProblemLater),
-                new RequestGuard(
-                        named().containsKey("read-only"),
-                        nodes -> saved.current().profiles().safeguardsOf(nodes)));
+                guard);
     }
 
     private void showProblemLater(Problem problem) {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +70,7 @@ class StartupConnectorTest {
                 new FakeKeyring().tokenStore(folder.resolve("tokens.sealed")),
                 Tokens.NONE,
                 intents::add,
+                (_, _) -> CompletableFuture.completedFuture(null),
                 Runnable::run,
                 Runnable::run,
                 () -> Instant.EPOCH);

@@ -65,6 +65,13 @@ public record Profile(
         return new ConnectForm(client(), "", "").addresses();
     }
 
+    /** Returns whether the name, the client addresses or the folder contain the search text, in any case. */
+    public boolean matches(String search) {
+        return String.join(" ", name, client(), folder)
+                .toLowerCase(Locale.ROOT)
+                .contains(search.strip().toLowerCase(Locale.ROOT));
+    }
+
     /** Returns whether any of this profile's client addresses is in the list. */
     public boolean hasAnyOf(List<HostPort> addresses) {
         return !Collections.disjoint(normalized(clients()), normalized(addresses));

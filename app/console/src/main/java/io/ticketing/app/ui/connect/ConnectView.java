@@ -5,40 +5,46 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
+import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Card;
-import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Focus;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.status.LinkFormatter;
 import io.ticketing.app.words.Texts;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /** Lets the user choose a saved server or type an address, and shows the status of the connection. */
-public final class ConnectView extends ScrollPane implements View {
+public final class ConnectView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(ConnectView.class);
     private final LinkFormatter formatter = new LinkFormatter();
     private final ConnectViewModel model;
     private final Consumer<Intent> intents;
     private final ServerFields fields;
 
-    private final Button disconnect = new Button(texts.text("disconnect"));
+    private final SavedServers saved;
     private final Button tryNow = new Button(texts.text("try.now"));
-    private final Label link = Labels.wrapped("");
+    private final Label server = Labels.paragraph("");
+    private final Label link = Labels.paragraph("");
     private final Label client = Labels.paragraph("", "hint");
+    private final Node connection = connectionCard();
     private ConsoleState state = ConsoleState.EMPTY;
 
     /**
@@ -53,19 +59,15 @@ public final class ConnectView extends ScrollPane implements View {
         this.intents = intents;
         this.fields = new ServerFields(texts, model);
 
+        this.saved = new SavedServers(texts, model, this::show, this::open);
         getStyleClass().add("connect-view");
-        setFitToWidth(true);
-        Label title = Labels.of(texts.text("title"), "view-title");
-        SavedServers saved = new SavedServers(texts, model, this::show, this::open);
-        VBox left = new VBox(12, saved, new ProfileFilesPane(texts, model, worker, fx));
-        Ems.prefWidth(left, 330);
-        Ems.minWidth(left, 240);
-        VBox right = new VBox(12, new PromptPane(texts, model), form(), linkCard());
-        HBox.setHgrow(right, Priority.ALWAYS);
-        VBox content = Panes.column("form-pane", 12, title, new HBox(12, left, right));
-        setContent(content);
-        disconnect.setDisable(true);
-        tryNow.setDisable(true);
+        ProfileFilesPane files = new ProfileFilesPane(texts, model, worker, fx);
+        saved.getChildren().add(files);
+        setTop(new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                Buttons.of("connect-new", texts.text("new"), MaterialDesignP.PLUS, this::showNewServer)));
+        setLeft(saved);
+        setCenter(form());
         model.promptProperty().addListener((_, _, now) -> {
             if (now instanceof Prompt.TokensWanted wanted) {
                 askForTokensOf(wanted.server());
@@ -90,50 +92,89 @@ public final class ConnectView extends ScrollPane implements View {
         intents.accept(intent);
     }
 
+    /** Creates the form. The address and the buttons stay in place while the rest scrolls. */
     private Node form() {
-        Button connect = new Button(texts.text("connect"), Icons.of(MaterialDesignL.LAN_CONNECT));
-        connect.setId("connect-button");
+        VBox rest = Panes.column("connect-column", 8, new ConnectionTestPane(texts, model.connectionTest()));
+        rest.getChildren().addAll(fields.sections());
+        rest.getChildren().add(connection);
+        ScrollPane scroll = Panes.scrolling(rest);
+        VBox.setVgrow(scroll, Priority.ALWAYS);
+        VBox head = Panes.column("connect-column", 8, new PromptPane(texts, model), addressCard());
+        head.getStyleClass().add("connect-head");
+        head.setMinHeight(USE_PREF_SIZE);
+        VBox form = new VBox(head, scroll);
+        form.setMinSize(0, 0);
+        Focus.whenShown(form, this::focusFirstField);
+        return form;
+    }
+
+    private Node addressCard() {
+        Button connect =
+                Buttons.of("connect-button", texts.text("connect"), MaterialDesignL.LAN_CONNECT, () -> fields.profile()
+                        .ifPresent(model::connectToShown));
         connect.setDefaultButton(true);
-        connect.setOnAction(_ -> fields.profile().ifPresent(model::connectToShown));
-        Button save = new Button(texts.text("save"));
-        save.setId("connect-save");
-        save.setOnAction(_ -> fields.profile()
+        Button test = Buttons.of(
+                "connect-test", texts.text("test"), () -> fields.profile().ifPresent(model::test));
+        Button save = Buttons.of("connect-save", texts.text("save"), () -> fields.profile()
                 .ifPresent(profile -> model.save(profile, model.typedTokens().take())));
-        connect.disableProperty().bind(fields.completeProperty().not());
-        save.disableProperty().bind(fields.completeProperty().not());
-        disconnect.setOnAction(_ -> submit(new Intent.Disconnect()));
-        return new Card(fields, new FlowPane(8, 6, connect, save, disconnect));
+        List.of(connect, test, save).forEach(button -> button.disableProperty()
+                .bind(fields.completeProperty().not()));
+        return new Card(fields.addressPart(connect), new FlowPane(8, 4, test, save));
     }
 
-    private void show(Profile saved) {
-        model.edit(saved);
-        fields.show(saved);
+    private void focusFirstField() {
+        Prompt prompt = model.promptProperty().get();
+        if (prompt instanceof Prompt.TokensWanted || prompt instanceof Prompt.NotFound) {
+            fields.askForTokens();
+        } else if (!(prompt instanceof Prompt.PassphraseWanted)) {
+            fields.askForAddress();
+        }
     }
 
-    private void open(Profile saved) {
-        show(saved);
-        model.connect(saved, Tokens.NONE);
+    private void showNewServer() {
+        model.cancel();
+        saved.clearSelection();
+        model.edit(null);
+        fields.show(FormContent.BLANK);
+        fields.askForAddress();
     }
 
-    private Node linkCard() {
+    private void show(Profile profile) {
+        model.edit(profile);
+        fields.show(profile);
+    }
+
+    private void open(Profile profile) {
+        show(profile);
+        model.connect(profile, Tokens.NONE);
+    }
+
+    private Node connectionCard() {
         link.setId("link-words");
         tryNow.setOnAction(_ -> state.target().ifPresent(target -> submit(new Intent.Connect(target))));
-        return new Card(Labels.title(texts.text("link.title")), link, client, tryNow);
+        Button disconnect =
+                Buttons.of("connect-disconnect", texts.text("disconnect"), () -> submit(new Intent.Disconnect()));
+        Card card = new Card(
+                Labels.title(texts.text("link.title")),
+                new VBox(2, server, link, client),
+                new FlowPane(8, 4, disconnect, tryNow));
+        card.setVisible(false);
+        card.managedProperty().bind(card.visibleProperty());
+        return card;
     }
 
-    /** Shows the status of the connection. */
     @Override
     public void accept(Frame frame) {
         state = frame.state();
-        boolean connected = state.target().isPresent();
-        disconnect.setDisable(!connected);
-        tryNow.setDisable(!(state.link() instanceof Link.Lost || state.link() instanceof Link.Refused) || !connected);
-        client.setText(connected ? formatter.client(state.client()) : "");
     }
 
-    /** Updates the countdown to the next connection attempt. */
+    /** Shows the status of the connection, including the countdown to the next attempt. */
     @Override
     public void tick(long nowNanos) {
+        connection.setVisible(state.target().isPresent());
+        server.setText(state.target().map(Target::name).orElse(""));
         link.setText(formatter.link(state, nowNanos));
+        client.setText(formatter.client(state.client()));
+        tryNow.setDisable(!(state.link() instanceof Link.Lost || state.link() instanceof Link.Refused));
     }
 }

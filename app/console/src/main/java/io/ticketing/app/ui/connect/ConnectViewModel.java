@@ -39,6 +39,7 @@ public final class ConnectViewModel {
     private final ReadOnlyObjectWrapper<Profiles> profiles;
     private final ReadOnlyObjectWrapper<Prompt> prompt = new ReadOnlyObjectWrapper<>(new Prompt.None());
     private final ShownServer shown = new ShownServer();
+    private final ConnectionTestViewModel test;
     private @Nullable Attempt attempt;
 
     /** A message or question for the user about a connection attempt or its tokens. */
@@ -74,6 +75,9 @@ public final class ConnectViewModel {
         /** The tokens could not be read, so no connection was made. */
         record NotFound(Profile server, Problem problem) implements Prompt {}
 
+        /** The stored tokens could not be read, so the connection test runs without them. */
+        record TestedWithoutTokens(Problem problem) implements Prompt {}
+
         /** The typed tokens are in use, but could not be stored. */
         record TokensNotStored(Problem problem) implements Prompt {}
 
@@ -81,8 +85,8 @@ public final class ConnectViewModel {
         record TokensNotDeleted(Problem problem) implements Prompt {}
     }
 
-    /** A connection attempt in progress. */
-    private record Attempt(Profile profile, Target target, Tokens typed) {
+    /** An attempt to connect, or only to test the connection, whose tokens are being collected. */
+    private record Attempt(Profile profile, Target target, Tokens typed, boolean isTest) {
         TokenStorage tokenStorage() {
             return profile.tokens();
         }
@@ -100,6 +104,7 @@ public final class ConnectViewModel {
             TokenStore tokenStore,
             Tokens environment,
             Consumer<Intent> intents,
+            ConnectionTester tester,
             Executor slowWork,
             Executor fx,
             InstantSource clock) {
@@ -110,6 +115,7 @@ public final class ConnectViewModel {
         this.slowWork = slowWork;
         this.fx = fx;
         this.clock = clock;
+        this.test = new ConnectionTestViewModel(tester, fx);
         this.profiles = new ReadOnlyObjectWrapper<>(settings.current().profiles());
     }
 
@@ -127,6 +133,10 @@ public final class ConnectViewModel {
         return environment;
     }
 
+    ConnectionTestViewModel connectionTest() {
+        return test;
+    }
+
     TypedTokens typedTokens() {
         return shown.tokens();
     }
@@ -137,6 +147,20 @@ public final class ConnectViewModel {
      */
     void edit(@Nullable Profile profile) {
         shown.select(profile);
+        test.clear();
+        if (attempt != null && attempt.isTest()) {
+            cancel();
+        }
+    }
+
+    /**
+     * Tests the connection to the server in the form, with the tokens that connecting would use. Nothing is saved, and
+     * the typed tokens stay in their fields.
+     */
+    void test(Profile form) {
+        form.target()
+                .ifPresent(
+                        target -> begin(new Attempt(form, target, typedTokens().peek(), true)));
     }
 
     /**
@@ -212,7 +236,7 @@ public final class ConnectViewModel {
         boolean asks = profile.tokens() == TokenStorage.NONE && !typed.isNone();
         Profile form = asks ? profile.with(TokenStorage.ASKED) : profile;
         Profile saved = put(form.usedAt(clock.instant()));
-        saved.target().ifPresent(target -> begin(new Attempt(saved, target, typed)));
+        saved.target().ifPresent(target -> begin(new Attempt(saved, target, typed, false)));
     }
 
     /**
@@ -225,7 +249,7 @@ public final class ConnectViewModel {
                 .ifPresentOrElse(
                         profile -> {
                             change(now -> now.with(profile.usedAt(clock.instant())));
-                            begin(new Attempt(profile, target, Tokens.NONE));
+                            begin(new Attempt(profile, target, Tokens.NONE, false));
                         },
                         () -> {
                             cancel();
@@ -241,8 +265,8 @@ public final class ConnectViewModel {
 
     private void begin(Attempt next) {
         attempt = next;
-        boolean isEnough =
-                next.tokenStorage() != TokenStorage.FILE && next.typed().isBoth();
+        boolean isEnough = (next.isTest() || next.tokenStorage() != TokenStorage.FILE)
+                && next.typed().isBoth();
         if (next.tokenStorage().isStored() && !isEnough) {
             lookUpTokens(next);
         } else {
@@ -273,6 +297,8 @@ public final class ConnectViewModel {
     private void onLookupResult(Attempt now, Lookup found) {
         switch (found) {
             case Lookup.Found(Tokens kept) -> proceed(now, environment.overriddenBy(kept));
+            // A test stores nothing, so it needs no new token file.
+            case Lookup.NeedsPassphrase(boolean isNew) when isNew && now.isTest() -> proceed(now, environment);
             case Lookup.NeedsPassphrase(boolean isNew) ->
                 prompt.set(new Prompt.PassphraseWanted(isNew, Optional.empty()));
             case Lookup.Failed(Problem problem) -> proceedWithout(now, problem);
@@ -284,7 +310,10 @@ public final class ConnectViewModel {
      * variables. If there are none, it shows the error.
      */
     private void proceedWithout(Attempt now, Problem problem) {
-        if (environment.overriddenBy(now.typed()).isNone()) {
+        if (now.isTest()) {
+            proceed(now, environment);
+            prompt.set(new Prompt.TestedWithoutTokens(problem));
+        } else if (environment.overriddenBy(now.typed()).isNone()) {
             attempt = null;
             prompt.set(new Prompt.NotFound(now.profile(), problem));
         } else {
@@ -294,6 +323,11 @@ public final class ConnectViewModel {
 
     private void proceed(Attempt now, Tokens known) {
         Tokens all = known.overriddenBy(now.typed());
+        if (now.isTest()) {
+            cancel();
+            test.start(now.target().with(all));
+            return;
+        }
         if (now.tokenStorage() != TokenStorage.NONE && all.isNone()) {
             attempt = null;
             prompt.set(new Prompt.TokensWanted(now.profile()));

@@ -6,6 +6,7 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.TlsText;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.tls.ClientTls;
 import java.util.function.Function;
 
 /**
@@ -13,7 +14,8 @@ import java.util.function.Function;
  * blank.
  */
 final class FormContent {
-    private static final Profile BLANK = new Profile(
+    /** The content of the form for a new server. */
+    static final Profile BLANK = new Profile(
             "",
             "",
             new ConnectionSettings("", "", "off", ConnectionSettings.DETECT),
@@ -38,6 +40,23 @@ final class FormContent {
                 saved.tokens(),
                 null,
                 null);
+    }
+
+    /** Returns whether a field under "Security" differs from its default. */
+    static boolean hasSecuritySettings(Profile form) {
+        return form.tokens() != TokenStorage.NONE
+                || !(TlsText.parse(form.access().tls()) instanceof ClientTls.Off)
+                || form.marks().production()
+                || form.marks().readOnly();
+    }
+
+    /** Returns whether a field under "Advanced" differs from its default. */
+    static boolean hasAdvancedSettings(Profile form) {
+        return !form.name().equals(form.client())
+                || !form.folder().isEmpty()
+                || form.marks().colour() != ProfileMarks.Colour.NONE
+                || !form.access().observer().isEmpty()
+                || form.access().wireVersion().isPresent();
     }
 
     /** Returns a copy of the form in which the field for the observer (monitoring) address is empty. */

@@ -26,10 +26,10 @@ final class ProfileFilesPane extends VBox {
     private final ConnectViewModel model;
     private final Executor worker;
     private final Executor fx;
-    private final Label note = Labels.paragraph("");
+    private final Label note = Labels.paragraph("", "hint");
 
     ProfileFilesPane(Texts texts, ConnectViewModel model, Executor worker, Executor fx) {
-        super(6);
+        super(4);
         this.texts = texts;
         this.model = model;
         this.worker = worker;
@@ -38,7 +38,7 @@ final class ProfileFilesPane extends VBox {
         take.setOnAction(_ -> importProfiles());
         Button give = new Button(texts.text("saved.export"));
         give.setOnAction(_ -> exportProfiles());
-        getChildren().addAll(new FlowPane(8, 6, take, give), note);
+        getChildren().addAll(new FlowPane(8, 4, take, give), note);
     }
 
     private void exportProfiles() {

@@ -20,6 +20,7 @@ public final class PromptFormatter {
             case Prompt.NotFound notFound ->
                 texts.text(
                         "prompt.notfound", notFound.problem(), notFound.server().name());
+            case Prompt.TestedWithoutTokens tested -> texts.text("prompt.tested", tested.problem());
             case Prompt.TokensNotStored tokensNotStored -> texts.text("prompt.notkept", tokensNotStored.problem());
             case Prompt.TokensNotDeleted left -> texts.text("prompt.notforgotten", left.problem());
         };

@@ -15,7 +15,7 @@ final class PromptPane extends Card {
     private final Texts texts;
     private final ConnectViewModel model;
     private final PromptFormatter formatter = new PromptFormatter();
-    private final Label message = Labels.wrapped("");
+    private final Label message = Labels.paragraph("");
     private final PasswordField passphrase = new PasswordField();
     private final PasswordField again = new PasswordField();
     private final Button open;
@@ -26,7 +26,7 @@ final class PromptPane extends Card {
         this.texts = texts;
         this.model = model;
         this.open = new Button(texts.text("passphrase.open"));
-        this.forget = new Button(texts.text("saved.remove"));
+        this.forget = new Button(texts.text("saved.remove.confirm"));
         this.cancel = new Button(texts.text("prompt.cancel"));
         setId("connect-standing");
         getStyleClass().add("standing");
@@ -42,7 +42,7 @@ final class PromptPane extends Card {
         forget.setOnAction(_ -> model.forget());
         cancel.setId("connect-cancel");
         cancel.setOnAction(_ -> model.cancel());
-        getChildren().addAll(message, passphrase, again, new FlowPane(8, 6, open, forget, cancel));
+        getChildren().addAll(message, passphrase, again, new FlowPane(8, 4, open, forget, cancel));
         model.promptProperty().addListener(_ -> show());
         Retranslation.onLanguageChange(this, this::updateMessage);
         show();

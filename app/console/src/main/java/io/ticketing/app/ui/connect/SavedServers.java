@@ -1,11 +1,9 @@
 package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.settings.Profile;
-import io.ticketing.app.settings.ProfileMarks;
-import io.ticketing.app.ui.kit.Card;
-import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FilterKeys;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Texts;
@@ -14,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -25,25 +24,23 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import org.controlsfx.control.textfield.TextFields;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
  * Lists the saved servers in their folders. Selecting a server shows it in the form; Enter or a double click connects
  * to it.
  */
-final class SavedServers extends Card {
+final class SavedServers extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;
     private final Consumer<Profile> connect;
     private final TreeView<ServerListItem> tree = new TreeView<>(new TreeItem<>());
-    private final TextField search = TextFields.createClearableTextField();
-    private final Label none = Labels.wrapped("", "hint");
+    private final TextField search;
+    private final Label none = Labels.wrapped("", "hint", "saved-none");
     private final Set<String> closed = new HashSet<>();
     private boolean refreshing;
 
@@ -57,16 +54,16 @@ final class SavedServers extends Card {
         this.texts = texts;
         this.model = model;
         this.connect = connect;
-        Label title = new Label(texts.text("saved"), Icons.of(MaterialDesignS.SERVER));
-        title.getStyleClass().add("strip-title");
-        search.setPromptText(texts.text("saved.search"));
-        search.setAccessibleText(texts.text("saved.search"));
+        this.search = Inputs.filter("saved-search", texts.text("saved.search"));
+        getStyleClass().add("saved-pane");
+        setMinHeight(0);
         search.textProperty().addListener(_ -> refresh());
         FilterKeys.leadIntoList(search);
-        none.setText(texts.text("saved.none"));
-        none.managedProperty().bind(none.visibleProperty());
+        none.setMouseTransparent(true);
         prepareTree(show);
-        getChildren().addAll(title, search, none, tree, buttons());
+        StackPane list = new StackPane(tree, none);
+        VBox.setVgrow(list, Priority.ALWAYS);
+        getChildren().addAll(Labels.title(texts.text("saved")), search, list, buttons());
         model.profilesProperty().addListener(_ -> refresh());
         refresh();
     }
@@ -76,9 +73,7 @@ final class SavedServers extends Card {
         tree.setShowRoot(false);
         tree.setAccessibleText(texts.text("saved"));
         tree.setCellFactory(_ -> new ListedCell());
-        tree.managedProperty().bind(tree.visibleProperty());
-        tree.visibleProperty().bind(none.visibleProperty().not());
-        Ems.prefHeight(tree, 230);
+
         tree.getSelectionModel().selectedItemProperty().addListener(_ -> {
             if (!refreshing) {
                 selected().ifPresent(show);
@@ -95,6 +90,10 @@ final class SavedServers extends Card {
         });
     }
 
+    void clearSelection() {
+        tree.getSelectionModel().clearSelection();
+    }
+
     private FlowPane buttons() {
         Button open = new Button(texts.text("connect"));
         open.setId("saved-connect");
@@ -107,7 +106,7 @@ final class SavedServers extends Card {
                         .selectedItemProperty()
                         .map(item -> !(item.getValue() instanceof ServerListItem.Server))
                         .orElse(true)));
-        return new FlowPane(8, 6, open, forget);
+        return new FlowPane(8, 4, open, forget);
     }
 
     private Optional<Profile> selected() {
@@ -121,11 +120,13 @@ final class SavedServers extends Card {
     private void refresh() {
         Optional<String> before = selected().map(Profile::client);
         refreshing = true;
-        none.setVisible(model.profilesProperty().get().all().isEmpty());
+
         tree.getRoot()
                 .getChildren()
                 .setAll(items(ServerListItem.of(model.profilesProperty().get(), search.getText())));
-        tree.getSelectionModel().clearSelection();
+        none.setVisible(tree.getRoot().getChildren().isEmpty());
+        none.setText(texts.text(model.profilesProperty().get().all().isEmpty() ? "saved.none" : "saved.nomatch"));
+        clearSelection();
         before.flatMap(client -> find(tree.getRoot(), client))
                 .ifPresent(item -> tree.getSelectionModel().select(item));
         refreshing = false;
@@ -170,14 +171,16 @@ final class SavedServers extends Card {
     /** A cell that shows either a server with its colored stripe or the heading of a group. */
     private final class ListedCell extends TreeCell<ServerListItem> {
         private final Region stripe = new Region();
-        private final Label name = new Label();
-        private final Label address = Labels.of("", "muted");
-        private final HBox server = Panes.row(6, stripe, name, address);
+        private final Label name = Labels.of("", Labels.CUT_IN_MIDDLE);
+        private final Label address = Labels.of("", "hint", Labels.CUT_IN_MIDDLE);
+        private final HBox marks = Panes.row(4);
+        private final HBox server = Panes.row(8, stripe, new VBox(name, address, marks));
 
         ListedCell() {
-            stripe.getStyleClass().add("profile-stripe");
-            address.setMinWidth(0);
-            HBox.setHgrow(address, Priority.ALWAYS);
+            // Without a preferred width of its own, the cell takes that of the list, which then never scrolls sideways.
+            setPrefWidth(0);
+
+            address.managedProperty().bind(address.textProperty().isNotEmpty());
             setOnMouseClicked(event -> {
                 if (event.getClickCount() == 2 && getItem() instanceof ServerListItem.Server(Profile profile)) {
                     connect.accept(profile);
@@ -200,19 +203,16 @@ final class SavedServers extends Card {
             }
         }
 
-        private void head(String words, javafx.scene.Node icon) {
+        private void head(String words, Node icon) {
             setText(words);
             setGraphic(icon);
         }
 
         private void show(Profile profile) {
-            ProfileMarks marks = profile.marks();
+
             stripe.getStyleClass().setAll("profile-stripe", ProfileColours.styleOf(Optional.of(profile)));
             name.setText(profile.name());
-            name.setGraphic(
-                    marks.production()
-                            ? Icons.of(MaterialDesignA.ALERT, "mark-warning")
-                            : marks.readOnly() ? Icons.of(MaterialDesignE.EYE_OUTLINE) : null);
+            marks.getChildren().setAll(new ServerMarks().labelsOf(profile.marks()));
             address.setText(profile.name().equals(profile.client()) ? "" : profile.client());
             setGraphic(server);
         }

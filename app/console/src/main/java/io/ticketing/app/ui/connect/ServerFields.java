@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.connect;
 
+import io.ticketing.app.doctor.CheckResult;
+import io.ticketing.app.doctor.CheckStatus;
 import io.ticketing.app.settings.ConnectForm;
 import io.ticketing.app.settings.ConnectionSettings;
 import io.ticketing.app.settings.Profile;
@@ -7,10 +9,10 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.TlsText;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.EnumChoiceBox;
 import io.ticketing.app.ui.kit.FieldValidator;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.WireVersion;
@@ -18,20 +20,24 @@ import io.ticketing.tls.ClientTls;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextField;
-import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
-/** The form fields that describe a server. They are validated as the user types. */
-final class ServerFields extends GridPane {
+/**
+ * The form fields that describe a server: its address, and two sections for everything else. The fields are validated as
+ * the user types. A section opens by itself if one of its fields has a value or an error.
+ */
+final class ServerFields {
     private final Texts texts;
     private final ConnectViewModel model;
     private final FieldValidator validator = new FieldValidator();
@@ -50,6 +56,10 @@ final class ServerFields extends GridPane {
     private final Label addressProblem = problemLabel();
     private final Label observerProblem = problemLabel();
     private final Label nameProblem = problemLabel();
+    private final Label tlsProblem = problemLabel();
+    private final Label observerHint = Labels.paragraph("", "hint");
+    private final FormSection security;
+    private final FormSection advanced;
     private final ReadOnlyBooleanWrapper complete = new ReadOnlyBooleanWrapper();
 
     /** The choices for the version of the client protocol. */
@@ -74,10 +84,11 @@ final class ServerFields extends GridPane {
         this.colour = new EnumChoiceBox<>(shown -> texts.text("colour." + lower(shown)), ProfileMarks.Colour.values());
         this.production = new CheckBox(texts.text("production"));
         this.readOnly = new CheckBox(texts.text("readonly"));
-        getStyleClass().add("form-grid");
+        this.security = new FormSection("connect-security", texts.text("security"), texts.text("security.summary"));
+        this.advanced = new FormSection("connect-advanced", texts.text("advanced"), texts.text("advanced.summary"));
         nameFields();
         layOut();
-        validator.check(address, () -> typed().addressProblem().map(Texts::localized));
+        validator.check(address, this::addressProblem);
         validator.check(observer, () -> typed().observerProblem().map(Texts::localized));
         validator.check(name, this::nameProblem);
         tls.onChange(this::validate);
@@ -89,8 +100,27 @@ final class ServerFields extends GridPane {
             }
         });
         List.of(address, observer, name).forEach(field -> field.textProperty().addListener(_ -> validate()));
-        Retranslation.onLanguageChange(this, this::validate);
+        followConnectionTest(model.connectionTest());
+        Retranslation.onLanguageChange(address, this::validate);
         validate();
+    }
+
+    private void followConnectionTest(ConnectionTestViewModel test) {
+        List.of(address, observer, clientToken, observerToken)
+                .forEach(field -> field.textProperty().addListener((_, _, _) -> test.markOutdated()));
+        wire.valueProperty().addListener((_, _, _) -> test.markOutdated());
+        tls.onChange(test::markOutdated);
+        test.reportProperty()
+                .addListener((_, _, now) -> now.filter(report -> report.isFinished() && !report.isOutdated())
+                        .ifPresent(report -> report.steps().forEach(step -> openSectionFor(step.result()))));
+    }
+
+    /** Opens the section with the fields that can correct a failed check. */
+    private void openSectionFor(CheckResult step) {
+        if (step.verdict() == CheckStatus.FAILED) {
+            security.openIf(Set.of("TLS", "wire", "authentication", "observer").contains(step.name()));
+            advanced.openIf(Set.of("wire", "observer", "ports").contains(step.name()));
+        }
     }
 
     private static String lower(Enum<?> value) {
@@ -120,12 +150,11 @@ final class ServerFields extends GridPane {
         address.setPromptText(texts.text("address.prompt"));
         name.setPromptText(texts.text("name.prompt"));
         folder.setPromptText(texts.text("folder.prompt"));
-        folder.setAccessibleText(texts.text("folder"));
+
         clientToken.setPromptText(
                 texts.text(prompt(!model.environment().client().isNone())));
         observerToken.setPromptText(
                 texts.text(prompt(!model.environment().observer().isNone())));
-        colour.setAccessibleText(texts.text("colour"));
     }
 
     private static String prompt(boolean inEnvironment) {
@@ -133,28 +162,43 @@ final class ServerFields extends GridPane {
     }
 
     private void layOut() {
-        addRow(0, "address", address, address, addressProblem);
-        addRow(2, "observer", observer, observer, observerProblem);
-        HBox.setHgrow(name, Priority.ALWAYS);
-        addRow(4, "name", name, new HBox(8, name, folder), nameProblem);
-        addRow(6, "token.client", clientToken, clientToken, problemLabel());
-        addRow(8, "token.observer", observerToken, observerToken, problemLabel());
-        addRow(10, "place", tokenStorage, tokenStorage, problemLabel());
-        addRow(12, "tls", tls, tls, problemLabel());
-        addRow(14, "wire", wire, wire, problemLabel());
-        FlowPane marks = new FlowPane(16, 6, colour, production, readOnly);
-        marks.setPrefWrapLength(580);
-        addRow(16, "marks", colour, marks, problemLabel());
+        security.addRow(texts.text("token.client"), clientToken);
+        security.addRow(texts.text("token.observer"), observerToken);
+        security.addRow(texts.text("place"), tokenStorage);
+        security.addRow(texts.text("tls"), tls, tlsProblem);
+        security.addRow(
+                texts.text("marks"),
+                production,
+                Labels.paragraph(texts.text("production.hint"), "hint"),
+                readOnly,
+                Labels.paragraph(texts.text("readonly.hint"), "hint"));
+        advanced.addRow(texts.text("name"), name, nameProblem);
+        advanced.addRow(texts.text("folder"), folder);
+        advanced.addRow(texts.text("colour"), colour);
+        advanced.addRow(texts.text("observer"), observer, observerHint, observerProblem);
+        advanced.addRow(texts.text("wire"), wire);
     }
 
-    private void addRow(int row, String label, Node labelled, Node shown, Label problem) {
-        Label text = new Label(texts.text(label));
-        text.setLabelFor(labelled);
-        Ems.minWidth(text, 110);
-        GridPane.setHgrow(shown, Priority.ALWAYS);
-        add(text, 0, row);
-        add(shown, 1, row);
-        add(problem, 1, row + 1);
+    /** Creates the part of the form that is always visible: the address, with the given button beside it. */
+    Node addressPart(Button connect) {
+        HBox.setHgrow(address, Priority.ALWAYS);
+        return new VBox(
+                4,
+                Labels.forControl(texts.text("address"), address, "strip-title"),
+                Panes.row(8, address, connect),
+                Labels.paragraph(texts.text("address.hint"), "hint"),
+                addressProblem);
+    }
+
+    List<Node> sections() {
+        return List.of(security, advanced);
+    }
+
+    /** Returns what is wrong with the address. An empty field is not reported, because every new server starts with one. */
+    private Optional<String> addressProblem() {
+        return address.getText().isBlank()
+                ? Optional.empty()
+                : typed().addressProblem().map(Texts::localized);
     }
 
     private ConnectForm typed() {
@@ -163,13 +207,16 @@ final class ServerFields extends GridPane {
 
     private void validate() {
         ConnectForm form = typed();
-        addressProblem.setText(form.addressProblem().map(Texts::localized).orElse(""));
+        addressProblem.setText(addressProblem().orElse(""));
+        tlsProblem.setText(tls.value().isEmpty() ? texts.text("problem.ca") : "");
         observerProblem.setText(form.observerProblem().map(Texts::localized).orElse(""));
         nameProblem.setText(nameProblem().orElse(""));
         validator.revalidate(observer);
-        observer.setPromptText(form.observerByConvention()
-                .map(found -> texts.text("observer.prompt", found))
-                .orElse(""));
+        observerHint.setText(form.observerByConvention()
+                .map(found -> texts.text("observer.default", found))
+                .orElseGet(() -> texts.text("observer.hint")));
+        security.openIf(tls.value().isEmpty());
+        advanced.openIf(form.observerProblem().isPresent() || nameProblem().isPresent());
         complete.set(form.target().isPresent()
                 && tls.value().isPresent()
                 && nameProblem().isEmpty());
@@ -186,7 +233,7 @@ final class ServerFields extends GridPane {
      * could match another server.
      */
     private void recognize() {
-        model.recognize(fields()).ifPresent(this::show);
+        model.recognize(fields()).ifPresent(this::fill);
     }
 
     /** Returns the content of the fields, whether or not it is valid. */
@@ -233,13 +280,28 @@ final class ServerFields extends GridPane {
                         tokenStorage.getValue()));
     }
 
+    /** Moves the focus to the address field. */
+    void askForAddress() {
+        address.requestFocus();
+    }
+
     /** Moves the focus to the client token field. */
     void askForTokens() {
+        security.setOpen(true);
         clientToken.requestFocus();
     }
 
-    /** Fills the fields with a saved server. */
+    /** Fills the fields with a saved server, and closes the sections in which it has only default values. */
     void show(Profile saved) {
+        fill(saved);
+        Profile content = FormContent.of(saved);
+        security.setOpen(FormContent.hasSecuritySettings(content));
+        advanced.setOpen(FormContent.hasAdvancedSettings(content));
+        validate();
+    }
+
+    /** Fills the fields. It closes no section, because the user may be about to click into one. */
+    private void fill(Profile saved) {
         Profile content = FormContent.of(saved);
         address.setText(content.client());
         observer.setText(content.access().observer());
@@ -252,5 +314,7 @@ final class ServerFields extends GridPane {
                 .orElse(Wire.DETECT));
         show(content.marks());
         tokenStorage.setValue(content.tokens());
+        security.openIf(FormContent.hasSecuritySettings(content));
+        advanced.openIf(FormContent.hasAdvancedSettings(content));
     }
 }

@@ -4,7 +4,6 @@ import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -43,9 +42,8 @@ sealed interface ServerListItem {
      * servers in their folders, or a plain list if there are only a few servers and no folders.
      */
     static List<ServerListItem> of(Profiles profiles, String search) {
-        String wanted = search.strip().toLowerCase(Locale.ROOT);
-        if (!wanted.isEmpty()) {
-            return servers(profiles.all().stream().filter(profile -> matches(profile, wanted)));
+        if (!search.isBlank()) {
+            return servers(profiles.all().stream().filter(profile -> profile.matches(search)));
         }
         boolean isFlat =
                 profiles.all().stream().allMatch(profile -> path(profile).isEmpty());
@@ -57,12 +55,6 @@ sealed interface ServerListItem {
                 .toList());
         return Stream.concat(Stream.of(recent), inFolder("", profiles.all()).stream())
                 .toList();
-    }
-
-    private static boolean matches(Profile profile, String wanted) {
-        return String.join(" ", profile.name(), profile.client(), profile.folder())
-                .toLowerCase(Locale.ROOT)
-                .contains(wanted);
     }
 
     private static List<ServerListItem> servers(Stream<Profile> profiles) {

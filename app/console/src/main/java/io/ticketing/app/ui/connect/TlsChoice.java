@@ -8,14 +8,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import javafx.scene.control.TextField;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /**
  * Lets the user choose whether a connection uses TLS and which certificates it trusts. A field for the CA file appears
  * when needed.
  */
-final class TlsChoice extends HBox {
+final class TlsChoice extends VBox {
     private final EnumChoiceBox<Kind> kind;
     private final TextField caFile = new TextField();
 
@@ -33,7 +32,7 @@ final class TlsChoice extends HBox {
     }
 
     TlsChoice(Texts texts) {
-        super(8);
+        super(4);
         kind = new EnumChoiceBox<>(shown -> texts.text(shown.text), Kind.values());
         kind.setId("connect-tls");
         caFile.setId("connect-ca-file");
@@ -42,7 +41,7 @@ final class TlsChoice extends HBox {
         caFile.setAccessibleText(texts.text("tls.ca.prompt"));
         caFile.visibleProperty().bind(kind.valueProperty().isEqualTo(Kind.CA_FILE));
         caFile.managedProperty().bind(caFile.visibleProperty());
-        HBox.setHgrow(caFile, Priority.ALWAYS);
+
         getChildren().addAll(kind, caFile);
     }
 

@@ -20,9 +20,14 @@ final class TypedTokens {
         return observer;
     }
 
+    /** Returns the tokens and leaves them in the fields. */
+    Tokens peek() {
+        return Tokens.of(client.get(), observer.get());
+    }
+
     /** Returns the tokens and clears the fields, so that no token stays on the screen longer than necessary. */
     Tokens take() {
-        Tokens typed = Tokens.of(client.get(), observer.get());
+        Tokens typed = peek();
         clear();
         return typed;
     }

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.shell;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.keys.KeysViewModel;
+import io.ticketing.app.ui.start.StartView;
 import io.ticketing.app.ui.tour.TourStep;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,8 +20,7 @@ record TourStops(
         Navigation navigation, KeysPage keysPage, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
     List<TourStep> all() {
         return List.of(
-                new TourStep(
-                        "start", view(Views.START), () -> navigation.views().open(Views.START)),
+                new TourStep("start", view(Views.START), this::showIntroduction),
                 new TourStep("bar", bar, this::showSandbox),
                 stopAt(Views.OVERVIEW),
                 new TourStep("keys", keysPage.keys(), this::showKeys),
@@ -40,6 +40,13 @@ record TourStops(
 
     private Node view(String id) {
         return navigation.views().named(id).orElseThrow().view();
+    }
+
+    private void showIntroduction() {
+        navigation.views().open(Views.START);
+        if (view(Views.START) instanceof StartView start) {
+            start.showIntroduction();
+        }
     }
 
     private void showSandbox() {

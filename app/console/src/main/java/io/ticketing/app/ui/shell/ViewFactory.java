@@ -122,7 +122,12 @@ final class ViewFactory {
         add(
                 "start",
                 MaterialDesignH.HOME,
-                new StartView(services.servers(), demo, navigation.views()::openConnect, beginTour));
+                new StartView(
+                        services.settings().current(),
+                        services.servers(),
+                        demo,
+                        navigation.views()::openConnect,
+                        beginTour));
     }
 
     private ActionsView actions() {

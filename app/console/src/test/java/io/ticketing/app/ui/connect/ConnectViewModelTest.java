@@ -41,6 +41,7 @@ class ConnectViewModelTest {
     private final FakeKeyring keyring = new FakeKeyring();
     private final List<Intent> intents = new ArrayList<>();
     private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final FakeTester tester = new FakeTester();
     private SettingsStore settings;
     private ConnectViewModel model;
 
@@ -62,6 +63,7 @@ class ConnectViewModelTest {
                 keyring.tokenStore(folder.resolve("tokens.sealed")),
                 environment,
                 intents::add,
+                tester,
                 waiting::add,
                 Runnable::run,
                 () -> NOW);

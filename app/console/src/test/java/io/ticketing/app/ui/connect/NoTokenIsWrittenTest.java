@@ -43,6 +43,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -98,6 +99,7 @@ class NoTokenIsWrittenTest {
                 new FakeKeyring().tokenStore(folder.resolve("tokens.sealed")),
                 Tokens.NONE,
                 this::run,
+                (_, _) -> CompletableFuture.completedFuture(null),
                 Runnable::run,
                 Runnable::run,
                 InstantSource.system());

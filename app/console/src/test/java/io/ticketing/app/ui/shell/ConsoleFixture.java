@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
+import io.ticketing.app.console.ConnectionDoctor;
 import io.ticketing.app.console.HistoryDisplay;
 import io.ticketing.app.console.ReplayWindowFactory;
 import io.ticketing.app.drill.FakeDrills;
@@ -40,6 +41,7 @@ import io.ticketing.app.ui.recordings.HistoryViewModel;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +102,7 @@ final class ConsoleFixture {
                 keyring.tokenStore(settings.resolveSibling("tokens.sealed")),
                 Tokens.NONE,
                 runner::run,
+                new ConnectionDoctor(new RequestGuard(false), Optional.empty(), Duration.ofMinutes(1)),
                 worker,
                 FxBridge::later,
                 InstantSource.system());

@@ -1,0 +1,88 @@
+package io.ticketing.app.console;
+
+import io.ticketing.app.doctor.CheckResult;
+import io.ticketing.app.doctor.Doctor;
+import io.ticketing.app.doctor.DoctorRequest;
+import io.ticketing.app.doctor.PortPairing;
+import io.ticketing.app.intent.RequestGuard;
+import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.connect.ConnectionTester;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.IdentityFingerprint;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+
+/**
+ * Tests a connection with the checks of {@code ticketing doctor}, on a thread of its own. The only requests that those
+ * checks send are releases of unused keys, and a read-only server gets none.
+ *
+ * @param guard knows whether the console or a saved server is read-only
+ * @param identity the fingerprint that identifies the cluster, if the user gave one
+ * @param timeout the timeout of each check
+ */
+public record ConnectionDoctor(RequestGuard guard, Optional<IdentityFingerprint> identity, Duration timeout)
+        implements ConnectionTester {
+    /** The default timeout of each check, which is also that of the command. */
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+
+    @Override
+    public CompletableFuture<Void> test(Target target, BiConsumer<String, CheckResult> progress) {
+        return CompletableFuture.runAsync(
+                () -> examine(target, progress), Thread.ofVirtual().name("console-doctor")::start);
+    }
+
+    private void examine(Target target, BiConsumer<String, CheckResult> progress) {
+        try {
+            var _ = new Doctor(requestFor(target), InstantSource.system(), progress).examine();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new CompletionException(interrupted);
+        }
+    }
+
+    private DoctorRequest requestFor(Target target) throws InterruptedException {
+        // For the doctor, a closed observer port is only a warning unless its address was given.
+        boolean hasDefaultObservers = target.endpoints().stream()
+                .allMatch(node -> node.observer().host().equals(node.client().host())
+                        && node.observer().port() == node.client().port() + HostPort.OBSERVER_PORT_OFFSET);
+        return new DoctorRequest(
+                written(target.clients()),
+                hasDefaultObservers ? List.of() : written(target.observers()),
+                target.tokens().client(),
+                target.tokens().observer(),
+                identity,
+                target.tls(),
+                timeout,
+                target.wire(),
+                isReadOnly(target));
+    }
+
+    private static List<String> written(List<HostPort> addresses) {
+        return addresses.stream().map(HostPort::toString).toList();
+    }
+
+    /** Returns whether the server is read-only. A mark on any node counts, so the server is asked for its other nodes. */
+    private boolean isReadOnly(Target target) throws InterruptedException {
+        if (guard.readOnly() || target.safeguards().readOnly() || isSavedAsReadOnly(target.clients())) {
+            return true;
+        }
+        for (Endpoint node : target.endpoints()) {
+            Optional<Welcome> welcome = PortPairing.of(target, identity).welcome(node);
+            if (welcome.isPresent()) {
+                return isSavedAsReadOnly(PortPairing.clientAddresses(welcome.get()));
+            }
+        }
+        return false;
+    }
+
+    private boolean isSavedAsReadOnly(List<HostPort> nodes) {
+        return guard.savedSafeguards().apply(nodes).readOnly();
+    }
+}
