@@ -11,16 +11,19 @@ import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.collections.FXCollections;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -28,7 +31,10 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
@@ -41,7 +47,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
  * The editor for a server's table of names, which maps key prefixes and addresses to services. It has fields for a new
  * row or the selected row. Use it only on the JavaFX thread.
  */
-public final class NamesView extends ScrollPane implements View {
+public final class NamesView extends BorderPane implements View {
+    private static final int FIELDS_PER_ROW = 3;
+
     private final Texts texts = Texts.forPackageOf(NamesView.class);
     private final NamesViewModel model;
     private final LiveTable<NameRow> table =
@@ -66,33 +74,28 @@ public final class NamesView extends ScrollPane implements View {
         Ems.prefHeight(table, 160);
         table.setMinHeight(USE_PREF_SIZE);
         VBox.setVgrow(table, Priority.ALWAYS);
-        Node files = files();
+        List<Node> tools = tools();
         Node form = form();
-        needServer = List.of(files, form);
-        setContent(Panes.column(
-                "form-pane",
-                0,
-                Labels.paragraph(texts.text("title"), "view-title"),
-                files,
-                where,
-                warnings,
-                table,
-                form));
-        setFitToWidth(true);
-        setFitToHeight(true);
+        needServer = Stream.concat(tools.stream(), Stream.of(form)).toList();
+        Toolbar toolbar = new Toolbar(Labels.of(texts.text("title"), "view-title"));
+        toolbar.getChildren().addAll(tools);
+        setTop(toolbar);
+        ScrollPane page = Panes.scrolling(new VBox(table, Panes.column("names-editor", 8, warnings, form, where)));
+        page.setFitToHeight(true);
+        page.setMinHeight(0);
+        setCenter(page);
         Inputs.acceptFiles(this, dropped -> model.open(dropped.getFirst()));
     }
 
-    private Node files() {
+    private List<Node> tools() {
         lookup.setId("names-lookup");
         lookup.setOnAction(_ -> model.allowLookup(lookup.isSelected()));
-        return new FlowPane(
-                12,
-                6,
+        return List.of(
                 Buttons.of("names-open", texts.text("open"), () -> choose(FileChooser::showOpenDialog)
                         .ifPresent(model::open)),
                 Buttons.of("names-save-as", texts.text("save"), () -> choose(FileChooser::showSaveDialog)
                         .ifPresent(model::saveAs)),
+                Panes.spacer(),
                 lookup);
     }
 
@@ -104,16 +107,19 @@ public final class NamesView extends ScrollPane implements View {
     }
 
     private Node form() {
-        FlowPane inputs = new FlowPane(8, 6);
+        GridPane inputs = new GridPane(8, 8);
+        ColumnConstraints equalShare = new ColumnConstraints();
+        equalShare.setPercentWidth(100.0 / FIELDS_PER_ROW);
+        inputs.getColumnConstraints().addAll(Collections.nCopies(FIELDS_PER_ROW, equalShare));
         for (NameField field : NameField.values()) {
             TextField input = new TextField();
             input.setId("names-" + field.id());
             input.setPromptText(texts.text("example." + field.id()));
             input.setOnAction(_ -> put(selected()));
-            Ems.prefWidth(input, 176);
+
             fields.put(field, input);
-            inputs.getChildren()
-                    .add(new VBox(2, Labels.forControl(texts.text("column." + field.id()), input, "hint"), input));
+            Label name = Labels.forControl(texts.text("column." + field.id()), input, "hint");
+            inputs.addRow(field.ordinal() / FIELDS_PER_ROW, new VBox(2, name, input));
         }
         Button add = Buttons.of("names-add", texts.text("add"), MaterialDesignP.PLUS, () -> put(null));
         Button change = Buttons.of("names-change", texts.text("change"), () -> put(selected()));
@@ -121,7 +127,7 @@ public final class NamesView extends ScrollPane implements View {
         change.disableProperty()
                 .bind(table.getSelectionModel().selectedItemProperty().isNull());
         remove.disableProperty().bind(change.disableProperty());
-        return new Card(inputs, problem, new FlowPane(8, 6, add, change, remove));
+        return new Card(Labels.title(texts.text("entry")), inputs, problem, new FlowPane(8, 4, add, change, remove));
     }
 
     private NameRow selected() {

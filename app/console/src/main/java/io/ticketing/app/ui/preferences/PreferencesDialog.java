@@ -49,8 +49,7 @@ public final class PreferencesDialog {
         add("theme", choice("theme.", now.theme(), next -> changes.accept(was -> was.withTheme(next))));
         add("size", size(settings.percent()));
         add("motion", choice("motion.", settings.motion(), next -> changeDisplaySettings(was -> was.with(next))));
-        grid.add(Labels.of(texts.text("hint"), "hint"), 0, grid.getRowCount(), 2, 1);
-        dialog.setContent(grid);
+        dialog.setContent(360, grid, Labels.paragraph(texts.text("hint"), "hint"));
         dialog.addCancel("preferences-close", texts.text("close"));
         dialog.show();
     }

@@ -13,13 +13,14 @@ import java.util.function.ToLongFunction;
 
 /**
  * The columns that compare two recordings key by key over their full length. Each statistic of the displayed recording
- * is next to that of the other one.
+ * (A) is next to that of the other one (B).
  */
 final class ComparisonColumns extends Columns<ComparisonRow> {
 
     ComparisonColumns() {
         field("key", row -> row.key().<Cell>map(Cell.OfKey::new).orElse(Cell.NOTHING))
                 .shown("key", 170, (row, _) -> row.key().map(KeyText::escaped).orElse(texts().text("compare.all")))
+                .styled("key-cell")
                 .cutInMiddle();
         pair("grants", Totals::grants, Formats::count);
         pair("timeouts", Totals::timeOuts, Formats::count);
@@ -36,12 +37,12 @@ final class ComparisonColumns extends Columns<ComparisonRow> {
     }
 
     private void pair(String group, ToLongFunction<Totals> figure, LongFunction<String> words) {
-        side("shown", row -> figure.applyAsLong(row.shown()), words).under(group);
-        side("other", row -> figure.applyAsLong(row.other()), words).under(group);
+        side(group + ".a", row -> figure.applyAsLong(row.shown()), words).under(group);
+        side(group + ".b", row -> figure.applyAsLong(row.other()), words).under(group);
     }
 
     private Column<ComparisonRow> side(String id, ToLongFunction<ComparisonRow> figure, LongFunction<String> words) {
-        return shown(id, 58, (row, _) -> words.apply(figure.applyAsLong(row)))
+        return shown(id, 44, (row, _) -> words.apply(figure.applyAsLong(row)))
                 .alignedRight()
                 .sorted(Comparator.comparingLong(figure));
     }

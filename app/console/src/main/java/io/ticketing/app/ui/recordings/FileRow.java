@@ -16,7 +16,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.stage.FileChooser;
 
-/** A row in which the user types or chooses a recording file. Callers append their action buttons to it. */
+/** A row in which the user types or chooses a recording file.  */
 final class FileRow extends HBox {
     private final Texts texts;
     private final TextField field = new TextField();
@@ -26,19 +26,21 @@ final class FileRow extends HBox {
      * Creates an empty row.
      *
      * @param id the id of the field; the button's id is {@code id-choose}
+     * @param label the text before the field
      * @param isNew whether the file is to be created rather than opened
      */
-    FileRow(Texts texts, String id, boolean isNew) {
+    FileRow(Texts texts, String id, String label, boolean isNew) {
         super(8);
         this.texts = texts;
         this.isNew = isNew;
         setAlignment(Pos.CENTER_LEFT);
         field.setId(id);
+        field.setPromptText(texts.text("file.prompt"));
         field.setMinWidth(0);
         HBox.setHgrow(field, Priority.ALWAYS);
         Button choose = Buttons.of(id + "-choose", texts.text("choose"), this::choose);
         choose.disableProperty().bind(field.disabledProperty());
-        getChildren().addAll(Labels.forControl(texts.text("file"), field), field, choose);
+        getChildren().addAll(Labels.forControl(label, field), field, choose);
     }
 
     private void choose() {

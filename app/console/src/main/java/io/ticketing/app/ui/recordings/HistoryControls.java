@@ -25,6 +25,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
@@ -46,7 +47,7 @@ public final class HistoryControls extends HBox {
      * @param selected supplies the key that is selected in the window
      */
     public HistoryControls(HistoryViewModel model, InstantSource shown, Supplier<Optional<Key>> selected) {
-        super(6);
+        super(4);
         this.model = model;
         menu.setId("go-back");
         menu.setOnShowing(_ -> offer());
@@ -103,7 +104,7 @@ public final class HistoryControls extends HBox {
         typed.setId("go-back-typed");
         Label question = Labels.paragraph(texts.text("past.when"));
         question.setLabelFor(typed);
-        dialog.setContent(400, question, typed);
+        dialog.setContent(400, new VBox(4, question, typed, Labels.paragraph(texts.text("past.when.hint"), "hint")));
         Button go = dialog.addDefault("go-back-go", texts.text("past.back"), () -> {
             dialog.close();
             moment(typed.getText()).ifPresent(this::goTo);

@@ -15,16 +15,24 @@ import java.util.stream.Collectors;
 final class KeyPairColumns extends Columns<KeyPair> {
 
     KeyPairColumns() {
-        field("key", pair -> new Cell.OfKey(pair.key())).shown("key", 170).cutInMiddle();
-        side("shown", KeyPair::first);
-        side("other", KeyPair::second);
-        shown("differs", 240, (pair, _) -> differences(pair));
+        field("key", pair -> new Cell.OfKey(pair.key()))
+                .shown("key", 170)
+                .styled("key-cell")
+                .cutInMiddle();
+        side("shown", ".a", KeyPair::first);
+        side("other", ".b", KeyPair::second);
+        shown("differs", 140, (pair, _) -> differences(pair)).cutAtEnd();
     }
 
-    private void side(String group, Function<KeyPair, Optional<ReportedKey>> side) {
-        shown("state", 80, (pair, _) -> state(side.apply(pair))).under(group);
-        like(KeyColumns.ALL.get("TOKEN"), "token", 110, side).under(group);
-        like(KeyColumns.ALL.get("WAITERS"), "waiters", 70, side).under(group);
+    /** Adds the columns of one recording. The suffix keeps their ids apart from those of the other recording. */
+    private void side(String group, String suffix, Function<KeyPair, Optional<ReportedKey>> side) {
+        shown("state" + suffix, 80, (pair, _) -> state(side.apply(pair))).under(group);
+        like(KeyColumns.ALL.get("TOKEN"), "token" + suffix, 70, side)
+                .styled("figure", "mono")
+                .under(group);
+        like(KeyColumns.ALL.get("WAITERS"), "waiters" + suffix, 70, side)
+                .alignedRight()
+                .under(group);
     }
 
     private Column<KeyPair> like(

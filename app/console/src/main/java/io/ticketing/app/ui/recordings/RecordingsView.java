@@ -7,6 +7,8 @@ import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -16,10 +18,12 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
@@ -27,8 +31,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /** Records what this console observes, and opens recordings. */
-public final class RecordingsView extends VBox implements View {
+public final class RecordingsView extends BorderPane implements View {
     private static final List<Integer> LIMITS = List.of(10, 100, 500, 1_000, 5_000, 20_000, 100_000);
+    private static final PseudoClass FAILED = PseudoClass.getPseudoClass("failed");
     private static final int DEFAULT_LIMIT = 1_000;
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("'ticketing-'yyyy-MM-dd-HHmm'.rec'", Locale.ROOT);
@@ -36,19 +41,19 @@ public final class RecordingsView extends VBox implements View {
     private final Texts texts = Texts.forPackageOf(RecordingsView.class);
     private final RecordingFormatter formatter = new RecordingFormatter(texts);
     private final RecordingsViewModel model;
-    private final FileRow newFile = new FileRow(texts, "recordings-new", true);
+    private final FileRow newFile = new FileRow(texts, "recordings-new", texts.text("file"), true);
     private final ComboBox<Integer> limit = Inputs.list(
             "recordings-limit", LIMITS, DEFAULT_LIMIT, size -> texts.text("mebibytes", Formats.count(size)));
     private final Button record = new Button();
-    private final Label status = Labels.note("recordings-status", "plain");
+    private final Label status = Labels.note("recordings-status");
     private final Label problem = Labels.note("recordings-problem", "problem");
-    private final FileRow oldFile = new FileRow(texts, "recordings-old", false);
-    private final Label opening = Labels.note("recordings-opening", "plain");
+    private final FileRow oldFile = new FileRow(texts, "recordings-old", texts.text("file"), false);
+    private final Label opening = Labels.note("recordings-opening", "opening-status");
 
     public RecordingsView(RecordingsViewModel model) {
         this.model = model;
-        getStyleClass().add("form-pane");
-        getChildren().addAll(Labels.of(texts.text("title"), "view-title"), recording(), opening());
+        setTop(new Toolbar(Labels.of(texts.text("title"), "view-title")));
+        setCenter(Panes.scrolling(Panes.column("card-column", 0, recording(), opening())));
         model.statusProperty().addListener((_, before, now) -> changed(before, now));
         Inputs.acceptFiles(this, files -> {
             oldFile.set(files.getFirst());
@@ -66,8 +71,18 @@ public final class RecordingsView extends VBox implements View {
         record.setId("recordings-record");
         record.setMinWidth(Region.USE_PREF_SIZE);
         record.setOnAction(_ -> recordOrStop());
-        newFile.getChildren().addAll(Labels.forControl(texts.text("limit"), limit), limit, record);
-        return card("record.title", "record.text", newFile, status, problem);
+        showRecordButton(false);
+        Toolbar controls =
+                new Toolbar(record, Panes.spacer(), Panes.row(8, Labels.forControl(texts.text("limit"), limit), limit));
+        return card("record.title", "record.text", newFile, controls, status, problem);
+    }
+
+    private void showRecordButton(boolean isRecording) {
+        String text = texts.text(isRecording ? "stop" : "record");
+        if (!text.equals(record.getText())) {
+            record.setText(text);
+            record.setGraphic(Icons.of(isRecording ? MaterialDesignS.STOP : MaterialDesignR.RECORD_CIRCLE_OUTLINE));
+        }
     }
 
     private Node opening() {
@@ -75,8 +90,7 @@ public final class RecordingsView extends VBox implements View {
         Button open =
                 Buttons.of("recordings-open", texts.text("open"), MaterialDesignF.FOLDER_OPEN_OUTLINE, this::open);
         open.disableProperty().bind(oldFile.isUnusable());
-        oldFile.getChildren().add(open);
-        return card("open.title", "open.text", oldFile, opening);
+        return card("open.title", "open.text", oldFile, open, opening);
     }
 
     private VBox card(String title, String text, Node... parts) {
@@ -125,8 +139,7 @@ public final class RecordingsView extends VBox implements View {
     public void tick(long nowNanos) {
         model.tick();
         boolean isRecording = model.isRecording();
-        record.setText(texts.text(isRecording ? "stop" : "record"));
-        record.setGraphic(Icons.of(isRecording ? MaterialDesignS.STOP : MaterialDesignR.RECORD_CIRCLE_OUTLINE));
+        showRecordButton(isRecording);
         record.setDisable(!isRecording
                 && (!model.connectedProperty().get() || newFile.isUnusable().get()));
         newFile.lock(isRecording);
@@ -138,5 +151,6 @@ public final class RecordingsView extends VBox implements View {
                         : texts.text("status.blind"));
         problem.setText(formatter.problem(model.statusProperty().get()));
         opening.setText(formatter.opening(model.openingProperty().get()));
+        opening.pseudoClassStateChanged(FAILED, model.openingProperty().get().isProblem());
     }
 }

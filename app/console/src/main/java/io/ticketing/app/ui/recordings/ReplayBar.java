@@ -5,7 +5,6 @@ import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.replay.RecordingMetadata;
 import io.ticketing.app.replay.ReplayStatus;
 import io.ticketing.app.ui.kit.Buttons;
-import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
@@ -43,7 +42,7 @@ public final class ReplayBar extends VBox {
     private final ReplayViewModel model;
     private final Label banner = new Label("", Icons.of(MaterialDesignH.HISTORY));
     private final Label problem = Labels.note("replay-problem", "replay-problem");
-    private final Label partial = Labels.note("replay-partial", "replay-problem");
+    private final Label partial = Labels.note("replay-partial", "warning-line");
     private final InsightSource source;
     private final Label position = new Label();
     /** An invisible label that reserves the width of the longest position text. */
@@ -64,7 +63,8 @@ public final class ReplayBar extends VBox {
         getStyleClass().add("replay-bar");
         banner.setId("replay-banner");
         banner.setWrapText(true);
-        HBox head = Panes.row(6, banner, Panes.spacer());
+        banner.setMinHeight(Region.USE_PREF_SIZE);
+        HBox head = Panes.row(8, banner, Panes.spacer());
         history.ifPresent(way -> {
             Button now = Buttons.of("back-to-now", texts.text("past.now"), way::returnToNow);
             now.getStyleClass().add("accent");
@@ -82,7 +82,7 @@ public final class ReplayBar extends VBox {
         Button previous = button("previous", MaterialDesignS.SKIP_PREVIOUS, model::toPreviousEvent);
         Button next = button("next", MaterialDesignS.SKIP_NEXT, model::toNextEvent);
         position.setId("replay-place");
-        return Panes.row(6, previous, play, next, slider, fixedWidthPosition(), speeds());
+        return Panes.row(8, Panes.row(2, previous, play, next), slider, fixedWidthPosition(), speeds());
     }
 
     /** Reserves space for the longest position text, so that the slider does not move under the mouse. */
@@ -127,7 +127,7 @@ public final class ReplayBar extends VBox {
         speeds.setTooltip(new Tooltip(texts.text("speed")));
 
         speeds.valueProperty().bindBidirectional(model.speedProperty());
-        Ems.minWidth(speeds, 86);
+        speeds.setMinWidth(Region.USE_PREF_SIZE);
         return speeds;
     }
 
@@ -178,8 +178,8 @@ public final class ReplayBar extends VBox {
         }
     }
 
-    /** Formats a speed, such as "× 0.5". */
+    /** Formats a speed, such as "0.5×". */
     private static String speedText(double speed) {
-        return "× " + (speed < 1 ? Formats.decimal(speed) : Formats.count(Math.round(speed)));
+        return (speed < 1 ? Formats.decimal(speed) : Formats.count(Math.round(speed))) + "×";
     }
 }

@@ -23,7 +23,6 @@ import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -80,13 +79,7 @@ final class ServerList extends VBox {
 
     private void prepareSearch() {
         search.textProperty().bindBidirectional(model.searchProperty());
-        search.setOnAction(_ -> connectToSelected());
-        search.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
-            if (event.getCode() == KeyCode.DOWN) {
-                list.requestFocus();
-                event.consume();
-            }
-        });
+
         search.managedProperty().bind(search.visibleProperty());
     }
 

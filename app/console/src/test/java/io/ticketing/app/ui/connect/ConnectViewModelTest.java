@@ -109,6 +109,52 @@ class ConnectViewModelTest {
     }
 
     @Test
+    void aTestUsesTypedAndStoredTokensButSavesAndConnectsNothing() {
+        model.save(profile(TokenStorage.KEY_RING), BOTH);
+        answer();
+        Settings before = settings.current();
+        model.typedTokens().clientProperty().set("newer");
+
+        model.test(Profile.of(target("renamed", 1), "", ProfileMarks.NONE, TokenStorage.KEY_RING));
+        answer();
+
+        assertThat(tester.runs.getFirst().target().tokens()).isEqualTo(Tokens.of("newer", "observer-secret"));
+        assertThat(model.typedTokens().clientProperty().get()).isEqualTo("newer");
+        assertThat(keyring.kept).doesNotContainValue("newer");
+        assertThat(settings.current()).isEqualTo(before);
+        assertThat(intents).isEmpty();
+    }
+
+    @Test
+    void aTestCreatesNoTokenFile() {
+        model.test(profile(TokenStorage.FILE));
+        answer();
+
+        assertThat(prompt()).isEqualTo(new Prompt.None());
+        assertThat(tester.runs).hasSize(1);
+    }
+
+    @Test
+    void aTestRunsAndSaysSoIfTheKeyringFails() {
+        keyring.problem = Optional.of(AppProblem.of("keyring.silent"));
+
+        model.test(profile(TokenStorage.KEY_RING));
+        answer();
+
+        assertThat(prompt()).isInstanceOf(Prompt.TestedWithoutTokens.class);
+        assertThat(tester.runs).hasSize(1);
+    }
+
+    @Test
+    void selectingAnotherServerAbandonsATestThatWaitsForTheKeyring() {
+        model.test(profile(TokenStorage.KEY_RING));
+        model.edit(null);
+        answer();
+
+        assertThat(tester.runs).isEmpty();
+    }
+
+    @Test
     void aRetypedTokenReplacesTheOldOneAndTheOtherStays() {
         model.connect(profile(TokenStorage.KEY_RING), BOTH);
         answer();

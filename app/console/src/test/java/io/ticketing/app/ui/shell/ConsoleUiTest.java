@@ -24,6 +24,7 @@ import java.util.Set;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -116,6 +117,7 @@ class ConsoleUiTest {
     private static void chooseTls(FxRobot robot, int index) throws Exception {
         robot.clickOn("#server-menu").clickOn("#server-connect");
         onFx(() -> {
+            robot.lookup("#connect-security").<ToggleButton>query().setSelected(true);
             robot.lookup("#connect-tls")
                     .<ChoiceBox<?>>query()
                     .getSelectionModel()

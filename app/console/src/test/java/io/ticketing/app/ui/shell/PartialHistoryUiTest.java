@@ -78,7 +78,7 @@ class PartialHistoryUiTest {
             await().until(
                             () -> UiRobot.isShown(
                                     robot,
-                                    "This past has only contended keys; 2,000 keys are left out. With a larger --history-memory the server keeps all."));
+                                    "This history has only the contended keys; 2,000 keys are left out. Raise the server's --history-memory to keep all keys."));
         }
     }
 

@@ -69,7 +69,9 @@ class ProfilesUiTest {
         save("orders", "prod/eu", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
         save("stock", "prod/us", new ProfileMarks(ProfileMarks.Colour.ORANGE, false, true));
         write(robot, "#connect-address", "db7:6000");
+        robot.clickOn("#connect-advanced");
         write(robot, "#connect-name", "mine");
+        robot.clickOn("#connect-security");
         write(robot, "#connect-client-token", "client-secret");
         onFx(() -> robot.lookup("#connect-token-place")
                 .<ChoiceBox<TokenStorage>>query()

@@ -7,10 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.EventScript;
+import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
@@ -18,6 +22,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +83,49 @@ class RecordingScreenshotsTest {
         } finally {
             console.close();
         }
+    }
+
+    @Test
+    void theSmallestReplayWindowFitsGerman() throws Exception {
+        ConsoleFixture console =
+                onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1024, 700));
+        try {
+            record(console, robot, "german");
+            robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
+            robot.clickOn("#recordings-open");
+            await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
+            ConsoleWindow past = onFx(() -> sized(robot, 1024, 700));
+            await().until(() -> isThere(past, "before"));
+            robot.clickOn("#replay-slider").type(KeyCode.END);
+            await().until(() -> isThere(past, BusyServer.UUID_KEY));
+
+            List<String> faults = new ArrayList<>();
+            for (String view :
+                    List.of("overview", "keys", "patterns", "blocking", "timeline", "events", "cluster", "compare")) {
+                robot.interact(() -> past.open(view));
+                faults.addAll(faultsOf(past, view));
+            }
+            compare(past, robot, "german");
+            faults.addAll(faultsOf(past, "compared"));
+
+            assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
+            assertThat(robot.lookup("#comparison-figures").queryTableView().getVisibleLeafColumns())
+                    .hasSize(17);
+        } finally {
+            robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
+            console.close();
+        }
+    }
+
+    private static List<String> faultsOf(ConsoleWindow window, String name) throws IOException {
+        // Showing a table, measuring its cells and hiding a column each take a pulse.
+        for (int pulse = 0; pulse < 4; pulse++) {
+            UiRobot.settle();
+        }
+        Screenshots.save("layout-replay-" + name, window);
+        return onFx(() -> LayoutFaults.in(window)).stream()
+                .map(fault -> name + ": " + fault)
+                .toList();
     }
 
     private void record(ConsoleFixture console, FxRobot robot, String suffix) throws Exception {

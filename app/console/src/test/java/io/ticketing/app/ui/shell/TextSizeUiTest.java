@@ -161,7 +161,7 @@ class TextSizeUiTest {
                         robot.lookup("#rail-keys").queryAs(ToggleButton.class).getText())));
         Screenshots.take("preferences-de", robot.lookup("#preferences").query());
         assertThat(onFx(() -> ShownTexts.of(robot.lookup("#preferences").query())))
-                .contains("Sprache", "Nichts bewegt sich");
+                .contains("Sprache", "Animationen");
     }
 
     @Test

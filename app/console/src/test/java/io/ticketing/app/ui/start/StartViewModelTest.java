@@ -1,0 +1,65 @@
+package io.ticketing.app.ui.start;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.settings.Layout;
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
+import io.ticketing.app.settings.Profiles;
+import io.ticketing.app.settings.Settings;
+import io.ticketing.app.settings.TokenStorage;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.start.StartViewModel.Page;
+import io.ticketing.protocol.HostPort;
+import java.time.Instant;
+import java.util.List;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import org.junit.jupiter.api.Test;
+
+class StartViewModelTest {
+    private final ObjectProperty<Profiles> saved = new SimpleObjectProperty<>(Profiles.NONE);
+
+    private StartViewModel start(Settings settings) {
+        saved.set(settings.profiles());
+        return new StartViewModel(settings, saved);
+    }
+
+    private static Profile server(String name) {
+        return Profile.of(Target.at(new HostPort(name, 5225)).named(name), "", ProfileMarks.NONE, TokenStorage.NONE);
+    }
+
+    @Test
+    void onlyTheFirstStartShowsTheIntroduction() {
+        Settings closedOnce =
+                Settings.DEFAULT.withLayoutChange(layout -> layout.with(new Layout.Window(0, 0, 1280, 800, false)));
+
+        assertThat(start(Settings.DEFAULT).pageProperty().get()).isEqualTo(Page.INTRODUCTION);
+        assertThat(start(closedOnce).pageProperty().get()).isEqualTo(Page.SERVERS);
+        assertThat(start(Settings.DEFAULT.with(Profiles.NONE.with(server("a"))))
+                        .pageProperty()
+                        .get())
+                .isEqualTo(Page.SERVERS);
+    }
+
+    @Test
+    void theFirstSavedServerReplacesTheIntroduction() {
+        StartViewModel model = start(Settings.DEFAULT);
+
+        saved.set(Profiles.NONE.with(server("a")));
+
+        assertThat(model.pageProperty().get()).isEqualTo(Page.SERVERS);
+    }
+
+    @Test
+    void theLastUsedServerComesFirstAndTheSearchNarrowsTheList() {
+        StartViewModel model = start(Settings.DEFAULT.with(new Profiles(List.of(
+                server("test"),
+                server("prod-us").usedAt(Instant.EPOCH),
+                server("prod-eu").usedAt(Instant.EPOCH.plusSeconds(1))))));
+        assertThat(model.servers()).extracting(Profile::name).containsExactly("prod-eu", "prod-us", "test");
+
+        model.searchProperty().set(" US");
+        assertThat(model.servers()).extracting(Profile::name).containsExactly("prod-us");
+    }
+}
