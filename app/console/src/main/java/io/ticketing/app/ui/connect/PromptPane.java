@@ -2,6 +2,7 @@ package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.ui.kit.Card;
+import io.ticketing.app.ui.kit.Focus;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
@@ -45,6 +46,8 @@ final class PromptPane extends Card {
         getChildren().addAll(message, passphrase, again, new FlowPane(8, 4, open, forget, cancel));
         model.promptProperty().addListener(_ -> show());
         Retranslation.onLanguageChange(this, this::updateMessage);
+        // A prompt may appear before the view is opened, when no field can take the focus yet.
+        Focus.whenShown(passphrase, this::show);
         show();
     }
 

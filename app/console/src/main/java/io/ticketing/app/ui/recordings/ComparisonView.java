@@ -7,6 +7,7 @@ import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Formats;
@@ -50,6 +51,8 @@ public final class ComparisonView extends BorderPane implements View {
                 titled("compare.moment", new LiveTable<>("comparison-keys", new KeyPairColumns(), model.keys())));
         setTop(head());
         setCenter(empty);
+        // The part that is not shown is outside the scene, where a change of language would miss it.
+        Retranslation.onLanguageChange(this, () -> List.of(tables, empty).forEach(Retranslation::translateTree));
         Inputs.acceptFiles(this, dropped -> {
             file.set(dropped.getFirst());
             model.compareWith(dropped.getFirst());

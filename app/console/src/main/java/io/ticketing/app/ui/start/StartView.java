@@ -7,10 +7,12 @@ import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.start.StartViewModel.Page;
 import io.ticketing.app.words.Texts;
+import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -49,6 +51,8 @@ public final class StartView extends BorderPane implements View {
         setTop(new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
                 new EnumToggleBar<>("start-page", page -> texts.text("page." + page), model.pageProperty())));
+        // The page that is not shown is outside the scene, where a change of language would miss it.
+        Retranslation.onLanguageChange(this, () -> List.of(list, introduction).forEach(Retranslation::translateTree));
         model.pageProperty().subscribe(page -> setCenter(page == Page.SERVERS ? list : introduction));
     }
 

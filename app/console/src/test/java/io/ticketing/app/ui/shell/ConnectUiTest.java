@@ -155,6 +155,7 @@ class ConnectUiTest {
     void theStartPageConnectsWithEnterOrOneClickAndKeepsTheIntroduction() throws IOException {
         saveServers();
         assertThatItFits("start-servers", console.window);
+        assertThat(UiRobot.isShown(robot, "Gespeicherte Server")).isTrue();
         robot.type(KeyCode.DOWN, KeyCode.ENTER);
         await().until(() -> robot.lookup("#start-servers").tryQuery().isEmpty());
 

@@ -131,8 +131,8 @@ class RecordingScreenshotsTest {
     private void record(ConsoleFixture console, FxRobot robot, String suffix) throws Exception {
         console.connectAndAwaitKeys();
         console.network.snapshot(held("before", 1, System.nanoTime() + 9 * SECOND));
+        console.open("recordings");
         onFx(() -> {
-            console.window.open("recordings");
             robot.lookup("#recordings-new")
                     .queryAs(TextField.class)
                     .setText(folder.resolve("monday.rec").toString());
