@@ -89,7 +89,7 @@ public final class Column<R> {
         return styled("figure");
     }
 
-    /** Keeps the column on the screen however narrow the table is. The first column is never hidden either. */
+    /** Hides the column only if even the essential columns do not fit, as with a very large text size. The first column is never hidden. */
     public Column<R> essential() {
         priority = Priority.ESSENTIAL;
         return this;

@@ -2,7 +2,6 @@ package io.ticketing.app.table;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.ClockMapping;
-import io.ticketing.app.insight.client.SubjectNames;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedHolder;
@@ -18,7 +17,8 @@ public final class KeyColumns extends Columns<ReportedKey> {
 
     private KeyColumns() {
         field("key", key -> new Cell.OfKey(key.key()))
-                .shown("KEY", 190)
+                .shown("KEY", 274)
+                .essential()
                 .cutInMiddle()
                 .styled("key-cell")
                 .printed("KEY", -32)
@@ -28,59 +28,79 @@ public final class KeyColumns extends Columns<ReportedKey> {
                         (key, now) ->
                                 new Cell.Text(KeyStatus.of(key, now.nowNanos()).label()))
                 .shown("STATE", 96)
+                .optional()
                 .printed("STATE", -9)
                 .sorted(Comparator.comparing(ReportedKey::holding));
         held("fencingToken", (holder, _) -> new Cell.Unsigned(holder.fencingToken()))
-                .shown("TOKEN", 76)
+                .shown("TOKEN", 114)
+                .essential()
                 .styled("mono", "figure", "token-cell")
                 .printed("TOKEN", 20)
                 .sorted(byUnsigned(ObservedHolder::fencingToken));
         held("owner", (holder, _) -> new Cell.Unsigned(holder.owner()))
-                .shown("OWNER", 76, (key, _) -> ofHolder(key, holder -> Formats.shortOwner(holder.owner())))
-                .styled("mono")
-                .withTooltip(key ->
-                        ofHolder(key, holder -> texts().text("owner.hint", SubjectNames.exactOwner(holder.owner()))))
+                .shown("OWNER", 150, (key, _) -> ofHolder(key, holder -> Formats.unsigned(holder.owner())))
+                .optional()
+                .styled("mono", "figure")
                 .sorted(byUnsigned(ObservedHolder::owner));
         held(
                         "connection",
                         (holder, _) ->
                                 holder.connection() == 0 ? new Cell.Blank("0") : Cell.unsigned(holder.connection()))
-                .shown("CONNECTION", 56, (key, _) -> ofHolder(key, this::connection))
+                .shown("CONNECTION", 80, (key, _) -> ofHolder(key, this::connection))
+                .optional()
                 .alignedRight()
                 .sorted(by(ObservedHolder::connection));
         held("address", (holder, _) -> Cell.textOrBlank(holder.address()))
-                .shown("ADDRESS", 190, (key, _) -> ofHolder(key, this::address))
+                .shown("ADDRESS", 152, (key, _) -> ofHolder(key, this::address))
+                .essential()
                 .cutInMiddle()
                 .printed("HOLDER", -21);
         held("granted", (holder, now) -> now.time(holder.grantedNanos()))
-                .shown("SINCE", 80, (key, now) -> ofHolder(key, holder -> Formats.seconds(now - holder.grantedNanos())))
+                .shown("SINCE", 72, (key, now) -> ofHolder(key, holder -> Formats.seconds(now - holder.grantedNanos())))
+                .alignedRight()
                 .sorted(by(ObservedHolder::grantedNanos));
         held("leaseMillis", (holder, _) -> new Cell.Whole(holder.leaseMillis()))
                 .shown("LEASE", 60, (key, _) -> ofHolder(key, holder -> Formats.leaseSeconds(holder.leaseMillis())))
+                .optional()
                 .alignedRight()
                 .sorted(by(ObservedHolder::leaseMillis));
         held("leaseRemainingMillis", (holder, now) -> now.millisUntil(holder.leaseEndsNanos()))
-                .shown("REMAINING", 144)
+                .shown("REMAINING", 76)
+                .essential()
+                .alignedRight()
                 .printed("LEFT", 9)
                 .sorted(by(ObservedHolder::leaseEndsNanos));
         held("leaseEnds", (holder, now) -> now.time(holder.leaseEndsNanos()));
         held("wire", (holder, _) -> new Cell.Text(holder.wire().label()));
         field("waiters", key -> new Cell.Whole(key.waiters()))
-                .shown("WAITERS", 72)
+                .shown("WAITERS", 64)
+                .essential()
                 .alignedRight()
                 .printed("WAITERS", 8);
         field("longestWaitMillis", KeyColumns::longestWait)
-                .shown("LONGEST_WAIT", 104)
+                .shown("LONGEST_WAIT", 88)
                 .alignedRight()
                 .printed("WAITING", 9);
         field("lastRow", key -> new Cell.Text(key.lastRow().name()))
-                .shown("CHANGED", 92, (key, now) -> key.lastRow() + "  " + Formats.seconds(now - key.changedNanos()))
+                .shown("CHANGED", 92, (key, now) -> texts().text(
+                                "changed.ago", Formats.seconds(now - key.changedNanos())))
+                .optional()
                 .alignedRight()
                 .printed("ROW", -3)
                 .sorted(Comparator.comparingLong(ReportedKey::changedNanos).reversed());
         field("setKeys", key -> key.setKeys().isEmpty() ? Cell.NOTHING : Cell.keys(key.setKeys()));
 
-        screenOrder("KEY", "WAITERS", "ADDRESS", "SINCE", "STATE", "REMAINING", "TOKEN", "LONGEST_WAIT");
+        screenOrder(
+                "KEY",
+                "ADDRESS",
+                "TOKEN",
+                "REMAINING",
+                "WAITERS",
+                "LONGEST_WAIT",
+                "SINCE",
+                "STATE",
+                "LEASE",
+                "CHANGED");
     }
 
     /** Adds a column that has a value only for keys with a holder. */

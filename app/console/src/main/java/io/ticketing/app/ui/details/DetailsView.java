@@ -2,9 +2,11 @@ package io.ticketing.app.ui.details;
 
 import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.names.NameLookup;
+import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
@@ -14,6 +16,7 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.scene.Node;
@@ -25,6 +28,8 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /**
  * Shows the selected key: its holder, token and lease, its queue over time and by client, its latest events, and the
@@ -36,14 +41,16 @@ public final class DetailsView extends StackPane {
     private final EmptyView nothing = new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, texts, "none");
     private final BorderPane pane = new BorderPane();
     private final CopyLabel key = new CopyLabel(texts.text("copy"), "details-key");
-    private final Label withoutHolder = Labels.wrapped("", "notice");
+    private final Label withoutHolder = Labels.paragraph("", "hint");
+    private final Label status = Labels.uncut("", "details-status");
+    private final VBox holderSection = Panes.column("details-section", 4);
     private final HolderPane facts;
     private final ContactPane contact;
     private final QueueChart chart = new QueueChart(texts);
     private final Supplier<ClockMapping> moment;
     private final QueueList queue;
     private final RecentEventsPane events;
-    private final FlowPane actions = new FlowPane(6, 6);
+    private final FlowPane actions = new FlowPane(8, 8);
     private @Nullable KeyDetails shown;
 
     /**
@@ -57,11 +64,10 @@ public final class DetailsView extends StackPane {
         this.events = new RecentEventsPane(texts, lookup);
         this.model = model;
         this.moment = moment;
-        this.facts = new HolderPane(texts, lookup);
         this.contact = new ContactPane(lookup);
+        this.facts = new HolderPane(texts, lookup);
         this.queue = new QueueList(texts, lookup);
         getStyleClass().add("details-view");
-        withoutHolder.managedProperty().bind(withoutHolder.visibleProperty());
         actions.getStyleClass().add("details-actions");
         pane.setCenter(content(openTimeLine));
         pane.setBottom(actions);
@@ -71,25 +77,22 @@ public final class DetailsView extends StackPane {
     }
 
     private Node content(Runnable openTimeLine) {
-        Button timeLine =
+        Button timeline =
                 Buttons.of("details-timeline", texts.text("timeline"), MaterialDesignC.CHART_TIMELINE, openTimeLine);
-        VBox content = Panes.column(
-                "details-content",
-                8,
-                key,
-                withoutHolder,
-                contact,
-                facts,
-                new FlowPane(12, 4, Labels.title(texts.text("queue")), timeLine),
-                chart,
-                queue,
-                heading("events"),
-                events);
-        return Panes.scrolling(content);
+        key.setWrapText(true);
+        key.setMinHeight(USE_PREF_SIZE);
+        holderSection.getChildren().addAll(heading("holder"), facts);
+        holderSection.managedProperty().bind(holderSection.visibleProperty());
+        return Panes.scrolling(new VBox(
+                Panes.column(
+                        "details-head", 8, key, Panes.row(8, status, Panes.spacer(), timeline), withoutHolder, contact),
+                holderSection,
+                Panes.column("details-section", 4, heading("queue"), chart, queue),
+                Panes.column("details-section", 4, heading("events"), events)));
     }
 
     private Label heading(String name) {
-        return Labels.of(texts.text(name), "details-heading");
+        return Labels.title(texts.text(name));
     }
 
     /** Shows the given action buttons at the bottom of the pane. */
@@ -109,10 +112,17 @@ public final class DetailsView extends StackPane {
         ReportedKey state = details.state();
         ObservedHolder holder = state == null ? null : state.holder();
         if (!details.equals(shown)) {
-            shown = details;
             key.show(KeyText.escaped(details.key()), KeyText.forField(details.key()));
-            showHolder(state, holder);
-            events.show(details.lastEvents());
+            if (shown == null || shown.status() != details.status()) {
+                showStatus(details.status());
+            }
+            if (shown == null || !Objects.equals(shown.state(), state)) {
+                showHolder(state, holder, now);
+            }
+            if (shown == null || !shown.lastEvents().equals(details.lastEvents())) {
+                events.show(details.lastEvents());
+            }
+            shown = details;
         }
         Optional<String> lastAddress = holder == null ? Optional.empty() : model.lastAddress(details.key(), holder);
         if (holder != null) {
@@ -124,12 +134,22 @@ public final class DetailsView extends StackPane {
         queue.show(state == null ? List.of() : state.queue(), waiters, now);
     }
 
-    private void showHolder(@Nullable ReportedKey state, @Nullable ObservedHolder holder) {
-        withoutHolder.setVisible(holder == null);
-        withoutHolder.setText(texts.text(state == null ? "gone" : "free"));
-        facts.setVisible(holder != null);
+    private void showStatus(KeyStatus next) {
+        status.setText(texts.text("status." + next));
+        status.setGraphic(
+                switch (next) {
+                    case HELD -> Icons.of(MaterialDesignL.LOCK, "key-held");
+                    case EXPIRED -> Icons.of(MaterialDesignT.TIMER_SAND, "key-expired");
+                    case RESERVED -> Icons.of(MaterialDesignL.LOCK_CLOCK, "key-reserved");
+                    case RELEASED -> Icons.of(MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE, "key-released");
+                });
+    }
+
+    private void showHolder(@Nullable ReportedKey state, @Nullable ObservedHolder holder, ClockMapping now) {
+        withoutHolder.setText(holder != null ? "" : texts.text(state == null ? "gone" : "free"));
+        holderSection.setVisible(holder != null);
         if (state != null && holder != null) {
-            facts.show(state, holder);
+            facts.show(state, holder, now);
         }
     }
 }

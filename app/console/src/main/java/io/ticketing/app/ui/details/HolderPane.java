@@ -7,6 +7,7 @@ import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LeaseBar;
+import io.ticketing.app.ui.kit.NamedValue;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -14,106 +15,95 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.GridPane;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /**
- * Shows the holder of a key: its owner number, address, connection, token and lease, and the keys that were granted
- * together with this one.
+ * Shows the holder of a key: its address, its token and lease, its connection, and the keys that
+ * were granted together with this one. A row without a value is left out.
  */
-final class HolderPane extends GridPane {
+final class HolderPane extends VBox {
     private final Texts texts;
     private final NameLookup lookup;
-    private final CopyLabel owner;
-    private final Label address = Labels.paragraph("");
-    private final Label connection = Labels.wrapped("");
+    private final Label address = Labels.paragraph("", "holder-address");
+    private final Label doubt = Labels.note("holder-doubt", "hint");
     private final CopyLabel token;
-    private final Label lease = Labels.paragraph("");
+    private final Label lease = Labels.uncut("");
     private final LeaseBar leaseBar = new LeaseBar();
-    private final Label held = Labels.paragraph("");
-    private final Label set = Labels.wrapped("");
+    private final Label length = Labels.uncut("");
+    private final Label granted = Labels.uncut("");
+    private final Label ends = Labels.uncut("");
+    private final CopyLabel owner;
+    private final Label connection = Labels.uncut("");
+    private final NamedValue connectionRow;
+    private final Label set = Labels.paragraph("", "mono");
+    private final NamedValue setRow;
 
     HolderPane(Texts texts, NameLookup lookup) {
         this.lookup = lookup;
         this.texts = texts;
         this.owner = new CopyLabel(texts.text("copy"), "mono");
         this.token = new CopyLabel(texts.text("copy"), "mono");
-        getStyleClass().add("facts");
-        managedProperty().bind(visibleProperty());
+        this.connectionRow = new NamedValue(texts.text("connection"), connection);
+        this.setRow = new NamedValue(texts.text("set"), set);
+        getStyleClass().add("holder-facts");
         leaseBar.setMaxWidth(Double.MAX_VALUE);
-        token.setMinWidth(USE_PREF_SIZE);
-        addColumns();
-        add("owner", owner);
-        add("address", address);
-        add("connection", connection);
-        add("token", token);
-        add("lease", lease);
-        addRow(getRowCount(), new Label(), leaseBar);
-        add("held", held);
-        add("set", set);
+        getChildren()
+                .addAll(
+                        address,
+                        doubt,
+                        new NamedValue(texts.text("token"), token),
+                        new NamedValue(texts.text("lease"), lease),
+                        leaseBar,
+                        new NamedValue(texts.text("length"), length),
+                        new NamedValue(texts.text("granted"), granted),
+                        new NamedValue(texts.text("ends"), ends),
+                        new NamedValue(texts.text("owner"), owner),
+                        connectionRow,
+                        setRow);
     }
 
-    private void addColumns() {
-        ColumnConstraints titles = new ColumnConstraints();
-        titles.setMinWidth(Region.USE_PREF_SIZE);
-        ColumnConstraints values = new ColumnConstraints();
-        values.setHgrow(Priority.ALWAYS);
-        getColumnConstraints().addAll(titles, values);
-    }
-
-    private void add(String name, Node value) {
-        addRow(getRowCount(), Labels.of(texts.text(name), "fact-name"), value);
-    }
-
-    void show(ReportedKey state, ObservedHolder holder) {
+    /** Shows what does not change with time. The times of day are set only here, so that they cannot flicker. */
+    void show(ReportedKey state, ObservedHolder holder, ClockMapping now) {
         owner.show(Formats.unsigned(holder.owner()), Formats.unsigned(holder.owner()));
         token.show(Formats.unsigned(holder.fencingToken()), Formats.unsigned(holder.fencingToken()));
-
-        set.setText(
-                state.setKeys().isEmpty()
-                        ? "–"
-                        : state.setKeys().stream().map(KeyText::escaped).collect(Collectors.joining(", ")));
-    }
-
-    private String connection(ObservedHolder holder, boolean isAddressInDoubt) {
-        if (isAddressInDoubt && !holder.address().isEmpty()) {
-            return texts.text("connection.other", holder.address());
-        }
-        return switch (holder.presence()) {
-            case CONNECTED -> Formats.unsigned(holder.connection());
-            case GONE -> texts.text("connection.gone");
-            case NOT_SEEN -> texts.text("connection.unseen");
-        };
+        length.setText(Formats.leaseSeconds(holder.leaseMillis()));
+        granted.setText(Formats.clockTime(now.wallMillisAt(holder.grantedNanos())));
+        ends.setText(Formats.clockTime(now.wallMillisAt(holder.leaseEndsNanos())));
+        connection.setText(Formats.unsigned(holder.connection()));
+        set.setText(state.setKeys().stream()
+                .filter(other -> !other.equals(state.key()))
+                .map(KeyText::escaped)
+                .collect(Collectors.joining("\n")));
+        setRow.setVisible(!set.getText().isEmpty());
     }
 
     /**
-     * Updates the address and the times.
+     * Updates the address and the countdown.
      *
      * @param lastAddress the holder's last known address, if the server no longer knows it
      */
     void tick(ObservedHolder holder, Optional<String> lastAddress, KeyStatus status, ClockMapping now) {
         address.setText(lastAddress
                 .map(last -> KeyColumns.ALL.lastKnown(last, lookup))
-                .orElseGet(() -> holder.address().isEmpty() ? "–" : lookup.client(holder.address())));
-        connection.setText(connection(holder, lastAddress.isPresent()));
+                .orElseGet(() -> lookup.client(holder.address())));
+        doubt.setText(doubtAbout(holder, lastAddress.isPresent()));
+        connectionRow.setVisible(doubt.getText().isEmpty());
         long leftNanos = holder.leaseEndsNanos() - now.nowNanos();
         boolean expired = status == KeyStatus.EXPIRED;
         leaseBar.setShare(expired ? 0 : leftNanos / (holder.leaseMillis() * 1e6));
-        lease.setText(
-                expired
-                        ? texts.text("lease.expired")
-                        : texts.text(
-                                "lease.left",
-                                Formats.seconds(leftNanos),
-                                Formats.leaseSeconds(holder.leaseMillis()),
-                                Formats.clockTime(now.wallMillisAt(holder.leaseEndsNanos()))));
-        held.setText(texts.text(
-                "held.since",
-                Formats.seconds(now.nowNanos() - holder.grantedNanos()),
-                Formats.clockTime(now.wallMillisAt(holder.grantedNanos()))));
+        lease.setText(expired ? texts.text("lease.expired") : Formats.seconds(leftNanos));
+    }
+
+    /** Returns why the holder may not be connected, or an empty string if it is. */
+    private String doubtAbout(ObservedHolder holder, boolean isAddressInDoubt) {
+        if (isAddressInDoubt && !holder.address().isEmpty()) {
+            return texts.text("connection.other", holder.address());
+        }
+        return switch (holder.presence()) {
+            case CONNECTED -> "";
+            case GONE -> texts.text("connection.gone");
+            case NOT_SEEN -> texts.text("connection.unseen");
+        };
     }
 }

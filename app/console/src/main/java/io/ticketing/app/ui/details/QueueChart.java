@@ -21,7 +21,7 @@ import javafx.scene.layout.VBox;
  * Shows whether the queue is growing. A sentence gives its length, and a chart appears if there were waiters recently.
  */
 final class QueueChart extends VBox {
-    private static final double HEIGHT = 92;
+    private static final double HEIGHT = 80;
 
     private final Texts texts;
     private final Label verdict = Labels.note("queue-trend");
@@ -43,10 +43,11 @@ final class QueueChart extends VBox {
         queue = next;
         now = nextNow;
         verdict.setText(isLive ? verdict(waiters) : lastSeen(waiters));
-        canvas.setVisible(queue.highest() > 0);
         List<?> wanted = List.of(queue, colours.of(ThemeColour.SURFACE));
         if (!wanted.equals(drawn)) {
             drawn = wanted;
+            // A single sample makes no line.
+            canvas.setVisible(queue.highest() > 0 && queue.samples(now).size() > 1);
             canvas.draw();
         }
     }

@@ -4,21 +4,18 @@ import io.ticketing.app.archive.EventFormatter;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ReportedEvent;
 import java.util.List;
-import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /**
- * Lists the key's latest events, newest first. Each line shows the rule of the specification that applied (such as A4),
- * what happened and the token.
+ * Lists the key's latest events, newest first. Each entry says what happened, and below that when, for which client, with which token, and which rule of the specification (such as A4) applied.
  */
 final class RecentEventsPane extends VBox {
     private final Texts texts;
@@ -33,7 +30,7 @@ final class RecentEventsPane extends VBox {
 
     void show(List<EventLine> events) {
         if (events.isEmpty()) {
-            getChildren().setAll(Labels.wrapped(texts.text("events.none"), "muted"));
+            getChildren().setAll(Labels.paragraph(texts.text("events.none"), "hint"));
         } else {
             getChildren().setAll(events.stream().map(this::row).toList());
         }
@@ -44,24 +41,30 @@ final class RecentEventsPane extends VBox {
             return eventRow(event.event());
         }
         String when = line.wallMillis() == 0 ? "" : Formats.timeOfDay(line.wallMillis()) + "  ";
-        return Labels.wrapped(when + formatter.line(line, lookup), "muted");
+        return Labels.paragraph(when + formatter.line(line, lookup), "hint");
     }
 
     private Node eventRow(ReportedEvent event) {
-        Label time = Labels.of(Formats.timeOfDay(event.wallMillis()), "event-time");
-        Label what = new Label(formatter.describe(event));
-        what.setMinWidth(0);
-        what.setTooltip(new Tooltip(formatter.line(event, lookup)));
-        HBox happened = new HBox(6, time, Labels.of(formatter.row(event), "row-badge"), what);
-        happened.maxWidthProperty().bind(widthProperty());
-        // A token that does not fit wraps to the next line as a whole.
-        FlowPane line = new FlowPane(6, 0, happened);
-        line.setMinWidth(0);
-        Stream.of(formatter.token(event).split("(?=→)", -1))
-                .filter(token -> !token.isEmpty())
-                .map(Label::new)
-                .forEach(line.getChildren()::add);
-        line.getStyleClass().add("event-row");
-        return line;
+        // A fact that does not fit moves to the next line as a whole.
+        FlowPane facts = new FlowPane(8, 0, Labels.of(Formats.timeOfDay(event.wallMillis())));
+        facts.getStyleClass().add("event-facts");
+        facts.setMinWidth(0);
+        if (!event.address().isEmpty()) {
+            Label client = Labels.of(lookup.client(event.address()), Labels.CUT_IN_MIDDLE);
+            client.maxWidthProperty().bind(widthProperty());
+            facts.getChildren().add(client);
+        }
+        if (event.fencingToken() != 0) {
+            facts.getChildren().add(Labels.of(texts.text("events.token", Formats.unsigned(event.fencingToken()))));
+        }
+        if (event.row() != null) {
+            facts.getChildren()
+                    .add(Labels.of(texts.text("events.rule", event.row().name())));
+        }
+        return Panes.column("event-row", 0, Labels.paragraph(capitalized(formatter.describe(event))), facts);
+    }
+
+    private static String capitalized(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

@@ -24,8 +24,8 @@ final class WaiterRow extends HBox {
 
     private final Texts texts;
     private final NameLookup lookup;
-    private final Label positionLabel = Labels.of("", "place");
-    private final Label who = new Label();
+    private final Label positionLabel = Labels.uncut("", "place");
+    private final Label who = Labels.of("", Labels.CUT_IN_MIDDLE);
     private final Label requests = Labels.uncut("", "strip-title");
     private final Label times = Labels.paragraph("", "muted", "waiter-times");
     private final Tooltip hint = new Tooltip();
@@ -36,7 +36,7 @@ final class WaiterRow extends HBox {
         this.lookup = lookup;
         getStyleClass().add("waiter-row");
         who.setTooltip(hint);
-        getChildren().addAll(positionLabel, new VBox(new HBox(6, who, requests), times));
+        getChildren().addAll(positionLabel, new VBox(new HBox(4, who, requests), times));
     }
 
     void show(List<ObservedWaiter> ofClient, List<ObservedWaiter> queue, ClockMapping now) {
@@ -67,10 +67,8 @@ final class WaiterRow extends HBox {
     private String times(ObservedWaiter waiter, ClockMapping now) {
         long leftNanos = waiter.waitEndsNanos() - now.nowNanos();
         String waited = Formats.seconds(now.nowNanos() - waiter.queuedNanos());
-        String since = Formats.clockTime(now.wallMillisAt(waiter.queuedNanos()));
         return leftNanos > LONGER_THAN_ANY_WAIT_NANOS
-                ? texts.text("queue.times.forever", waited, since)
-                : texts.text(
-                        "queue.times", waited, since, Formats.seconds(leftNanos).replace(' ', NO_BREAK_SPACE));
+                ? texts.text("queue.times.forever", waited)
+                : texts.text("queue.times", waited, Formats.seconds(leftNanos).replace(' ', NO_BREAK_SPACE));
     }
 }

@@ -6,16 +6,18 @@ import io.ticketing.app.release.HolderState;
 import io.ticketing.app.release.HolderStates;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.keys.LiveKeys;
+import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.NamedValue;
 import io.ticketing.app.ui.names.ContactPane;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 
@@ -24,12 +26,14 @@ import javafx.scene.control.Label;
  * if the holder changes.
  */
 final class ForceReleaseDialog implements LiveReleaseDialog {
-    private static final double TEXT_WIDTH = 480;
+    private static final double TEXT_WIDTH = 520;
 
     private final Texts texts = Texts.forPackageOf(ForceReleaseDialog.class);
-    private final Label sentence = Labels.note("force-sentence", "force-sentence");
+    private final Label sentence = Labels.note("force-sentence");
     private final Label holder = Labels.note("force-holder");
-    private final Label warning = Labels.note("force-standing", "problem");
+    private final Label warning = Labels.note("force-standing", "problem", "force-standing");
+    private final Label next = Labels.note("force-next");
+    private final NamedValue nextRow = new NamedValue(texts.text("next"), next);
     private final ReleaseConfirmation confirmation;
     private final Button wholeClient;
     private final ReleaseContext context;
@@ -72,23 +76,39 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
     public void show() {
         ContactPane contact = new ContactPane(context.lookup());
         contact.show(address, opened.lock().key());
-        List<Key> others = opened.lock().otherKeys();
-        Label set = Labels.paragraph(
-                others.isEmpty()
-                        ? ""
-                        : texts.text(
-                                "set", others.stream().map(KeyText::escaped).collect(Collectors.joining(", "))));
+        sentence.setText(texts.text("sentence", ReleaseConfirmation.nameOf(context.server())));
         render();
-        confirmation.show(TEXT_WIDTH, sentence, holder, contact, set, warning);
+        confirmation.show(TEXT_WIDTH, sentence, facts(), holder, contact, warning);
+    }
+
+    private Node facts() {
+        Label others = Labels.paragraph(
+                opened.lock().otherKeys().stream().map(KeyText::escaped).collect(Collectors.joining(", ")), "mono");
+        NamedValue set = new NamedValue(texts.text("set"), others);
+        set.setVisible(!others.getText().isEmpty());
+        Card facts = new Card();
+        facts.setId("force-facts");
+        facts.getChildren()
+                .addAll(
+                        new NamedValue(
+                                texts.text("column.key"),
+                                Labels.paragraph(KeyText.escaped(opened.lock().key()), "details-key")),
+                        set,
+                        new NamedValue(texts.text("column.holder"), Labels.paragraph(who(address))),
+                        new NamedValue(
+                                texts.text("column.token"),
+                                Labels.uncut(Formats.unsigned(opened.seen().fencingToken()), "mono")),
+                        nextRow);
+        return facts;
     }
 
     @Override
     public void update(ConsoleState state) {
-        ForceReleaseModel next = model.with(
+        ForceReleaseModel current = model.with(
                 context.keys().liveKeys().state(opened.lock().key()).orElse(null),
                 state.link().isLive());
-        if (!next.equals(model)) {
-            model = next;
+        if (!current.equals(model)) {
+            model = current;
             render();
             confirmation.fit();
         }
@@ -117,15 +137,8 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
     }
 
     private void render() {
-        ObservedHolder seen = model.seen();
-        String asked = texts.text(
-                "sentence",
-                KeyText.escaped(model.lock().key()),
-                who(address),
-                Formats.shortOwner(seen.owner()),
-                Formats.unsigned(seen.fencingToken()),
-                ReleaseConfirmation.nameOf(context.server()));
-        sentence.setText(model.isAllowed() ? String.join(" ", asked, nextWaiterText()) : asked);
+        next.setText(nextWaiterText());
+        nextRow.setVisible(model.isAllowed());
         holder.setText(model.isAllowed() ? texts.text("holder." + holderState) : "");
         warning.setText(warningText());
         confirmation.setPossible(model.isAllowed());
@@ -140,7 +153,7 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
             return texts.text("next.nobody");
         }
         return model.next()
-                .map(next -> texts.text("next", who(next.address()), Formats.shortOwner(next.owner())))
+                .map(first -> who(first.address()))
                 .orElseGet(() -> texts.text("next.unseen", model.waiters()));
     }
 
@@ -153,7 +166,6 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
                 texts.text(
                         "changed",
                         who(other.holder().address()),
-                        Formats.shortOwner(other.holder().owner()),
                         Formats.unsigned(other.holder().fencingToken()));
         };
     }

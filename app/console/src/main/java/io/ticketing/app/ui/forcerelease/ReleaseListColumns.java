@@ -21,12 +21,21 @@ final class ReleaseListColumns extends Columns<ReleaseListColumns.Line> {
 
     ReleaseListColumns(NameLookup lookup) {
         RequestStatusFormatter formatter = new RequestStatusFormatter(lookup);
-        shown("key", 135, (line, _) -> line.row().lock().keys().keys().stream()
-                .map(KeyText::escaped)
-                .collect(Collectors.joining(" + ")));
-        shown("token", 125, (line, _) -> Formats.unsigned(line.row().lock().fencingToken()));
-        shown("holder", 140, (line, _) -> lookup.client(line.row().address()));
-        shown("state", 135, (line, _) -> line.outcome().map(formatter::briefly).orElseGet(() -> holderStateText(line)));
+        shown("key", 180, (line, _) -> line.row().lock().keys().keys().stream()
+                        .map(KeyText::escaped)
+                        .collect(Collectors.joining(" + ")))
+                .essential()
+                .cutInMiddle()
+                .styled("key-cell");
+        shown("holder", 140, (line, _) -> lookup.client(line.row().address()))
+                .essential()
+                .cutInMiddle();
+        shown("token", 114, (line, _) -> Formats.unsigned(line.row().lock().fencingToken()))
+                .essential()
+                .styled("mono", "figure");
+        shown("state", 135, (line, _) -> line.outcome().map(formatter::briefly).orElseGet(() -> holderStateText(line)))
+                .essential()
+                .cutAtEnd();
     }
 
     private String holderStateText(Line line) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * them all. It then shows the outcome for each lock.
  */
 final class ReleaseListDialog implements LiveReleaseDialog {
-    private static final double WIDTH = 570;
+    private static final double WIDTH = 720;
     private static final double ROW_HEIGHT = 24;
     private static final int MAX_ROWS_IN_SIGHT = 8;
 
@@ -44,9 +44,9 @@ final class ReleaseListDialog implements LiveReleaseDialog {
 
     private final Texts texts = Texts.forPackageOf(ReleaseListDialog.class);
     private final ReleaseListFormatter formatter = new ReleaseListFormatter();
-    private final Label sentence = Labels.note("force-sentence", "force-sentence");
+    private final Label sentence = Labels.note("force-sentence");
     private final Label holders = Labels.note("force-holder");
-    private final Label warning = Labels.note("force-standing", "problem");
+    private final Label warning = Labels.note("force-standing", "problem", "force-standing");
     private final ReleaseContext context;
     private final Origin origin;
     private final ReleaseConfirmation confirmation;

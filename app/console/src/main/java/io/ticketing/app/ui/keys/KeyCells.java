@@ -7,12 +7,10 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.kit.Clipboards;
-import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LeaseBar;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveTable;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -22,12 +20,12 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
@@ -36,6 +34,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** Renders the cells of the key table that show more than text. */
 final class KeyCells {
+    private static final PseudoClass EXPIRED = PseudoClass.getPseudoClass("expired");
+
     private final Texts texts = Texts.forPackageOf(KeyCells.class);
 
     private final Supplier<ClockMapping> now;
@@ -52,7 +52,7 @@ final class KeyCells {
         table.rowState("released", KeyRow::isGone);
         table.decorate("ADDRESS", this::markHolder);
         table.draw("SINCE", this::since);
-        table.decorate("KEY", this::markKey);
+        table.decorate(KeysTable.KEY_COLUMN, this::markKey);
         table.decorate("TOKEN", (cell, _) -> cell.setOnMouseClicked(KeyCells::copy));
         table.decorate(
                 "WAITERS",
@@ -85,6 +85,12 @@ final class KeyCells {
             cell.setText(KeyColumns.ALL.lastKnown(last.get(), names.get()));
             cell.icon(MaterialDesignH.HISTORY, "set-icon");
             cell.hint(cell.getText(), cell::getText);
+            return;
+        }
+        if (holder != null && holder.presence() == ObservedHolder.Presence.NOT_SEEN) {
+            cell.setText(texts.text("unseen"));
+            cell.icon(MaterialDesignH.HELP_CIRCLE_OUTLINE, "set-icon");
+            cell.hint(holder.presence(), () -> texts.text("unseen.hint"));
             return;
         }
         boolean isGone = holder != null && holder.presence() == ObservedHolder.Presence.GONE;
@@ -130,19 +136,15 @@ final class KeyCells {
     }
 
     /**
-     * Renders the lease as a shrinking bar with the remaining time. When no time is left, the cell shows that the
-     * console is waiting for the server to report the expiry.
+     * Renders the remaining lease above a shrinking bar. Without a running lease, the cell names the key's status,
+     * because a narrow table has no room for the State column.
      */
     private LiveCell.Renderer<KeyRow> lease(LiveCell<KeyRow> cell) {
         LeaseBar bar = new LeaseBar();
-        HBox.setHgrow(bar, Priority.ALWAYS);
-        bar.setPrefWidth(0);
-        bar.setMaxWidth(Double.MAX_VALUE);
         Label left = Labels.of("", "lease-left");
-        Ems.minWidth(left, 82);
-        left.setAlignment(Pos.CENTER_RIGHT);
-        HBox counting = Panes.row(6, bar, left);
-        Label expired = Labels.of(texts.text("expired.waiting"), "expired-text");
+        StackPane countdown = new StackPane(bar, left);
+        countdown.getStyleClass().add("lease-countdown");
+        StackPane.setAlignment(bar, Pos.BOTTOM_RIGHT);
         return (row, nowNanos) -> {
             ObservedHolder holder = row.holder();
             KeyStatus status = row.status(nowNanos);
@@ -150,10 +152,21 @@ final class KeyCells {
                 long leftNanos = holder.leaseEndsNanos() - nowNanos;
                 bar.setShare(leftNanos / (holder.leaseMillis() * 1e6));
                 left.setText(Formats.seconds(leftNanos));
-                cell.setGraphic(counting);
             } else {
-                cell.setGraphic(status == KeyStatus.EXPIRED ? expired : null);
+                left.setText(texts.text("status." + status));
             }
+            bar.setVisible(status == KeyStatus.HELD);
+            left.pseudoClassStateChanged(EXPIRED, status == KeyStatus.EXPIRED);
+            cell.setGraphic(countdown);
+            cell.hint(status, () -> explanation(status));
+        };
+    }
+
+    private String explanation(KeyStatus status) {
+        return switch (status) {
+            case EXPIRED -> texts.text("expired.hint");
+            case RESERVED -> texts.text("reserved.hint");
+            case HELD, RELEASED -> "";
         };
     }
 }

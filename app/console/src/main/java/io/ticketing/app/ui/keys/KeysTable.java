@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The table of keys. The selection follows the key instead of the row index, and the model does the sorting. */
 final class KeysTable extends LiveTable<KeyRow> {
+    /** The id of the only column that the operator cannot hide. */
+    static final String KEY_COLUMN = "KEY";
 
     private final KeysViewModel model;
 
@@ -51,8 +53,8 @@ final class KeysTable extends LiveTable<KeyRow> {
     void arrange(ColumnPreferences preferences) {
         KeyColumns.ALL.onScreen().forEach(column -> {
             Layout.Column chosen = preferences.of(column.id());
-            fitter().setWanted(column.id(), chosen.visible());
-            fitter().setDraggedWidth(column.id(), chosen.width() == column.width() ? 0 : chosen.width());
+            fitter().setWanted(column.id(), chosen.visible() || column.id().equals(KEY_COLUMN));
+            fitter().setDraggedWidth(column.id(), chosen.width());
         });
     }
 

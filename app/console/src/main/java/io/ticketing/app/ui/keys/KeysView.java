@@ -7,6 +7,8 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Fonts;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
@@ -21,10 +23,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyIntegerProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
@@ -37,14 +39,18 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.Font;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /** Shows the filter and the live table of keys. */
 public final class KeysView extends BorderPane {
     private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
-    // Below these widths, the title and the filter's toggle buttons are hidden to make space for the filter field.
-    private static final double TITLE_EMS = 64;
+    // In a narrower view, the Columns menu and then the unused filter buttons give their space to the filter field.
+    private static final double MENU_TEXT_EMS = 66;
     private static final double CHIPS_EMS = 42;
+
+    /** The width of the filter field that its icons and padding take from the prompt. */
+    private static final double FILTER_FRAME_EMS = 5;
 
     private final Texts texts = Texts.forPackageOf(KeysView.class);
     private final KeysViewModel model;
@@ -55,6 +61,7 @@ public final class KeysView extends BorderPane {
     private final ToggleButton ours = new ToggleButton(texts.text("filter.ours"));
     private final ToggleButton gone = new ToggleButton(texts.text("filter.gone"));
     private final List<ToggleButton> switches = List.of(contended, expired, gone, ours);
+    private final Tooltip filterHint = new Tooltip(texts.text("filter.hint"));
     private final Tooltip filterProblem = new Tooltip();
     private final Runnable connect;
     private final EmptyView empty;
@@ -74,7 +81,7 @@ public final class KeysView extends BorderPane {
         this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
         empty.setButton(texts.text("empty.none.button"), connect);
         getStyleClass().add("keys-view");
-        setTop(new VBox(bar(), new ScopeBar(model)));
+        setTop(new VBox(bar(columns), new ScopeBar(model)));
         table.setMinHeight(0);
         setCenter(table);
         table.setPlaceholder(empty);
@@ -87,7 +94,7 @@ public final class KeysView extends BorderPane {
         bindFilter();
     }
 
-    private Toolbar bar() {
+    private Toolbar bar(ColumnPreferences columns) {
         Label count = Labels.uncut("", "count");
         Retranslation.bind(
                 count.textProperty(),
@@ -100,26 +107,49 @@ public final class KeysView extends BorderPane {
 
         HBox chips = new HBox(contended, expired, gone, ours);
         gone.setId("filter-gone");
+        contended.setTooltip(new Tooltip(texts.text("filter.contended.hint")));
+        expired.setTooltip(new Tooltip(texts.text("filter.expired.hint")));
         gone.setTooltip(new Tooltip(texts.text("filter.gone.hint")));
+        ours.setTooltip(new Tooltip(texts.text("filter.ours.hint")));
         chips.getStyleClass().add("chips");
         chips.setMinWidth(Region.USE_PREF_SIZE);
-
-        Label title = Labels.title(texts.text("title"));
-        title.setMinWidth(0);
-        hideWhenNarrow(title, TITLE_EMS, new SimpleBooleanProperty(false));
         switches.forEach(chip -> hideWhenNarrow(chip, CHIPS_EMS, chip.selectedProperty()));
         hideWhenNarrow(count, CHIPS_EMS, filterField.textProperty().isNotEmpty());
         StackPane amount = new StackPane(count);
         loading.visibleProperty().subscribe(isLoading -> amount.getChildren().setAll(isLoading ? loading : count));
-        return new Toolbar(title, filterField, chips, amount);
+
+        // The toolbar must not wrap when the details open, because the row that was clicked would move.
+        Ems.prefWidth(filterField, 90);
+        Retranslation.bind(
+                filterField.promptTextProperty(),
+                this::prompt,
+                filterField.widthProperty(),
+                filterField.fontProperty());
+        filterField.setTooltip(filterHint);
+        ColumnsMenu menu = new ColumnsMenu(table.fitter(), columns);
+        menu.contentDisplayProperty()
+                .bind(Bindings.createObjectBinding(
+                        () -> isAtLeast(MENU_TEXT_EMS) ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY,
+                        widthProperty(),
+                        filterField.fontProperty()));
+        return new Toolbar(Labels.of(texts.text("title"), "view-title"), filterField, chips, amount, menu);
+    }
+
+    private String prompt() {
+        String full = texts.text("filter.prompt");
+        Font font = filterField.getFont();
+        boolean fits = Fonts.width(full, font) + FILTER_FRAME_EMS * font.getSize() <= filterField.getWidth();
+        return fits ? full : texts.text("filter.prompt.short");
+    }
+
+    private boolean isAtLeast(double ems) {
+        return getWidth() >= ems * filterField.getFont().getSize();
     }
 
     private void hideWhenNarrow(Node part, double belowEms, ObservableValue<Boolean> stays) {
         part.visibleProperty()
                 .bind(Bindings.createBooleanBinding(
-                        () -> stays.getValue()
-                                || getWidth()
-                                        >= belowEms * filterField.getFont().getSize(),
+                        () -> stays.getValue() || isAtLeast(belowEms),
                         stays,
                         widthProperty(),
                         filterField.fontProperty()));
@@ -160,14 +190,10 @@ public final class KeysView extends BorderPane {
     private void showProblem(String problem) {
         filterField.pseudoClassStateChanged(WRONG, !problem.isEmpty());
         filterProblem.setText(texts.text("filter.problem", problem));
-        filterField.setTooltip(problem.isEmpty() ? null : filterProblem);
+        filterField.setTooltip(problem.isEmpty() ? filterHint : filterProblem);
     }
 
-    /**
-     * Applies the saved visibility and width of the columns.
-     *
-     * @param ratio the scale factor of the text size; 1 is the default size
-     */
+    /** Applies the saved visibility and width of the columns. */
     public void arrange(ColumnPreferences columns) {
         table.arrange(columns);
     }

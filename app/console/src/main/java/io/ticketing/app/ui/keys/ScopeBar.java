@@ -2,21 +2,20 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.words.Texts;
-import javafx.geometry.Pos;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Shows which keys another view has narrowed the table to. Pressing the bar's button shows all keys again. */
-final class ScopeBar extends HBox {
+final class ScopeBar extends Toolbar {
     ScopeBar(KeysViewModel model) {
-        super(8);
         Texts texts = Texts.forPackageOf(ScopeBar.class);
         ToggleButton chip = new ToggleButton("", Icons.of(MaterialDesignC.CLOSE));
         chip.setId("key-scope");
+        chip.getStyleClass().add(Labels.CUT_IN_MIDDLE);
         chip.setContentDisplay(ContentDisplay.RIGHT);
         // The title may be a key, in which an underscore must not act as a mnemonic.
         chip.setMnemonicParsing(false);
@@ -27,8 +26,7 @@ final class ScopeBar extends HBox {
             chip.setSelected(scope != null);
         });
         getChildren().addAll(Labels.forControl(texts.text("scope"), chip, "muted"), chip);
-        getStyleClass().add("toolbar");
-        setAlignment(Pos.CENTER_LEFT);
+        getStyleClass().add("scope-bar");
         visibleProperty().bind(model.scopeProperty().isNotNull());
         managedProperty().bind(visibleProperty());
     }

@@ -14,30 +14,59 @@ final class ColumnWidths {
     /** A column whose text may be cut is hidden rather than given less than this share of the width that it wants. */
     private static final double READABLE_SHARE = 0.7;
 
+    /** Below this share of its preferred width, an essential column whose text is cut is of no use. */
+    private static final double USABLE_SHARE = 0.4;
+
+    /** Optional columns make room for an essential column's text up to this multiple of its preferred width. */
+    private static final double LONG_TEXT_FACTOR = 2;
+
+    /** Keeps a rounding error from taking a whole pixel from a column. */
+    private static final double ROUNDING_ERROR = 1e-6;
+
     /**
      * What one column needs, in pixels.
      *
      * @param title the width that shows the whole title
      * @param content the width that shows the longest text of a cell
      * @param preferred the width that the column gets if there is room
-     * @param isDragged whether the user chose {@code preferred}, so that the column must not grow beyond it
+     * @param dragged the width that the user chose, or 0. The column does not grow beyond it unless its text must not
+     *     be cut. It gets the width only as far as the other columns that are not optional can spare it, because the
+     *     user may have chosen it in a larger window.
      */
-    record Demand(
-            Priority priority, boolean mayBeCut, double title, double content, double preferred, boolean isDragged) {
+    record Demand(Priority priority, boolean mayBeCut, double title, double content, double preferred, double dragged) {
+        private boolean isEssential() {
+            return priority == Priority.ESSENTIAL;
+        }
+
         private double minimum() {
-            return mayBeCut ? title : whole();
+            return mayBeCut ? title : Math.max(title, content);
         }
 
-        private double whole() {
-            return Math.max(title, content);
-        }
-
-        private double readable() {
-            return priority == Priority.ESSENTIAL ? wanted() : Math.max(minimum(), READABLE_SHARE * wanted());
+        /** Returns the given width, but no less than the minimum and no more than the user chose. */
+        private double limited(double width) {
+            return Math.max(minimum(), dragged > 0 ? Math.min(width, dragged) : width);
         }
 
         private double wanted() {
-            return Math.max(minimum(), isDragged ? preferred : Math.min(content, preferred));
+            return limited(Math.min(content, preferred));
+        }
+
+        private double usable() {
+            return limited(Math.min(content, USABLE_SHARE * preferred));
+        }
+
+        private double shortened() {
+            return limited(READABLE_SHARE * wanted());
+        }
+
+        private double readable() {
+            return isEssential() ? wanted() : shortened();
+        }
+
+        /** Returns the width that comes before optional columns. Widening an optional column never hides one. */
+        private double comfortable() {
+            double own = isEssential() ? limited(Math.min(content, LONG_TEXT_FACTOR * preferred)) : wanted();
+            return priority == Priority.OPTIONAL ? own : Math.max(own, dragged);
         }
     }
 
@@ -59,16 +88,22 @@ final class ColumnWidths {
     }
 
     private double[] share() {
-        hideUntilFitting(Priority.OPTIONAL, Demand::wanted);
+        hideUntilFitting(Priority.OPTIONAL, Demand::comfortable);
         hideUntilFitting(Priority.NORMAL, Demand::readable);
+        hideUntilFitting(Priority.ESSENTIAL, Demand::usable);
         growTowards(Demand::minimum);
-        growTowards(Demand::readable);
+        growTowards(Demand::usable);
+        growTowards(Demand::shortened);
+        growFromTheLeft(Demand::readable);
         growTowards(Demand::wanted);
-        growTowards(column -> column.isDragged() ? 0 : column.whole());
-        growTowards(Demand::preferred);
-        growTowards(column -> column.mayBeCut() && !column.isDragged() ? available : 0);
-        growTowards(column -> column.isDragged() ? 0 : available);
-        return DoubleStream.of(widths).map(Math::floor).toArray();
+        growTowards(Demand::dragged);
+        growTowards(column -> column.limited(column.content()));
+        growTowards(column -> column.limited(column.preferred()));
+        growTowards(column -> column.mayBeCut() && column.dragged() == 0 ? available : 0);
+        growTowards(column -> column.dragged() == 0 ? available : 0);
+        return DoubleStream.of(widths)
+                .map(width -> Math.floor(width + ROUNDING_ERROR))
+                .toArray();
     }
 
     private void hideUntilFitting(Priority priority, ToDoubleFunction<Demand> need) {
@@ -88,9 +123,18 @@ final class ColumnWidths {
         shown().forEach(index ->
                 lacking[index] = Math.max(0, target.applyAsDouble(demands.get(index)) - widths[index]));
         double total = DoubleStream.of(lacking).sum();
-        double spare = Math.max(0, available - DoubleStream.of(widths).sum());
-        double fraction = total <= spare ? 1 : spare / total;
+        double fraction = total <= spare() ? 1 : spare() / total;
         shown().forEach(index -> widths[index] += fraction * lacking[index]);
+    }
+
+    /** Serves one column after the other, so that a few missing pixels cut the text of only one column. */
+    private void growFromTheLeft(ToDoubleFunction<Demand> target) {
+        shown().forEach(index ->
+                widths[index] += Math.clamp(target.applyAsDouble(demands.get(index)) - widths[index], 0, spare()));
+    }
+
+    private double spare() {
+        return Math.max(0, available - DoubleStream.of(widths).sum());
     }
 
     private IntStream shown() {

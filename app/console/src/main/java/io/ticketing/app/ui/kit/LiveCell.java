@@ -102,7 +102,8 @@ public final class LiveCell<R> extends TableCell<R, R> {
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
-        if (!isEmpty()) {
+        // The table keeps spare rows invisible, with the content that they last had.
+        if (!isEmpty() && getTableRow().isVisible()) {
             needed.accept(snappedLeftInset() + contentWidth() + snappedRightInset());
         }
     }

@@ -51,6 +51,7 @@ public class LiveTable<R> extends TableView<R> {
     private final ColumnFitter fitter;
     private Consumer<R> open = _ -> {};
     private Runnable touched = () -> {};
+    private boolean wasEmpty;
 
     /** Creates a table of items whose cells never change, not even with time. */
     public LiveTable(String id, Columns<R> columns, ObservableList<R> items) {
@@ -74,6 +75,7 @@ public class LiveTable<R> extends TableView<R> {
         setId(id);
         getStyleClass().addAll(id, "dense");
         setRowFactory(_ -> row());
+        items.subscribe(this::measureAfterEmptying);
         // The service names shown next to keys and addresses may have changed while the table was hidden.
         sceneProperty().addListener((_, _, _) -> render(nanoTime.getAsLong()));
         Map<String, TableColumn<R, R>> groups = new HashMap<>();
@@ -102,8 +104,19 @@ public class LiveTable<R> extends TableView<R> {
                 : NameTable.EMPTY;
     }
 
+    /** A table is emptied when the server changes, and the next server may have shorter keys and tokens. */
+    private void measureAfterEmptying() {
+        if (wasEmpty && !getItems().isEmpty()) {
+            fitter.measureAnew();
+            cells.forEach(LiveCell::requestLayout);
+        }
+        wasEmpty = getItems().isEmpty();
+    }
+
     private TableColumn<R, R> group(String title) {
         TableColumn<R, R> group = new TableColumn<>(title);
+        group.setReorderable(false);
+        group.getStyleClass().add("column-group");
         getColumns().add(group);
         return group;
     }

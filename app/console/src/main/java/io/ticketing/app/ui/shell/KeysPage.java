@@ -28,7 +28,7 @@ import javafx.scene.Node;
  */
 final class KeysPage implements View {
     // These sizes are in pixels at the default text size.
-    private static final double DETAILS_WIDTH = 260;
+    private static final double DETAILS_WIDTH = 236;
     private static final double WIDTH_FOR_EMPTY_DETAILS = 1_100;
     private static final double HEIGHT_FOR_EVENTS = 480;
     private static final double HEIGHT_FOR_EMPTY_EVENTS = 660;
@@ -68,7 +68,7 @@ final class KeysPage implements View {
                 services::now,
                 navigation::showTimelineOfSelectedKey);
         this.tables = new SideSplit(Orientation.VERTICAL, 0.7, keys, new EventsView(events));
-        this.view = new SideSplit(Orientation.HORIZONTAL, 0.73, tables, details);
+        this.view = new SideSplit(Orientation.HORIZONTAL, 0.75, tables, details);
         tables.persistIn(layouts, "events");
         view.persistIn(layouts, "details");
         keys.setRowActions(actions.menuItems());

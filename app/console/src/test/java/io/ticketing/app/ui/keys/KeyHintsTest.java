@@ -42,7 +42,7 @@ class KeyHintsTest {
         table = new KeysTable(model, () -> new ClockMapping(now, 0), new ColumnPreferences() {
             @Override
             public Layout.Column of(String id) {
-                return new Layout.Column(true, 100);
+                return new Layout.Column(true, AUTOMATIC);
             }
 
             @Override
@@ -87,9 +87,9 @@ class KeyHintsTest {
     }
 
     @Test
-    void anOwnerThatIsGoneIsNoLongerExplained() throws Exception {
-        assertThat(hint(HELD, "OWNER")).hasValue("Owner 12000");
-        assertThat(hint(Observations.state(HELD.key(), null, List.of()), "OWNER"))
-                .isEmpty();
+    void aKeyThatIsHeldAgainIsNoLongerExplainedAsReserved() throws Exception {
+        assertThat(hint(Observations.state(HELD.key(), null, List.of()), "REMAINING"))
+                .hasValueSatisfying(hint -> assertThat(hint).startsWith("Nobody holds this key."));
+        assertThat(hint(HELD, "REMAINING")).isEmpty();
     }
 }

@@ -11,15 +11,15 @@ import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 class ColumnWidthsTest {
-    private static final Demand KEY = new Demand(ESSENTIAL, true, 40, 500, 200, false);
-    private static final Demand STATE = new Demand(NORMAL, false, 50, 70, 70, false);
-    private static final Demand OWNER = new Demand(OPTIONAL, false, 50, 60, 60, false);
-    private static final Demand TOKEN = new Demand(ESSENTIAL, false, 50, 120, 80, false);
+    private static final Demand KEY = new Demand(ESSENTIAL, true, 40, 500, 200, 0);
+    private static final Demand STATE = new Demand(NORMAL, false, 50, 70, 70, 0);
+    private static final Demand OWNER = new Demand(OPTIONAL, false, 50, 60, 60, 0);
+    private static final Demand TOKEN = new Demand(ESSENTIAL, false, 50, 120, 80, 0);
     private static final List<Demand> ALL = List.of(KEY, OWNER, STATE, TOKEN);
 
     @Test
     void spareWidthGoesToTheColumnWhoseTextIsCut() {
-        assertThat(ColumnWidths.share(ALL, 600)).containsExactly(350, 60, 70, 120);
+        assertThat(ColumnWidths.share(ALL, 700)).containsExactly(450, 60, 70, 120);
     }
 
     @Test
@@ -30,12 +30,31 @@ class ColumnWidthsTest {
 
     @Test
     void aTokenStaysWholeWhileTheKeyCanStillShrink() {
-        assertThat(ColumnWidths.share(ALL, 170)).containsExactly(50, 0, 0, 120);
+        assertThat(ColumnWidths.share(ALL, 200)).containsExactly(80, 0, 0, 120);
+    }
+
+    @Test
+    void aTokenIsHiddenRatherThanCut() {
+        assertThat(ColumnWidths.share(ALL, 150)).containsExactly(150, 0, 0, 0);
+    }
+
+    @Test
+    void aFewMissingPixelsCutOnlyTheLaterColumn() {
+        Demand holder = new Demand(ESSENTIAL, true, 40, 150, 150, 0);
+
+        assertThat(ColumnWidths.share(List.of(KEY, holder, TOKEN), 460)).containsExactly(200, 140, 120);
+    }
+
+    @Test
+    void aWidthFromALargerWindowDoesNotCutOtherColumns() {
+        Demand wideToken = new Demand(ESSENTIAL, false, 50, 120, 80, 900);
+
+        assertThat(ColumnWidths.share(List.of(KEY, STATE, wideToken), 400)).containsExactly(200, 70, 130);
     }
 
     @Test
     void aDraggedColumnKeepsItsWidth() {
-        Demand dragged = new Demand(ESSENTIAL, true, 40, 500, 150, true);
+        Demand dragged = new Demand(ESSENTIAL, true, 40, 500, 200, 150);
 
         assertThat(ColumnWidths.share(List.of(dragged, TOKEN), 600)).containsExactly(150, 450);
     }

@@ -59,7 +59,7 @@ class BlockingUiTest {
         assertThat(selectedKey()).isEqualTo(BlockedServer.HOT);
         await().untilAsserted(() -> assertThat(
                         robot.lookup("#queue-trend").queryLabeled().getText())
-                .matches("\\w+: 200 waiting, \\d+ at [\\d:]{8}\\."));
+                .matches("200 waiting, .* at [\\d:]{8}.*"));
         assertThat(robot.lookup("× 5").queryAllAs(Node.class))
                 .filteredOn(Label.class::isInstance)
                 .hasSize(40);

@@ -113,7 +113,7 @@ class ClusterUiTest {
             console.window.keys().selectedKeyProperty().set(Key.of("order:1"));
             return null;
         });
-        await().until(() -> isShown(robot, "Nobody waits."));
+        await().until(() -> isShown(robot, "Nobody is waiting."));
 
         network.send(observer(0), lost(0, System.nanoTime()));
         await().until(() -> isShown(robot, "It is not known who waits now."));

@@ -11,7 +11,6 @@ import static org.awaitility.Awaitility.await;
 import static org.testfx.util.WaitForAsyncUtils.asyncFx;
 
 import io.ticketing.app.settings.Settings.Theme;
-import io.ticketing.app.table.KeyColumns;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -48,7 +47,7 @@ class LongNumbersUiTest {
     }
 
     @Test
-    void aLongTokenIsShownInFullAndTheColumnShrinksForTheNextServer() throws Exception {
+    void aLongTokenIsShownInFullAndTheColumnShrinksWhenTheTableIsFilledAnew() throws Exception {
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.snapshot(held("order:1", NUMBER, System.nanoTime() + 60 * SECOND));
@@ -57,17 +56,24 @@ class LongNumbersUiTest {
         asyncFx(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")))
                 .get();
         awaitFullNumberIn(".events-table");
-        awaitFullNumberIn(".facts");
+        awaitFullNumberIn(".holder-facts");
         awaitFullNumberIn(".key-events");
         Screenshots.take("keys-long-token", console.window);
 
-        console.connectCluster();
-        await().until(asked(() -> table(".keys-table")
-                        .getColumns()
-                        .filtered(column -> "TOKEN".equals(column.getId()))
-                        .getFirst()
-                        .getWidth()
-                == KeyColumns.ALL.get("TOKEN").width()));
+        double wide = asyncFx(this::tokenWidth).get();
+        asyncFx(() -> console.window.keys().selectedKeyProperty().set(null)).get();
+        console.network.snapshot();
+        await().until(asked(() -> table(".keys-table").getItems().isEmpty()));
+        console.network.snapshot(held("order:2", 7, System.nanoTime() + 60 * SECOND));
+        await().until(asked(() -> tokenWidth() < wide));
+    }
+
+    private double tokenWidth() {
+        return table(".keys-table")
+                .getColumns()
+                .filtered(column -> "TOKEN".equals(column.getId()))
+                .getFirst()
+                .getWidth();
     }
 
     @Test

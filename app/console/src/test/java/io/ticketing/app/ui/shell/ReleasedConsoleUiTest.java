@@ -78,9 +78,10 @@ class ReleasedConsoleUiTest {
 
         robot.clickOn("order:1");
         TableView<?> table = robot.lookup(".keys-table").query();
-        assertThat(table.getColumns().getFirst().getWidth()).isBetween(274.0, 276.0);
+        await().untilAsserted(() ->
+                assertThat(table.getColumns().getFirst().getWidth()).isBetween(274.0, 276.0));
         assertThat(table.getVisibleLeafColumns().stream().map(TableColumn::getId))
-                .contains("SINCE")
+                .contains("ADDRESS", "TOKEN", "REMAINING", "WAITERS")
                 .doesNotContain("CONNECTION");
         await().untilAsserted(() -> assertThat(robot.lookup(".split-pane").<SplitPane>queryAll())
                 .extracting(split -> Math.round(100 * split.getDividerPositions()[0]))

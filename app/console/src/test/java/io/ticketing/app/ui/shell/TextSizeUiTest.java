@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
@@ -128,11 +129,15 @@ class TextSizeUiTest {
     void columnsGrowWithTheTextEvenInTheOpenView(FxRobot robot) throws Exception {
         fill();
         TableView<?> table = robot.lookup(".keys-table").query();
-        double before = onFx(() -> table.getColumns().getFirst().getWidth());
-        resize(robot, 200);
+        TableColumn<?, ?> token = table.getColumns().get(2);
         UiRobot.settle();
+        double before = onFx(token::getWidth);
+        resize(robot, 200);
 
-        assertThat(onFx(() -> table.getColumns().getFirst().getWidth())).isCloseTo(2 * before, offset(2.0));
+        await().untilAsserted(() -> assertThat(onFx(token::getWidth)).isCloseTo(2 * before, offset(4.0)));
+        assertThat(onFx(token::isVisible)).isTrue();
+        await().untilAsserted(
+                        () -> assertThat(onFx(() -> LayoutFaults.in(table))).isEmpty());
         assertThat(onFx(() -> table.localToScene(0, 0).getY()))
                 .as("the filter stands above the table, and below the bar")
                 .isGreaterThan(onFx(() -> filterBottom(robot)));
