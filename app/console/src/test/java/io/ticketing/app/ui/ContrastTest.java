@@ -48,10 +48,13 @@ class ContrastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
-    void textIsLegibleOnASolidAlarm(String theme) throws IOException {
+    void textIsLegibleOnEverySolidColour(String theme) throws IOException {
         Map<String, String> tokens = tokens(theme);
-        assertThat(contrast(colour(tokens, "-t-on-solid"), colour(tokens, "-t-alarm-solid")))
-                .isGreaterThanOrEqualTo(TEXT);
+        for (String ground : List.of("-t-alarm-solid", "-t-production")) {
+            assertThat(contrast(colour(tokens, "-t-on-solid"), colour(tokens, ground)))
+                    .as(ground)
+                    .isGreaterThanOrEqualTo(TEXT);
+        }
     }
 
     /** Returns the CSS color variables of the base theme, overridden by ours. */

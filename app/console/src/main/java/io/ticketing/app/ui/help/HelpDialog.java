@@ -3,6 +3,10 @@ package io.ticketing.app.ui.help;
 import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -36,18 +40,25 @@ public final class HelpDialog {
         };
     }
 
-    /** Opens the help for the view with the given id. Call it on the JavaFX thread. */
-    public static void show(@Nullable Window owner, String viewId) {
+    /** Opens the help for the view with the given id and name. Call it on the JavaFX thread. */
+    public static void show(@Nullable Window owner, String viewId, String viewName) {
         Texts texts = Texts.forPackageOf(HelpDialog.class);
-        VBox content = new VBox(10, Labels.paragraph(texts.text("view." + viewId), "view-title"));
+        VBox content = new VBox(12, Labels.paragraph(texts.text("view." + viewId)));
         content.setId("help-words");
         for (String word : termsOf(viewId).split(" ", -1)) {
             String[] parts = texts.text("word." + word).split(": ", 2);
-            content.getChildren().add(new VBox(Labels.title(parts[0]), Labels.paragraph(parts[1])));
+            content.getChildren().add(row(parts[0], parts[1]));
         }
-        ConsoleDialog dialog = new ConsoleDialog(owner, "help-dialog", texts.text("title"));
+        ConsoleDialog dialog = new ConsoleDialog(owner, "help-dialog", texts.text("title", viewName));
         dialog.setContent(WIDTH, content);
-        dialog.addClose();
-        dialog.show();
+        dialog.show(dialog.addClose());
+    }
+
+    private static Node row(String term, String meaning) {
+        Label explanation = Labels.paragraph(meaning);
+        HBox.setHgrow(explanation, Priority.ALWAYS);
+        HBox row = new HBox(Labels.paragraph(term, "strip-title", "help-term"), explanation);
+        row.getStyleClass().add("help-row");
+        return row;
     }
 }

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -248,15 +249,15 @@ public final class KeysViewModel {
     }
 
     /**
-     * Searches on the worker for the first keys that contain a text, ignoring the filter. Only the newest search is
+     * Searches on the worker for the keys that match a text best, ignoring the filter. Only the newest search is
      * answered.
      */
-    public void search(String part, int max, Consumer<List<Key>> answer) {
+    public void search(String part, int max, Consumer<KeySearch.Result> answer) {
         int mine = searches.incrementAndGet();
         worker.execute(() -> {
             if (mine == searches.get()) {
-                List<Key> found =
-                        rowOrder.first(max, row -> row.key().toString().contains(part));
+                Stream<KeyRow> whileNewest = rows.all().stream().takeWhile(_ -> mine == searches.get());
+                KeySearch.Result found = KeySearch.among(whileNewest.map(KeyRow::key), part, max);
                 fx.execute(() -> {
                     if (mine == searches.get()) {
                         answer.accept(found);

@@ -1,7 +1,6 @@
 package io.ticketing.app.ui.keys;
 
 import io.ticketing.observer.ReportedKey;
-import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -59,11 +58,6 @@ final class RowOrder {
             }
             sorted.set(place + i, moved[i]);
         }
-    }
-
-    /** Returns the keys of the first rows that pass the filter. */
-    List<Key> first(int max, Predicate<KeyRow> filter) {
-        return sorted.stream().filter(filter).limit(max).map(KeyRow::key).toList();
     }
 
     /** Returns the rows that pass the filter, in order. The result is valid until the next call. */

@@ -1,93 +1,125 @@
 package io.ticketing.app.ui.palette;
 
-import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Texts;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javafx.event.EventTarget;
-import javafx.scene.control.ButtonType;
-import javafx.scene.control.Dialog;
+import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.VBox;
-import javafx.stage.StageStyle;
-import javafx.stage.Window;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.StackPane;
+import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command palette: a search field above the list of matching commands. The arrow keys select a command, Enter runs
- * it and Escape closes the palette. Use it only on the JavaFX thread.
+ * The command palette: a search field above the list of matching commands, shown on top of the window's content. The
+ * arrow keys select a command and Enter runs it. Escape or a click beside the palette closes it. Use it only on the
+ * JavaFX thread.
  */
 public final class CommandPalette {
-    private static final double WIDTH = 520;
-    private static final double HEIGHT = 320;
     private static final int LINES_ABOVE = 2;
 
     private final Texts texts = Texts.forPackageOf(CommandPalette.class);
+    private final Pane host;
     private final Function<String, List<PaletteCommand>> commands;
     private final BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands;
-    private final Dialog<ButtonType> dialog = new Dialog<>();
     private final TextField typed = new TextField();
     private final ListView<PaletteCommand> found = new ListView<>();
-    private final Label none = new Label();
+    private final Label none = Labels.of("", "muted");
+    private final Label hint = Labels.of("", "hint", "palette-hint");
+    private final StackPane backdrop = new StackPane(Panes.column("palette", 0, typed, found, hint));
+    private Subscription whileOpen = Subscription.EMPTY;
+    private @Nullable Node focusedBefore;
+
+    /** Counts the searches, so that a late result of an earlier one is ignored. */
+    private int searches;
+
     private boolean runsWhenFound;
 
-    private CommandPalette(
+    /**
+     * Creates a closed palette.
+     *
+     * @param host the pane that the palette covers while it is open
+     * @param commands returns the commands for the typed text; it is called again after each change
+     * @param slowCommands delivers more results for a non-blank text, best first, later and on the JavaFX thread
+     */
+    public CommandPalette(
+            Pane host,
             Function<String, List<PaletteCommand>> commands,
             BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands) {
+        this.host = host;
         this.commands = commands;
         this.slowCommands = slowCommands;
-    }
-
-    /**
-     * Opens the palette.
-     *
-     * @param commands returns the commands for the typed text; it is called again after each change
-     * @param slowCommands delivers more commands for a non-blank text, later and on the JavaFX thread
-     */
-    public static void show(
-            @Nullable Window owner,
-            Function<String, List<PaletteCommand>> commands,
-            BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands) {
-        CommandPalette palette = new CommandPalette(commands, slowCommands);
-        palette.build(owner);
-        palette.search();
-        palette.dialog.show();
-        palette.typed.requestFocus();
-    }
-
-    private void build(@Nullable Window owner) {
-        dialog.initOwner(owner);
-        dialog.initStyle(StageStyle.UTILITY);
-        dialog.setTitle(texts.text("title"));
         typed.setId("palette-typed");
-        typed.setPromptText(texts.text("prompt"));
-        typed.setAccessibleText(texts.text("prompt"));
         typed.textProperty().addListener(_ -> search());
-        typed.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         found.setId("palette-found");
-        found.setAccessibleText(texts.text("title"));
         found.setFocusTraversable(false);
-        Ems.prefWidth(found, WIDTH);
-        Ems.prefHeight(found, HEIGHT);
         found.setPlaceholder(none);
         found.setCellFactory(_ -> new PaletteCell());
         found.addEventHandler(MouseEvent.MOUSE_CLICKED, this::clicked);
-        dialog.getDialogPane().setContent(new VBox(typed, found));
-        dialog.getDialogPane().getStyleClass().add("palette");
-        // The window's close button works only if the dialog has a Close button, so add a hidden one.
-        dialog.getDialogPane().getButtonTypes().add(ButtonType.CLOSE);
-        dialog.getDialogPane().lookupButton(ButtonType.CLOSE).setManaged(false);
-        dialog.getDialogPane().lookupButton(ButtonType.CLOSE).setVisible(false);
+        hint.setMaxWidth(Double.MAX_VALUE);
+        backdrop.getStyleClass().add("palette-backdrop");
+        backdrop.setManaged(false);
+        backdrop.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+        backdrop.setOnMouseClicked(event -> {
+            if (backdrop.equals(event.getTarget())) {
+                dismiss();
+            }
+        });
+    }
+
+    /** Opens the palette with an empty search. */
+    public void open() {
+        if (isOpen()) {
+            return;
+        }
+        typed.setPromptText(texts.text("prompt"));
+        typed.setAccessibleText(texts.text("prompt"));
+        found.setAccessibleText(texts.text("results"));
+        hint.setText(texts.text("hint"));
+        typed.clear();
+        search();
+        focusedBefore = host.getScene().getFocusOwner();
+        host.getChildren().add(backdrop);
+        typed.requestFocus();
+        whileOpen = host.layoutBoundsProperty()
+                .subscribe(bounds -> backdrop.resize(bounds.getWidth(), bounds.getHeight()))
+                .and(host.getScene().focusOwnerProperty().subscribe(this::keepFocus));
+    }
+
+    /** Takes the focus back from a view, where typed letters would change the covered content unseen. */
+    private void keepFocus() {
+        typed.requestFocus();
+    }
+
+    public boolean isOpen() {
+        return backdrop.getParent() != null;
+    }
+
+    /** Closes the palette and returns the focus to where it was. */
+    private void dismiss() {
+        searches++;
+        whileOpen.unsubscribe();
+        if (focusedBefore != null) {
+            focusedBefore.requestFocus();
+            focusedBefore = null;
+        }
+        host.getChildren().remove(backdrop);
     }
 
     private void search() {
         String text = typed.getText();
+        int search = ++searches;
         runsWhenFound = false;
         none.setText("");
         found.getItems().setAll(PaletteSearch.find(commands.apply(text), text));
@@ -95,8 +127,8 @@ public final class CommandPalette {
         found.scrollTo(0);
         if (!text.isBlank()) {
             slowCommands.accept(text, more -> {
-                if (dialog.isShowing() && text.equals(typed.getText())) {
-                    append(PaletteSearch.find(more, text));
+                if (search == searches) {
+                    append(more);
                 }
             });
         }
@@ -122,7 +154,8 @@ public final class CommandPalette {
                 runsWhenFound = found.getItems().isEmpty();
                 run();
             }
-            case ESCAPE -> dialog.close();
+            case ESCAPE -> dismiss();
+            case TAB -> {}
             default -> {
                 return;
             }
@@ -132,8 +165,10 @@ public final class CommandPalette {
     }
 
     private void clicked(MouseEvent event) {
-        EventTarget target = event.getTarget();
-        if (event.getClickCount() == 1 && !found.equals(target)) {
+        boolean isOnCommand = Stream.iterate(
+                        event.getPickResult().getIntersectedNode(), Objects::nonNull, Node::getParent)
+                .anyMatch(node -> node instanceof PaletteCell cell && !cell.isEmpty());
+        if (isOnCommand && event.getButton() == MouseButton.PRIMARY) {
             run();
         }
     }
@@ -142,7 +177,7 @@ public final class CommandPalette {
     private void run() {
         PaletteCommand chosen = found.getSelectionModel().getSelectedItem();
         if (chosen != null && chosen.isEnabled()) {
-            dialog.close();
+            dismiss();
             chosen.action().run();
         }
     }

@@ -21,12 +21,15 @@ import io.ticketing.app.ui.names.NamesViewModel;
 import io.ticketing.app.ui.overview.FindingNotifier;
 import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.app.ui.palette.CommandPalette;
+import io.ticketing.app.ui.status.NoticeLog;
 import io.ticketing.app.ui.tour.TourPane;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import javafx.css.PseudoClass;
 import javafx.scene.Scene;
 import javafx.scene.layout.BorderPane;
 import javafx.stage.Stage;
@@ -38,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * periodic refresh to them.
  */
 public final class ConsoleWindow extends BorderPane {
+    private static final PseudoClass PRODUCTION = PseudoClass.getPseudoClass("production");
+
     private final Texts texts = Texts.forPackageOf(ConsoleWindow.class);
     private final ConsoleServices services;
     private final Views views = new Views();
@@ -45,7 +50,9 @@ public final class ConsoleWindow extends BorderPane {
     private final Appearance appearance;
     private final LanguageSwitch languages;
     private final ServerLayouts layouts;
+    private final NoticeLog noticeLog;
     private final Notices notices;
+    private final OverviewViewModel overview;
     private final FindingNotifier findingNotifier;
     private final CurrentServer server;
     private final KeyActions actions;
@@ -55,7 +62,7 @@ public final class ConsoleWindow extends BorderPane {
     private final TopBar topBar;
     private final Footer footer;
     private final TourPane tour;
-    private final PaletteCommands commands;
+    private final CommandPalette palette;
     private ConsoleState state = ConsoleState.EMPTY;
 
     /** Creates the window's content, which shows no server until {@link #accept} is first called. */
@@ -66,8 +73,9 @@ public final class ConsoleWindow extends BorderPane {
         this.appearance = new Appearance(services.settings());
         this.languages = new LanguageSwitch(services.settings(), this);
         this.layouts = new ServerLayouts(services.settings());
-        this.notices = new Notices(services.clocks().pace(), services.names(), appearance::isMotionReduced);
-        OverviewViewModel overview = new OverviewViewModel(
+        this.noticeLog = new NoticeLog(services.clocks().pace(), InstantSource.system());
+        this.notices = new Notices(services.clocks().pace(), services.names(), noticeLog);
+        this.overview = new OverviewViewModel(
                 services.source(),
                 services.alarms(),
                 services.isReplay() ? () -> InjectedFaults.NONE : services.drill()::injectedFaults,
@@ -104,8 +112,9 @@ public final class ConsoleWindow extends BorderPane {
         views.setViews(new ViewFactory(services, navigation, keysPage, dialogs)
                 .createViews(overview, names, this::beginTour, notices::show));
         this.tour = new TourPane(services.isReplay() ? List.of() : tourStops().all());
-        this.footer = new Footer(tour, dialogs::openExport);
-        this.commands = new PaletteCommands(views, actions, navigation.keys(), windowCommands()::all);
+        this.footer = new Footer(tour, noticeLog, dialogs::openExport);
+        PaletteCommands commands = new PaletteCommands(views, actions, navigation.keys(), windowCommands()::all);
+        this.palette = new CommandPalette(this, commands::offer, commands::offerKeys);
         layOut();
         views.open(services.isReplay() ? Views.KEYS : Views.START);
         if (!services.isReplay()) {
@@ -147,24 +156,20 @@ public final class ConsoleWindow extends BorderPane {
     }
 
     private void layOut() {
+        getStyleClass().add("console-window");
         if (services.isReplay()) {
             getStyleClass().add("past");
         }
         setTop(topBar);
-        setLeft(new NavigationBar(views, dialogs, this::openPalette));
+        setLeft(new NavigationBar(views, dialogs, palette::open));
         setCenter(new ViewContainer(views));
         setBottom(footer);
         getChildren().add(tour.frame());
     }
 
-    private void openPalette() {
-        CommandPalette.show(window(), commands::offer, commands::offerKeys);
-    }
-
     /** Installs the shortcuts on the scene, which receives key events even while no node has the focus. */
     private void installShortcuts() {
-        ShortcutHandler handler =
-                new ShortcutHandler(navigation, keysPage, dialogs, this::openPalette, topBar.replay());
+        ShortcutHandler handler = new ShortcutHandler(navigation, keysPage, dialogs, palette, topBar.replay());
         sceneProperty().addListener((_, _, scene) -> {
             if (scene != null) {
                 handler.listenTo(scene);
@@ -194,6 +199,11 @@ public final class ConsoleWindow extends BorderPane {
         }
         views.accept(frame);
         topBar.accept(state);
+        pseudoClassStateChanged(
+                PRODUCTION,
+                state.target()
+                        .filter(target -> target.safeguards().production())
+                        .isPresent());
         if (!services.isReplay()) {
             notices.accept(frame);
         }
@@ -223,22 +233,22 @@ public final class ConsoleWindow extends BorderPane {
 
     /** Updates everything that depends on the time. */
     public void tick(long nowNanos) {
-        topBar.tick(state, nowNanos);
         footer.tick(state, nowNanos);
         announce(nowNanos);
         navigation.patterns().followNames();
         views.tick(nowNanos);
+        topBar.tick(state, overview.situation(), nowNanos);
         tour.tick();
     }
 
-    /** Shows a notice at the bottom left. Repeated notices are suppressed. */
+    /** Shows a notice in the status bar. Repeated notices are suppressed. */
     public void showNotice(String notice) {
-        notices.show(texts.text("notice.settings", notice));
+        notices.show(notice);
     }
 
     /** Shows a notice about an unexpected error, with a button that copies the details. The console keeps running. */
     public void showError(String line, String details) {
-        notices.showError(texts.text("notice.error", line), details);
+        noticeLog.addError(texts.text("notice.error", line), details);
     }
 
     /** Switches the language, and keeps selections, typed text and filters. Call it on the JavaFX thread. */
@@ -265,7 +275,7 @@ public final class ConsoleWindow extends BorderPane {
                 layout -> WindowBounds.save(stage, layout), layout -> WindowBounds.restore(stage, layout)));
     }
 
-    /** Sets the window over which notices appear. Call it once that window is shown. */
+    /** Sets the window whose focus decides whether a finding becomes a desktop notification. Call it once that window is shown. */
     public void shownIn(Window window) {
         notices.owner(window);
     }

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.shell;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.status.ConsoleStatusBar;
+import io.ticketing.app.ui.status.NoticeLog;
 import io.ticketing.app.ui.tour.TourPane;
 import io.ticketing.app.words.Texts;
 import javafx.scene.control.Button;
@@ -10,13 +11,13 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 
-/** The area below every view: the status bar with the export button and, while it is running, the tour. */
+/** The area below every view: the status bar with the notices and the export button and, while it is running, the tour. */
 final class Footer extends VBox {
     private final Texts texts = Texts.forPackageOf(Footer.class);
     private final ConsoleStatusBar status;
 
-    Footer(TourPane tour, Runnable openExport) {
-        status = new ConsoleStatusBar(exportButton(openExport));
+    Footer(TourPane tour, NoticeLog notices, Runnable openExport) {
+        status = new ConsoleStatusBar(notices, exportButton(openExport));
         getChildren().addAll(tour, status);
     }
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The views of release 0.1. Their names and Ctrl+digit shortcuts still open the same content. */
+/** The views of release 0.1. Their ids and names still open the same content. */
 final class LegacyViewIds {
     /** Maps each former view to the view that it was merged into. */
     private static final Map<String, String> SUCCESSORS = new TreeMap<>(Map.of(
@@ -25,10 +25,6 @@ final class LegacyViewIds {
             "actions",
             "rows",
             "learn"));
-
-    /** Ctrl+1 to Ctrl+9 open these views in order, skipping any that the window does not have. */
-    static final List<String> BY_DIGIT = List.of(
-            "keys", "contention", "waitgraph", "timeline", "events", "requests", "nodes", "alarms", "rows", "compare");
 
     private LegacyViewIds() {}
 

@@ -28,9 +28,7 @@ final class NavigationBar extends VBox {
     NavigationBar(Views views, WindowDialogs dialogs, Runnable openPalette) {
         getStyleClass().add("rail");
         VBox buttons = Panes.column("rail-buttons", 0);
-        views.all().stream()
-                .filter(entry -> !Views.IN_SERVER_MENU.contains(entry.id()))
-                .forEach(feature -> buttons.getChildren().add(button(feature, views)));
+        views.inNavigationBar().forEach(entry -> buttons.getChildren().add(button(entry, views)));
         ScrollPane scroll = scrolling(buttons);
         buttons.getChildren()
                 .forEach(button -> button.focusVisibleProperty().addListener(_ -> bringIntoSight(scroll, button)));
@@ -82,7 +80,9 @@ final class NavigationBar extends VBox {
         button.setId("rail-" + entry.id());
         button.setUserData(entry);
         Tooltip shortcut = new Tooltip();
-        Retranslation.bind(shortcut.textProperty(), () -> views.shortcutOf(entry.id()));
+        Retranslation.bind(
+                shortcut.textProperty(),
+                () -> texts.text("with.shortcut", texts.text("feature." + entry.id()), views.shortcutOf(entry.id())));
         button.setTooltip(shortcut);
         button.setToggleGroup(group);
         button.selectedProperty().addListener((_, _, selected) -> {

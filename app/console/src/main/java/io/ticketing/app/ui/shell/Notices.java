@@ -10,30 +10,19 @@ import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.requests.RequestStatusFormatter;
+import io.ticketing.app.ui.status.NoticeLog;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import javafx.geometry.Pos;
-import javafx.scene.control.Label;
 import javafx.stage.Window;
-import javafx.util.Duration;
-import org.controlsfx.control.Notifications;
-import org.controlsfx.control.action.Action;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Shows pop-up notices. Repeated notices are suppressed for a while, and notices appear at the bottom left, where they
- * do not cover the details pane.
- */
+/** Decides which changes of the connection, the cluster and the user's requests deserve a notice, and words it. */
 final class Notices {
-    private static final long QUIET_NANOS = 10_000_000_000L;
     /**
      * The maximum time for which the notice about a finished request waits for details, such as the next holder. A
      * reply often arrives just before the state and the events that show its consequences.
@@ -43,24 +32,17 @@ final class Notices {
     private final Texts texts = Texts.forPackageOf(Notices.class);
     private final RequestStatusFormatter formatter;
     private final LongSupplier nanoTime;
-    private final BooleanSupplier isMotionReduced;
-    private final UnanimatedNotice unanimatedNotice = new UnanimatedNotice();
-    private final Map<String, Long> recentlyShown = new HashMap<>();
+    private final NoticeLog log;
     private final Map<Long, Long> heldBack = new HashMap<>();
     private final ConnectionLosses losses = new ConnectionLosses();
     private @Nullable Window owner;
     private DesktopNotifier desktop = DesktopNotifier.NONE;
     private ConsoleState before = ConsoleState.EMPTY;
 
-    /**
-     * Creates the notices.
-     *
-     * @param isMotionReduced returns whether animations are turned off
-     */
-    Notices(LongSupplier nanoTime, NameLookup lookup, BooleanSupplier isMotionReduced) {
+    Notices(LongSupplier nanoTime, NameLookup lookup, NoticeLog log) {
         this.formatter = new RequestStatusFormatter(lookup);
         this.nanoTime = nanoTime;
-        this.isMotionReduced = isMotionReduced;
+        this.log = log;
     }
 
     void owner(Window window) {
@@ -147,15 +129,7 @@ final class Notices {
     }
 
     void show(String text) {
-        Window over = owner;
-        if (!shouldShow(text) || over == null) {
-            return;
-        }
-        if (isMotionReduced.getAsBoolean()) {
-            unanimatedNotice.show(over, text, Optional.empty(), Duration.seconds(6));
-        } else {
-            notice(text).hideAfter(Duration.seconds(6)).show();
-        }
+        log.add(text);
     }
 
     /** Shows a notice in the window if it has the focus, and otherwise as a desktop notification. */
@@ -167,37 +141,5 @@ final class Notices {
             String title = before.target().map(Target::name).orElseGet(() -> texts.text("notice.title"));
             desktop.show(title, text, () -> show(text));
         }
-    }
-
-    /** Shows an error notice that stays long enough for the user to copy the details. */
-    void showError(String text, String details) {
-        Window over = owner;
-        if (!shouldShow(text) || over == null) {
-            return;
-        }
-        Action copy = new Action(texts.text("notice.error.copy"), _ -> Clipboards.copy(details));
-        if (isMotionReduced.getAsBoolean()) {
-            unanimatedNotice.show(over, text, Optional.of(copy), Duration.seconds(60));
-        } else {
-            notice(text).hideAfter(Duration.seconds(60)).action(copy).show();
-        }
-    }
-
-    private boolean shouldShow(String text) {
-        long now = nanoTime.getAsLong();
-        recentlyShown.values().removeIf(at -> now - at > QUIET_NANOS);
-        return owner != null && owner.isShowing() && recentlyShown.put(text, now) == null;
-    }
-
-    private Notifications notice(String text) {
-        Label words = new Label(text) {
-            // Computes the height for the wrapped text. Notices are stacked by their height without a width, so a
-            // multi-line notice would otherwise cover its neighbor.
-            @Override
-            protected double computePrefHeight(double width) {
-                return super.computePrefHeight(getMaxWidth());
-            }
-        };
-        return Notifications.create().owner(owner).position(Pos.BOTTOM_LEFT).graphic(words);
     }
 }

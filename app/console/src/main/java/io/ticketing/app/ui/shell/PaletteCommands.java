@@ -1,9 +1,12 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.ui.keys.KeySearch;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.palette.PaletteCommand;
+import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -58,14 +61,24 @@ final class PaletteCommands {
 
     /** Searches for matching keys asynchronously, because there may be a million. */
     void offerKeys(String typed, Consumer<List<PaletteCommand>> answer) {
-        keys.search(
-                typed.strip(),
-                MAX_KEYS,
-                found -> answer.accept(found.stream().map(this::goTo).toList()));
+        keys.search(typed, MAX_KEYS, found -> answer.accept(commandsFor(found)));
+    }
+
+    private List<PaletteCommand> commandsFor(KeySearch.Result found) {
+        List<PaletteCommand> offered =
+                new ArrayList<>(found.best().stream().map(this::goTo).toList());
+        if (found.omitted() > 0) {
+            offered.add(new PaletteCommand(
+                    texts.text("palette.more", Formats.count(found.omitted())),
+                    "",
+                    texts.text("palette.more.hint"),
+                    () -> {}));
+        }
+        return offered;
     }
 
     private PaletteCommand goTo(Key key) {
-        return new PaletteCommand(texts.text("palette.key", key), "", () -> {
+        return PaletteCommand.forKey(KeyText.escaped(key), () -> {
             views.open(Views.KEYS);
             keys.reveal(key);
         });

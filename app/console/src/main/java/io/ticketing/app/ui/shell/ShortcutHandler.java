@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.settings.Settings.DisplaySettings;
+import io.ticketing.app.ui.palette.CommandPalette;
 import io.ticketing.app.ui.recordings.ReplayBar;
 import java.util.List;
 import java.util.Optional;
@@ -13,21 +14,21 @@ import javafx.scene.input.KeyEvent;
 /**
  * Handles the {@link Shortcuts} and the single-letter commands. Use it only on the JavaFX thread.
  *
- * @param openPalette opens the command palette
+ * @param palette the command palette, which has the keyboard to itself while it is open
  * @param replay the playback controls, if the window shows a recording
  */
 record ShortcutHandler(
         Navigation navigation,
         KeysPage keysPage,
         WindowDialogs dialogs,
-        Runnable openPalette,
+        CommandPalette palette,
         Optional<ReplayBar> replay) {
     void listenTo(Scene scene) {
         // A keystroke causes a pressed event and then a typed event. By the second, the command may have moved the
         // focus into a text field, so the typed event must be consumed too.
         AtomicBoolean wasCommand = new AtomicBoolean();
         scene.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
-            wasCommand.set(shortcut(event) || (isFreeLetter(event) && letter(event)));
+            wasCommand.set(!palette.isOpen() && (shortcut(event) || (isFreeLetter(event) && letter(event))));
             if (wasCommand.get()) {
                 event.consume();
             }
@@ -76,7 +77,7 @@ record ShortcutHandler(
         } else if (Shortcuts.EXPORT.match(event)) {
             dialogs.openExport();
         } else if (Shortcuts.PALETTE.match(event)) {
-            openPalette.run();
+            palette.open();
         } else {
             return false;
         }
@@ -85,10 +86,10 @@ record ShortcutHandler(
 
     private boolean viewShortcut(KeyEvent event) {
         Views views = navigation.views();
-        List<String> ids = views.byDigit();
-        for (int i = 0; i < ids.size(); i++) {
+        List<ViewEntry> entries = views.inNavigationBar();
+        for (int i = 0; i < entries.size(); i++) {
             if (Shortcuts.isView(i, event)) {
-                views.open(ids.get(i));
+                views.open(entries.get(i));
                 return true;
             }
         }

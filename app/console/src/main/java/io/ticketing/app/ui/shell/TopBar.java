@@ -7,6 +7,7 @@ import io.ticketing.app.ui.connect.ProfileColours;
 import io.ticketing.app.ui.help.HelpDialog;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.nodes.DivergenceBanner;
+import io.ticketing.app.ui.overview.OverviewSnapshot;
 import io.ticketing.app.ui.recordings.HistoryControls;
 import io.ticketing.app.ui.recordings.ReplayBar;
 import io.ticketing.app.ui.status.ConnectionBar;
@@ -29,7 +30,6 @@ final class TopBar extends VBox {
     private final WaitBadge waits;
     private final ConnectionBar bar;
     private final Optional<HistoryControls> historyControls;
-    private final SafeguardsBanner safeguards = new SafeguardsBanner();
     private final DivergenceBanner banner;
 
     /**
@@ -55,15 +55,14 @@ final class TopBar extends VBox {
                 texts.text("help"),
                 MaterialDesignH.HELP_CIRCLE_OUTLINE,
                 () -> HelpDialog.show(
-                        getScene().getWindow(),
-                        LegacyViewIds.successorOf(views.openId()).orElse(views.openId()))));
+                        getScene().getWindow(), views.openId(), texts.text("feature." + views.openId()))));
         this.bar = new ConnectionBar(
                 services.isReplay() ? new Label() : new ServerMenu(services, views),
-                List.of(bell, waits.button()),
+                List.of(waits.button(), bell),
                 tools);
         bar.setReplay(services.isReplay());
         replay.ifPresent(getChildren()::add);
-        getChildren().addAll(bar, safeguards, banner);
+        getChildren().addAll(bar, banner);
     }
 
     /** Returns the playback controls, which exist only for a recording. */
@@ -81,14 +80,20 @@ final class TopBar extends VBox {
     }
 
     void accept(ConsoleState state) {
-        safeguards.show(state);
+        bar.showMarks(state.target());
         banner.accept(state);
     }
 
-    void tick(ConsoleState state, long nowNanos) {
+    /**
+     * Updates the bar.
+     *
+     * @param overview what the Overview shows; the bar takes its counts from there, so that the two never disagree
+     */
+    void tick(ConsoleState state, OverviewSnapshot overview, long nowNanos) {
         replay.ifPresent(ReplayBar::tick);
         historyControls.ifPresent(HistoryControls::tick);
         bar.show(state, nowNanos);
+        bar.showCounts(overview.state());
         waits.tick();
     }
 }

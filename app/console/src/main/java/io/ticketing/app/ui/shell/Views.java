@@ -7,7 +7,6 @@ import io.ticketing.app.ui.kit.View;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -41,21 +40,19 @@ final class Views {
         return withId(id).or(() -> LegacyViewIds.successorOf(id).flatMap(this::withId));
     }
 
-    /** Returns the ids that Ctrl+1, Ctrl+2 and so on open. */
-    List<String> byDigit() {
-        return LegacyViewIds.BY_DIGIT.stream()
-                .filter(id -> named(id).isPresent())
+    /** Returns the views of the navigation bar from top to bottom. Ctrl+1, Ctrl+2 and so on open them. */
+    List<ViewEntry> inNavigationBar() {
+        return all.stream()
+                .filter(entry -> !IN_SERVER_MENU.contains(entry.id()))
                 .toList();
     }
 
     /** Formats the shortcut that opens the given view, or returns an empty string if there is none. */
     String shortcutOf(String id) {
-        List<String> ids = byDigit();
-        return IntStream.range(0, ids.size())
-                .filter(place -> ids.get(place).equals(id)
-                        || LegacyViewIds.successorOf(ids.get(place)).equals(Optional.of(id)))
-                .mapToObj(Shortcuts::formatViewShortcut)
-                .findFirst()
+        return withId(id)
+                .map(inNavigationBar()::indexOf)
+                .filter(index -> index >= 0)
+                .map(Shortcuts::formatViewShortcut)
                 .orElse("");
     }
 

@@ -2,92 +2,101 @@ package io.ticketing.app.ui.status;
 
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.FocusTooltip;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.observer.proto.NodeFigures;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
- * The bar at the top of the window, which shows the server, the health of the connection to it and the age of the data.
+ * The bar at the top of the window. It shows the server's name and marks, the health of the connection to it, how many
+ * keys are held, and the alert badges.
  */
 public final class ConnectionBar extends VBox {
     /**
-     * A bar narrower than this always has two lines, whatever its content, so that a new alarm does not move the rows
-     * under the pointer.
+     * A bar narrower than this has an extra line for chips and badges, whatever its content, so that a new alarm does
+     * not move the rows under the pointer.
      */
-    private static final double ONE_LINE_EMS = 70;
+    private static final double MIN_WIDE_EMS = 74;
 
     private final Texts texts = Texts.forPackageOf(ConnectionBar.class);
     private final LinkFormatter formatter = new LinkFormatter();
     private final FontIcon sign = Icons.of(MaterialDesignC.CIRCLE_OUTLINE, "link-sign");
     private final Region stripe = new Region();
     private final Labeled who;
-    private final Label link = Labels.of("", "link-words");
-    private final Label insecure = new Label(texts.text("insecure"), Icons.of(MaterialDesignA.ALERT));
+    private final Label link = Labels.of("", "link-words", Labels.CUT_AT_END);
+    private final Tooltip wholeLink = FocusTooltip.install(link);
+    private final Chip production = new Chip("safeguards-production", "production", MaterialDesignS.SHIELD_OUTLINE);
+    private final Chip readOnly = new Chip("safeguards-readonly", "readonly", MaterialDesignE.EYE_OUTLINE);
+    private final Chip insecure = new Chip("insecure-mark", "insecure", MaterialDesignA.ALERT);
+    private final List<Node> chips = List.of(production, readOnly, insecure);
+    private final List<Node> badges;
     private final StatisticsLabel statistics = new StatisticsLabel();
-    private final HBox status = Panes.row(10, insecure);
-    private final HBox besideName = new HBox(status);
-    private final HBox belowName = new HBox();
+    private final HBox chipRow = Panes.row(4);
+    private final HBox badgeRow = Panes.row(4);
+    private final FlowPane extraLine = new FlowPane();
+    private String signClass = "";
     private boolean isReplay;
 
     /**
      * Creates an empty bar.
      *
      * @param who the control that displays the server's name
-     * @param badges the alert badges, shown next to or below the name
+     * @param badges the alert badges
      * @param tools the controls at the end of the bar
      */
     public ConnectionBar(Labeled who, List<Node> badges, List<Node> tools) {
         this.who = who;
-        who.getStyleClass().add("who");
+        this.badges = List.copyOf(badges);
+        who.getStyleClass().addAll("who", Labels.CUT_IN_MIDDLE);
         who.setMnemonicParsing(false);
         who.setMinWidth(0);
         getStyleClass().add("connection-bar");
         setMinWidth(0);
-        Ems.minWidth(link, 30);
-        stripe.managedProperty().bind(stripe.visibleProperty());
+        link.visibleProperty().bind(link.textProperty().isNotEmpty());
+        wholeLink.textProperty().bind(link.textProperty());
+        extraLine.getStyleClass().add("bar-extra-line");
+        Stream.of(stripe, link, extraLine)
+                .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
         stripe.setVisible(false);
-        insecure.setId("insecure-mark");
-        insecure.getStyleClass().add("insecure-mark");
-
-        insecure.managedProperty().bind(insecure.visibleProperty());
-        insecure.setVisible(false);
-        status.getStyleClass().add("bar-status");
-        status.getChildren().addAll(badges);
-        status.getChildren().addAll(link, statistics);
-        HBox.setHgrow(status, Priority.ALWAYS);
-        besideName.setPrefWidth(0);
-        HBox.setHgrow(besideName, Priority.ALWAYS);
-        HBox first = Panes.row(10, stripe, sign, who, besideName);
+        VBox server = Panes.column("bar-server", 0, Panes.row(4, who, chipRow), link);
+        HBox first = Panes.row(8, stripe, sign, server, statistics, badgeRow);
         first.getChildren().addAll(tools);
-        getChildren().addAll(first, belowName);
+        getChildren().addAll(first, extraLine);
+        arrange(false);
     }
 
-    private void arrange(boolean hasServer) {
-        boolean isNarrow = hasServer
-                && getWidth() > 0
-                && getWidth() < ONE_LINE_EMS * link.getFont().getSize();
-        HBox place = isNarrow ? belowName : besideName;
-        if (place.getChildren().isEmpty()) {
-            place.getChildren().add(status);
+    private void arrange(boolean isNarrow) {
+        extraLine.setVisible(isNarrow);
+        if (isNarrow) {
+            extraLine.getChildren().addAll(chips);
+            extraLine.getChildren().addAll(badges);
+        } else {
+            chipRow.getChildren().addAll(chips);
+            badgeRow.getChildren().addAll(badges);
         }
-        insecure.setMinWidth(isNarrow ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
     }
 
     /** Sets the style class of the stripe at the start of the bar, which shows a saved server's color. */
@@ -105,38 +114,45 @@ public final class ConnectionBar extends VBox {
 
     /** Shows the state at the given time. */
     public void show(ConsoleState state, long nowNanos) {
-        arrange(state.target().isPresent());
+        boolean isNarrow = state.target().isPresent()
+                && getWidth() > 0
+                && getWidth() < MIN_WIDE_EMS * statistics.getFont().getSize();
+        if (isNarrow != extraLine.isVisible()) {
+            arrange(isNarrow);
+        }
         who.setText(formatter.server(state));
-        insecure.setVisible(state.target().filter(Target::isInsecure).isPresent());
-        link.setText(state.target().isEmpty() ? "" : linkText(state, nowNanos));
+        link.setText(formatter.status(state, isReplay, nowNanos));
         showSign(state.link());
-        statistics.show(state.facts().asOfNanos() == 0 ? List.of() : statisticsOf(state, nowNanos));
     }
 
-    private String linkText(ConsoleState state, long nowNanos) {
-        return isReplay && state.link().isLive() ? texts.text("link.past") : formatter.link(state, nowNanos);
+    /** Shows the chips of the given server. */
+    public void showMarks(Optional<Target> target) {
+        Safeguards safeguards = target.map(Target::safeguards).orElse(Safeguards.NONE);
+        production.setVisible(safeguards.production());
+        readOnly.setVisible(safeguards.readOnly());
+        insecure.setVisible(target.filter(Target::isInsecure).isPresent());
     }
 
-    private List<String> statisticsOf(ConsoleState state, long nowNanos) {
-        return List.of(
-                texts.text("keys", Formats.count(state.facts().keysInAll())),
-                state.link().isLive()
-                        ? texts.text(
-                                "waiters", Formats.count(state.facts().figures().getWaiters()))
-                        : texts.text("waiters.unknown"),
-                texts.text("changes", Formats.count(Math.round(state.facts().changesPerSecond()))),
-                texts.text("age", age(state, nowNanos)));
-    }
-
-    static String age(ConsoleState state, long nowNanos) {
-        // A former leader keeps sending its statistics, but no longer knows what happens to the keys.
-        long asOfNanos = state.facts().asOfNanos();
-        return Formats.duration(nowNanos
-                - (state.link() instanceof Link.NoLeader none ? Math.min(none.sinceNanos(), asOfNanos) : asOfNanos));
+    /** Shows the numbers of held keys and of waiters, or nothing while they are unknown. */
+    public void showCounts(ConsoleState state) {
+        NodeFigures counts = state.facts().figures();
+        statistics.show(
+                state.link().isLive() && state.facts().statisticsNanos() != 0
+                        ? List.of(
+                                texts.text("held", Formats.count(counts.getHeld())),
+                                texts.text("waiters", Formats.count(counts.getWaiters())))
+                        : List.of());
     }
 
     /** Shows a different icon for each connection status, so that color is not the only cue. */
     private void showSign(Link now) {
+        String name = "link-" + now.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        if (name.equals(signClass)) {
+            return;
+        }
+        getStyleClass().remove(signClass);
+        getStyleClass().add(name);
+        signClass = name;
         sign.setIconCode(
                 switch (now) {
                     case Link.Live _ -> MaterialDesignC.CHECK_CIRCLE;
@@ -145,7 +161,5 @@ public final class ConnectionBar extends VBox {
                     case Link.Lost _ -> MaterialDesignL.LAN_DISCONNECT;
                     case Link.Refused _ -> MaterialDesignC.CLOSE_CIRCLE;
                 });
-        String name = now.getClass().getSimpleName().toLowerCase(Locale.ROOT);
-        sign.getStyleClass().setAll("ikonli-font-icon", "link-sign", "link-" + name);
     }
 }

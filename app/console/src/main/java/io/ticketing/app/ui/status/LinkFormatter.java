@@ -2,38 +2,44 @@ package io.ticketing.app.ui.status;
 
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
-import io.ticketing.app.state.Target;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.client.ConnectionState;
 
-/**
- * Formats the status of the console's two connections: the observer link, which receives the server's state, and the
- * client connection, which sends requests.
- */
+/** Formats the server's name and the status of the console's two connections: the observer link, which receives the server's state, and the client connection, which sends requests. */
 public final class LinkFormatter {
     private final Texts texts = Texts.forPackageOf(LinkFormatter.class);
 
-    /** Describes the server that the console shows. */
-    public String server(ConsoleState state) {
+    /** Returns the name of the server that the console shows. */
+    String server(ConsoleState state) {
         return state.target()
-                .map(target -> server(target, state))
+                .map(target -> state.sandbox() ? texts.text("sandbox", target.clientText()) : target.name())
                 .orElseGet(() -> texts.text(state.isStarting() ? "starting" : "none"));
     }
 
-    private String server(Target target, ConsoleState state) {
-        String name = state.sandbox() ? texts.text("sandbox", target.clientText()) : target.name();
+    /** Describes the link, followed by the kind of server while the console is in contact with it. */
+    String status(ConsoleState state, boolean isReplay, long nowNanos) {
+        if (state.target().isEmpty()) {
+            return "";
+        }
+        String link = isReplay && state.link().isLive() ? texts.text("link.past") : link(state, nowNanos);
+        return state.link().isLive() || state.link() instanceof Link.Reading
+                ? String.join(StatusFormatter.SEPARATOR, link, nodes(state))
+                : link;
+    }
+
+    private String nodes(ConsoleState state) {
         int nodes = state.nodes().all().size();
         if (!state.nodes().isCluster()) {
-            return texts.text("target", name, texts.text("single"));
+            return texts.text("single");
         }
         return state.nodes()
                 .leader()
-                .map(leader -> texts.text("target.led", name, nodes, leader.name(), Formats.unsigned(leader.term())))
-                .orElseGet(() -> texts.text("target.leaderless", name, nodes));
+                .map(leader -> texts.text("cluster.led", nodes, leader.name(), Formats.unsigned(leader.term())))
+                .orElseGet(() -> texts.text("cluster.leaderless", nodes));
     }
 
-    /** Describes the status of the observer link, the connection that receives the server's state. */
+    /** Describes the status of the observer link. */
     public String link(ConsoleState state, long nowNanos) {
         return switch (state.link()) {
             case Link.None _ -> texts.text("none");
@@ -53,7 +59,7 @@ public final class LinkFormatter {
         };
     }
 
-    /** Describes the status of the client connection. */
+    /** Describes the client connection, which sends requests. */
     public String client(ConnectionState connection) {
         return switch (connection) {
             case ConnectionState.Connected connected ->

@@ -1,18 +1,17 @@
 package io.ticketing.app.ui.status;
 
+import io.ticketing.app.ui.kit.Fonts;
 import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.text.Text;
 
 /**
  * Shows statistics on one line, in the space that the neighboring controls leave. A value that does not fit is omitted
  * entirely, and a tooltip then lists all values.
  */
 final class StatisticsLabel extends Label {
-    private static final String GAP = "  ·  ";
 
     /**
      * Another value is added only if this much space is left over. Otherwise it would appear and disappear as digits
@@ -20,7 +19,6 @@ final class StatisticsLabel extends Label {
      */
     private static final String SPARE = "000";
 
-    private final Text measured = new Text();
     private final Tooltip all = new Tooltip();
     private int shown;
 
@@ -35,18 +33,18 @@ final class StatisticsLabel extends Label {
     /** Shows as many values as fit. The list must start with the most important one. */
     void show(List<String> figures) {
         int fitting = figures.size();
-        while (fitting > 0 && !fits(String.join(GAP, figures.subList(0, fitting)) + (fitting > shown ? SPARE : ""))) {
+        while (fitting > 0
+                && !fits(String.join(StatusFormatter.SEPARATOR, figures.subList(0, fitting))
+                        + (fitting > shown ? SPARE : ""))) {
             fitting--;
         }
         shown = fitting;
-        setText(String.join(GAP, figures.subList(0, fitting)));
+        setText(String.join(StatusFormatter.SEPARATOR, figures.subList(0, fitting)));
         all.setText(String.join("\n", figures));
         setTooltip(fitting < figures.size() ? all : null);
     }
 
     private boolean fits(String line) {
-        measured.setFont(getFont());
-        measured.setText(line);
-        return Math.ceil(measured.getLayoutBounds().getWidth()) < getWidth() - snappedLeftInset() - snappedRightInset();
+        return Fonts.width(line, getFont()) < getWidth() - snappedLeftInset() - snappedRightInset();
     }
 }

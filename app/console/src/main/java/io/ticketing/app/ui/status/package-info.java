@@ -1,7 +1,4 @@
-/**
- * The connection bar and the status bar, which show the connection's status, the round-trip time, the clock offset, the
- * changes per second and the age of the data.
- */
+/** The bars above and below the views, which show the server, the state of the connection to it, and notices. */
 @NullMarked
 package io.ticketing.app.ui.status;
 

@@ -122,7 +122,9 @@ class AccessibilityUiTest {
             nameless.addAll(inDialog(robot));
         }
         robot.push(KeyCode.CONTROL, KeyCode.K);
-        nameless.addAll(inDialog(robot));
+        Parent palette = robot.lookup(".palette").queryParent();
+        nameless.addAll(onFx(() -> nameless(palette)));
+        robot.type(KeyCode.ESCAPE);
         onFx(() -> {
             robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
             return null;

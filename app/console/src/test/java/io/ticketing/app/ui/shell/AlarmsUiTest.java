@@ -56,7 +56,7 @@ class AlarmsUiTest {
                 console.window.enableDesktopNotices((title, text, _) -> onDesktop.add(title + ": " + text));
                 return null;
             });
-            robot.push(KeyCode.CONTROL, KeyCode.DIGIT8);
+            robot.push(KeyCode.CONTROL, KeyCode.DIGIT1);
             robot.clickOn("#overview-thresholds");
             Screenshots.take("alarms-empty-" + suffix, console.window);
             robot.clickOn("#threshold-field").write("waiters>1x");

@@ -184,7 +184,7 @@ final class ConsoleFixture {
     }
 
     /** Opens the Keys view, where most tests start, and connects. */
-    private void connectAtKeys(Target target) {
+    void connectAtKeys(Target target) {
         FxBridge.later(() -> {
             window.open("keys");
             // Otherwise the table would join the scene only in the next pulse, after a test has looked for it.

@@ -92,12 +92,13 @@ class LongNumbersUiTest {
     }
 
     @Test
-    void aLongNoticeIsShownInFullWithinTheWindowsWidth(FxRobot robot) throws Exception {
+    void aClickShowsALongNoticeInFullWithinTheWindowsWidth(FxRobot robot) throws Exception {
         String notice = "The settings file is damaged. ".repeat(7) + NUMBER;
         asyncFx(() -> console.window.showNotice(notice)).get();
-        Node bar = robot.lookup(".notification-bar").query();
+        robot.clickOn("#notice");
+        Node bar = robot.lookup("#notices").query();
         await().until(asked(() -> showsNumber(bar)));
-        assertThat(asyncFx(bar::getLayoutBounds).get().getWidth()).isLessThan(console.scene.getWidth());
+        assertThat(asyncFx(bar::getLayoutBounds).get().getWidth()).isLessThanOrEqualTo(console.scene.getWidth());
     }
 
     private TableView<?> table(String selector) {

@@ -199,10 +199,7 @@ class OverviewUiTest {
             }
 
             await().untilAsserted(() -> assertThat(onFx(this::cutInBars)).isEmpty());
-            assertThat(robot.lookup(".console-status .bar-figures")
-                            .queryLabeled()
-                            .getText())
-                    .startsWith("Alter");
+            assertThat(robot.lookup("#status-summary").queryLabeled().getText()).startsWith("Datenalter");
         } finally {
             robot.interact(() -> console.window.switchLanguage(Settings.Language.SYSTEM));
         }

@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
+import io.ticketing.app.ui.keys.KeyFilter;
 import io.ticketing.app.ui.palette.PaletteCommand;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
@@ -127,6 +131,63 @@ class PaletteUiTest {
 
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isEmpty());
         assertThat(console.window.keys().shown()).hasSize(2);
+    }
+
+    @Test
+    void aKeyThatTheFilterHidesIsFoundAndRevealed(FxRobot robot) {
+        robot.interact(() -> console.window.keys().filterProperty().set(new KeyFilter("order", false, false, false)));
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+        console.open("learn");
+
+        open(robot);
+        robot.write("STOCK:a").type(KeyCode.ENTER);
+
+        await().until(() -> onFx(() ->
+                console.window.keys().shown().stream().anyMatch(row -> row.key().equals(Key.of("stock:A")))));
+        assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
+                .isEqualTo(Key.of("stock:A"));
+        assertThat(robot.lookup("#rail-keys").queryAs(ToggleButton.class).isSelected())
+                .isTrue();
+    }
+
+    @Test
+    void thePaletteIsInsideTheWindowAndGivesTheFocusBack(FxRobot robot) {
+        robot.clickOn("#key-filter");
+        open(robot);
+        robot.type(KeyCode.TAB).push(KeyCode.CONTROL, KeyCode.DIGIT1);
+
+        assertThat(found(robot).getScene()).isSameAs(console.scene);
+        assertThat(onFx(() -> console.scene.getFocusOwner().getId())).isEqualTo("palette-typed");
+        robot.type(KeyCode.ESCAPE);
+        assertThat(onFx(() -> console.scene.getFocusOwner().getId())).isEqualTo("key-filter");
+    }
+
+    @Test
+    void aClickBesideThePaletteOnlyClosesIt(FxRobot robot) {
+        open(robot);
+        robot.clickOn("#rail-learn");
+
+        assertThat(robot.lookup("#palette-typed").tryQuery()).isEmpty();
+        assertThat(robot.lookup("#rail-keys").queryAs(ToggleButton.class).isSelected())
+                .isTrue();
+    }
+
+    @Test
+    void manyLongKeysAreCutInTheMiddleAndTheRestIsCounted(FxRobot robot) throws Exception {
+        console.network.snapshot(IntStream.range(0, 25)
+                .mapToObj(i ->
+                        held("tenant:" + "0123456789".repeat(11) + ":" + i, i + 1, System.nanoTime() + 60 * SECOND))
+                .toArray(ReportedKey[]::new));
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 25);
+        open(robot);
+        robot.write("tenant");
+
+        await().until(() -> onFx(() -> found(robot).getItems().size()) == 21);
+        assertThat(found(robot).getItems().getLast().title()).isEqualTo("5 more keys match");
+        UiRobot.settle();
+        Screenshots.save("palette-long-keys", console.window);
+        assertThat(onFx(() -> LayoutFaults.in(console.window.lookup(".palette"))))
+                .isEmpty();
     }
 
     private static void open(FxRobot robot) {

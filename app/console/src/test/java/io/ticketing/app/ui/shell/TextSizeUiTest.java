@@ -169,23 +169,6 @@ class TextSizeUiTest {
                 .contains("Sprache", "Animationen");
     }
 
-    @Test
-    void noticesDoNotSlideWhenMotionIsReduced(FxRobot robot) throws Exception {
-        onFx(() -> {
-            robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
-            return null;
-        });
-        await().until(() ->
-                robot.lookup("#preferences-motion-reduced").tryQuery().isPresent());
-        robot.clickOn("#preferences-motion-reduced").type(KeyCode.ESCAPE);
-        onFx(() -> {
-            console.window.showNotice("Something was saved.");
-            return null;
-        });
-        assertThat(robot.lookup(".still-notice").tryQuery()).isPresent();
-        assertThat(robot.lookup(".notification-bar").tryQuery()).isEmpty();
-    }
-
     private void open(FxRobot robot, Settings.Theme theme, double width, double height) throws Exception {
         onFx(() -> {
             stage.setWidth(width);

@@ -14,6 +14,6 @@ class LinkFormatterTest {
         Store store = Store.onCallingThread(() -> 0);
         store.dispatch(new Action.TargetChosen(Target.at(HostPort.DEFAULT).named("Sandbox"), true));
 
-        assertThat(new LinkFormatter().server(store.state())).isEqualTo("Sandbox on 127.0.0.1:5225 · single server");
+        assertThat(new LinkFormatter().server(store.state())).isEqualTo("Sandbox on 127.0.0.1:5225");
     }
 }
