@@ -17,6 +17,7 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ComboBoxBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Slider;
@@ -69,8 +70,9 @@ final class LayoutFaults {
     }
 
     private static boolean isCutOnPurpose(Labeled label) {
-        return (label.getStyleClass().contains(Labels.CUT_IN_MIDDLE)
-                        || label.getStyleClass().contains(Labels.CUT_AT_END))
+        // A menu button shows its text in an inner label.
+        List<String> styles = (label.getParent() instanceof MenuButton button ? button : label).getStyleClass();
+        return (styles.contains(Labels.CUT_IN_MIDDLE) || styles.contains(Labels.CUT_AT_END))
                 && label.getWidth() >= READABLE_EMS * label.getFont().getSize();
     }
 
