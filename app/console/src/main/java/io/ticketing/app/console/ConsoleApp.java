@@ -147,6 +147,9 @@ public final class ConsoleApp extends Application {
         DemoSandbox sandbox = Optional.ofNullable(named().get("port"))
                 .map(port -> new DemoSandbox(story, Integer.parseInt(port), System.err::println))
                 .orElseGet(() -> new DemoSandbox(story, 0, _ -> {}));
+        if ("load".equals(named().get("sandbox"))) {
+            Thread.ofVirtual().name("demo-history").start(sandbox::prepare);
+        }
         drills = new DrillRunner(sandbox.lab());
         DrillResults results = drills.results();
         reader.execute(() -> results.storeNextTo(file.path()));

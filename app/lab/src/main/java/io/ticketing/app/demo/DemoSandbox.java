@@ -39,10 +39,23 @@ public final class DemoSandbox implements Sandbox {
             endStory();
             return embedded.start(false);
         }
-        Start started = story.needsCluster()
-                ? embedded.startCluster(NODES)
-                : embedded.startSimulated(ShopLoad.HISTORY, story::beginShop);
+        Start started = story.needsCluster() ? embedded.startCluster(NODES) : startShop();
         return started instanceof Start.Running(Target target) ? play(target) : started;
+    }
+
+    /**
+     * Starts the embedded server and simulates its history, if the script runs on that server. A later call of
+     * {@code start(true)} then returns sooner, or reports why the server cannot start. Unlike the other methods, this
+     * one may be called from any thread, for example while the console builds its window.
+     */
+    public void prepare() {
+        if (!story.needsCluster()) {
+            var _ = startShop();
+        }
+    }
+
+    private Start startShop() {
+        return embedded.startSimulated(ShopLoad.HISTORY, story::beginShop);
     }
 
     private Start play(Target target) {

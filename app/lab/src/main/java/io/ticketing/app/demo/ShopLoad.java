@@ -11,7 +11,7 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 
 /**
- * The lock traffic of a simulated online shop, from an hour before the demo starts until it ends. The shop takes a few
+ * The lock traffic of a simulated online shop, from an hour before the demo starts until it ends. The shop takes about two
  * locks a second, at a rate that rises and falls. Its past hour has two incidents that are over: a sale that made one
  * key hot, and a holder that hung. It uses none of the keys that the scripted incidents in {@link Story} use.
  */
@@ -61,9 +61,9 @@ final class ShopLoad {
 
     private void webShop() {
         List<SimulatedClient> web = machines(DemoService.WEB_SHOP, 3);
-        arrivals(() -> 2.2 * demand(), () -> oneOf(web).work(visitorKey(), 5, 15, between(0.02, 0.2), () -> {}));
+        arrivals(() -> 0.9 * demand(), () -> oneOf(web).work(visitorKey(), 5, 15, between(0.02, 0.2), () -> {}));
         List<SimulatedClient> media = machines(DemoService.MEDIA, 2);
-        arrivals(() -> 0.25 * demand(), () -> oneOf(media).work(videoKey(), 5, 120, between(10, 45), () -> {}));
+        arrivals(() -> 0.15 * demand(), () -> oneOf(media).work(videoKey(), 5, 120, between(20, 70), () -> {}));
         SimulatedClient notifier = clients.connect(DemoService.NOTIFIER.host(FIRST_MACHINE));
         arrivals(() -> 1.0 / MINUTE, () -> notifier.holdUntilExpiry("reminder:" + random.nextInt(1, 5_000), 30));
     }
@@ -80,14 +80,14 @@ final class ShopLoad {
     /** Reserves stock. During a sale, more and more buyers join the queue of one article, and then leave again. */
     private void checkout(boolean isBusy) {
         List<SimulatedClient> checkout = machines(DemoService.CHECKOUT, 6);
-        arrivals(() -> 0.8 * demand(), () -> oneOf(checkout)
+        arrivals(() -> 0.35 * demand(), () -> oneOf(checkout)
                 .work("stock:sku-" + random.nextInt(1_042, 1_048), 10, 15, between(0.15, 0.5), () -> {}));
         for (int buyer = 0; buyer < 14; buyer++) {
             SimulatedClient machine = checkout.get(buyer % checkout.size());
             int lateSeconds = 4 * buyer;
             repeat(() -> 1, then -> {
                 if (isSale(clients.seconds() - lateSeconds, isBusy)) {
-                    machine.work(BESTSELLER, 20, 15, between(0.25, 0.45), then);
+                    machine.work(BESTSELLER, 20, 15, between(0.4, 0.7), then);
                 } else {
                     then.run();
                 }
@@ -105,7 +105,7 @@ final class ShopLoad {
     private void ledger() {
         List<SimulatedClient> billing = machines(DemoService.BILLING, 6);
         for (SimulatedClient worker : billing.subList(1, billing.size())) {
-            repeat(() -> 12 / demand(), then -> worker.work(LEDGER, 20, 300, between(0.06, 0.14), then));
+            repeat(() -> 20 / demand(), then -> worker.work(LEDGER, 25, 300, between(0.06, 0.14), then));
         }
         double untilHang = -21 * MINUTE - clients.seconds();
         if (untilHang > 0) {
@@ -116,7 +116,7 @@ final class ShopLoad {
     /** Runs jobs that only one machine may run at a time, and long work on keys that nobody else wants. */
     private void backgroundJobs() {
         for (SimulatedClient scheduler : machines(DemoService.SCHEDULER, 3)) {
-            repeat(() -> 8, then -> scheduler.work(oneOf(JOBS), 0, 30, between(2, 6), then));
+            repeat(() -> 12, then -> scheduler.work(oneOf(JOBS), 0, 30, between(4, 8), then));
         }
         List<SimulatedClient> indexers = machines(DemoService.SEARCH_INDEXER, 2);
         for (int part = 0; part < 4; part++) {

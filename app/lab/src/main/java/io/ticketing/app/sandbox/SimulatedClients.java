@@ -27,8 +27,11 @@ public final class SimulatedClients {
     private static final int FIRST_PORT = 32_768;
     private static final int PORTS = 28_000;
 
-    /** The time between two samples of the simulated history. A real server samples twice as often. */
-    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /**
+     * The time between two samples of the simulated history. A real server samples four times as often, which would
+     * make the demo slow to start. The console would take two seconds without a sample for a silent server.
+     */
+    private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(1_900);
 
     private final TicketingServer server;
     private final long zeroNanos;

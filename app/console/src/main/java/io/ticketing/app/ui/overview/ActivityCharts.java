@@ -171,11 +171,22 @@ public final class ActivityCharts {
     /** Returns whether these charts have the same points and markers as the other charts, and so need no redrawing. */
     boolean looksLike(ActivityCharts other) {
         return Stream.of(Metric.values()).allMatch(metric -> series(metric).equals(other.series(metric)))
+                && placeholder().equals(other.placeholder())
                 && descriptions().equals(other.descriptions());
     }
 
     private List<String> descriptions() {
         return notes.stream().map(Note::description).toList();
+    }
+
+    /** Returns the text that a chart shows in place of its axes while there are too few points for a line. */
+    Optional<String> placeholder() {
+        Series any = series(Metric.WAITING);
+        if (any.values().size() - any.unobservedAtStart() >= 2) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                texts.text(snapshot.diagnosis().scope().isLoadingHistory() ? "chart.loading" : "chart.empty"));
     }
 
     /** Returns the chart of a metric, including the markers. */

@@ -1,7 +1,9 @@
 package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.DrawingElement;
 import io.ticketing.app.drawing.LineChart;
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.Labels;
@@ -120,7 +122,16 @@ final class ChartsPane extends VBox {
 
         private void draw(DrawingBuilder builder) {
             drawn = builder;
-            chart.draw(builder);
+            charts.placeholder()
+                    .ifPresentOrElse(
+                            text -> builder.add(new DrawingElement.CentredText(
+                                    builder.width() / 2,
+                                    builder.height() / 2,
+                                    text,
+                                    ThemeColour.MUTED,
+                                    builder.em(),
+                                    false)),
+                            () -> chart.draw(builder));
         }
 
         private long millisAt(double x) {

@@ -220,6 +220,16 @@ class OverviewViewModelTest {
     }
 
     @Test
+    void chartsWithoutALineSayWhy() {
+        assertThat(new ActivityCharts(situation(diagnosis(DiagnosisScope.ObservationState.LIVE, true))).placeholder())
+                .contains("Loading the history…");
+        verdictAt(2);
+        assertThat(new ActivityCharts(model.situation()).placeholder()).contains("No data yet");
+        verdictAt(7);
+        assertThat(new ActivityCharts(model.situation()).placeholder()).isEmpty();
+    }
+
+    @Test
     void chartsChangeOncePerPoint() {
         send(new Signal.Snapshot(List.of(held("seat", 12, START, List.of(waiter(8, START)))), 0, START));
         verdictAt(100);
