@@ -7,6 +7,7 @@ import static io.ticketing.benchmarks.console.ConsoleHarness.press;
 
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.ui.events.EventRow;
 import io.ticketing.app.ui.shell.ConsoleWindow;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -140,7 +141,8 @@ final class ConsoleBenchmark {
                 .collect(Collectors.joining("; "));
         long gaps = window.lookupAll(".events-table").stream()
                 .flatMap(table -> ((TableView<?>) table).getItems().stream())
-                .mapToLong(line -> line instanceof EventLine.Gap gap ? gap.missed() : 0)
+                .mapToLong(item ->
+                        item instanceof EventRow row && row.line() instanceof EventLine.Gap gap ? gap.missed() : 0)
                 .sum();
         return gaps == 0 ? warnings : gaps + " events not in the list; " + warnings;
     }

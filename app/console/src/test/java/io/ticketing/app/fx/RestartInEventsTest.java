@@ -49,7 +49,7 @@ class RestartInEventsTest {
         dispatch(Observations.eventsSignal(Observed.granted(1, "a", 1)));
         events.accept(collector.take());
 
-        assertThat(names(events.shown()))
+        assertThat(names(events.inMemory()))
                 .containsExactly("1", "2", "CONNECTION_LOST", "CONNECTION_BACK", "RESTART", "1");
         assertThat(names(events.lastOf(Key.of("a")))).containsExactly("1", "RESTART", "1");
     }
@@ -68,7 +68,7 @@ class RestartInEventsTest {
         store.dispatch(new Action.HistoryRead(() -> true, history, List.of()));
         events.accept(collector.take());
 
-        assertThat(names(events.shown())).containsExactly("40", "RESTART", "1", "2");
+        assertThat(names(events.inMemory())).containsExactly("40", "RESTART", "1", "2");
     }
 
     private static List<String> names(List<EventLine> lines) {

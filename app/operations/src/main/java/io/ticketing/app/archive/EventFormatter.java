@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 /** Formats events for display. */
 public final class EventFormatter {
     private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final long MILLIS_PER_SECOND = 1_000;
 
     private final Texts texts = Texts.forPackageOf(EventFormatter.class);
 
@@ -28,10 +29,7 @@ public final class EventFormatter {
                         : texts.text("kind.TIMED_OUT.waited", duration(event.waitedMillis()));
             case RELEASED -> texts.text("kind.RELEASED", duration(event.heldMillis()));
             case EXPIRED -> texts.text("kind.EXPIRED", duration(event.heldMillis()));
-            case NOT_CURRENT ->
-                event.currentToken() == 0
-                        ? texts.text("kind.NOT_CURRENT.free")
-                        : texts.text("kind.NOT_CURRENT", Formats.unsigned(event.currentToken()));
+            case NOT_CURRENT -> notCurrent(event);
             case RELEASE_REQUESTED, BUSY, WAITER_DROPPED, GRANT_RETURNED -> texts.text("kind." + event.kind());
         };
     }
@@ -42,8 +40,18 @@ public final class EventFormatter {
                 : texts.text("kind.GRANTED.waited", duration(event.waitedMillis()), event.cause());
     }
 
-    private static String duration(long millis) {
-        return Formats.seconds(millis * NANOS_PER_MILLI);
+    private String notCurrent(ReportedEvent event) {
+        if (event.currentToken() == 0) {
+            return texts.text("kind.NOT_CURRENT.free");
+        }
+        return event.currentToken() == event.fencingToken()
+                ? texts.text("kind.NOT_CURRENT.set")
+                : texts.text("kind.NOT_CURRENT", Formats.unsigned(event.currentToken()));
+    }
+
+    /** Formats a duration that an event reports, like "12 ms" or "1.4 s". */
+    public static String duration(long millis) {
+        return millis < MILLIS_PER_SECOND ? millis + " ms" : Formats.seconds(millis * NANOS_PER_MILLI);
     }
 
     /** Returns the event's keys, escaped for display. */

@@ -4,7 +4,6 @@ import io.ticketing.app.archive.EventFormatter;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.ClockMapping;
-import io.ticketing.app.insight.client.SubjectNames;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.Outage;
@@ -13,7 +12,6 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of every table of events. Where events were missed, the table has a row with their number. */
@@ -29,30 +27,29 @@ public final class EventColumns extends Columns<EventLine> {
 
     private EventColumns(boolean isArchived) {
         EventFormatter formatter = new EventFormatter();
-        LongFunction<String> time = isArchived ? Formats::dayAndTime : Formats::timeOfDay;
         field("time", line -> isUndated(line) ? Cell.NOTHING : new Cell.Time(line.wallMillis()))
-                .shown(
-                        "time",
-                        isArchived ? 205 : 116,
-                        (line, _) -> hasOwnTime(line) ? time.apply(line.wallMillis()) : "")
+                .shown("time", isArchived ? 184 : 104, (line, _) -> time(line, isArchived))
                 .styled("mono");
         field("event", line -> new Cell.Text(name(line)))
                 .shown("what", 300, (line, _) -> what(line, formatter))
+                .essential()
                 .cutAtEnd();
         field("row", event(event -> row(event.row())))
                 .shown("row", 48, text(formatter::row))
-                .styled("row-cell");
+                .styled("mono", "row-cell");
         field("cause", event(event -> row(event.cause())));
         field("keys", event(event -> Cell.keys(event.keys())))
                 .shown("key", 170, text(formatter::keys))
+                .styled("key-cell")
+                .essential()
                 .cutInMiddle();
         field("owner", event(event -> Cell.unsigned(event.owner())))
-                .shown("owner", 72, (line, _) -> owner(line, Formats::shortOwner))
-                .styled("mono")
-                .withTooltip(line -> owner(line, SubjectNames::exactOwner));
+                .shown("owner", 72, text(event -> event.owner() == 0 ? "" : Formats.unsigned(event.owner())))
+                .styled("mono", "figure")
+                .optional();
         field("fencingToken", event(event -> Cell.unsigned(event.fencingToken())))
                 .shown("token", 90, text(formatter::token))
-                .styled("mono");
+                .styled("mono", "figure");
         field("previousToken", event(event -> Cell.unsigned(event.previousToken())));
         field("currentToken", event(event -> Cell.unsigned(event.currentToken())));
         field("connection", event(event -> Cell.unsigned(event.connection())));
@@ -68,14 +65,24 @@ public final class EventColumns extends Columns<EventLine> {
         field("missed", line -> line instanceof EventLine.Gap gap ? new Cell.Whole(gap.missed()) : Cell.NOTHING);
         field("requestId", event(event -> Cell.unsigned(event.requestId()))).afterNames();
         if (isArchived) {
-            shown("node", 110, (line, _) -> line instanceof EventLine.OfEvent happened ? happened.node() : "");
+            shown("node", 110, (line, _) -> line instanceof EventLine.OfEvent happened ? happened.node() : "")
+                    .optional()
+                    .cutInMiddle();
         }
-        screenOrder("time", "row", "key", "token", "what");
+        screenOrder("time", "row", "key", "what", "token", "address");
     }
 
     /** Returns the JSON object that commands print for an event from this node. */
     public static Map<String, Object> json(ReportedEvent event, String node, NameLookup lookup) {
         return LIVE.json(new ClockMapping(0, 0), lookup).apply(new EventLine.OfEvent(event, node));
+    }
+
+    /** Formats a line's time, with or without the date. A marker that has no time of its own gets an empty string. */
+    public static String time(EventLine line, boolean withDate) {
+        if (!hasOwnTime(line)) {
+            return "";
+        }
+        return withDate ? Formats.dayAndTime(line.wallMillis()) : Formats.timeOfDay(line.wallMillis());
     }
 
     private static Column.Text<EventLine> text(Function<ReportedEvent, String> text) {
@@ -86,12 +93,6 @@ public final class EventColumns extends Columns<EventLine> {
         return line instanceof EventLine.OfEvent event
                 ? formatter.describe(event.event())
                 : formatter.line(line, NameTable.EMPTY);
-    }
-
-    private static String owner(EventLine line, LongFunction<String> words) {
-        return line instanceof EventLine.OfEvent(ReportedEvent event, var _) && event.owner() != 0
-                ? words.apply(event.owner())
-                : "";
     }
 
     private static Function<EventLine, Cell> event(Function<ReportedEvent, Cell> value) {

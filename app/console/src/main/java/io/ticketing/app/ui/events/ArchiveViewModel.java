@@ -9,11 +9,14 @@ import io.ticketing.app.state.NodeState;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableBooleanValue;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
@@ -22,37 +25,39 @@ import javafx.collections.ObservableList;
  * thread.
  */
 final class ArchiveViewModel {
-    /** The maximum number of lines that the list grows to as the user loads older events. */
-    static final int MAX_SHOWN = 64 * EventsViewModel.SHOWN;
+    /** The maximum number of events that a search returns as the user loads older ones. */
+    static final int MAX_SHOWN = 64 * EventList.SHOWN;
 
     private final EventFilterForm form;
     private final Archive archive;
     private final Executor fx;
-    private final ObservableList<EventLine> shown = FXCollections.observableArrayList();
+    private final ObservableBooleanValue raw;
+    private final ObservableList<EventRow> requests = FXCollections.observableArrayList();
+    private final ObservableList<EventRow> rawEvents = FXCollections.observableArrayList();
     private final ReadOnlyObjectWrapper<Optional<Archive.SearchResult>> found =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private ConsoleState state = ConsoleState.EMPTY;
     private boolean isOpen;
-    private int limit = EventsViewModel.SHOWN;
+    private int limit = EventList.SHOWN;
 
     /**
      * Creates the model, which does not search until {@link #open} is called.
      *
+     * @param raw whether each event gets a row, instead of each request
      * @param fx runs tasks on the JavaFX thread
      */
-    ArchiveViewModel(EventFilterForm form, Archive archive, Executor fx) {
+    ArchiveViewModel(EventFilterForm form, ObservableBooleanValue raw, Archive archive, Executor fx) {
         this.form = form;
         this.archive = archive;
         this.fx = fx;
-        form.filterProperty().addListener(_ -> {
-            if (isOpen) {
-                search();
-            }
-        });
+        this.raw = raw;
+        form.filterProperty().addListener((_, _, _) -> open(isOpen));
+        raw.addListener((_, _, _) -> open(isOpen));
     }
 
-    ObservableList<EventLine> shown() {
-        return shown;
+    /** Returns the rows of the raw events or of the requests. A search fills only the list that is shown. */
+    ObservableList<EventRow> rows(boolean isRaw) {
+        return isRaw ? rawEvents : requests;
     }
 
     /** Returns the result of the newest search, which is empty while the search is running. */
@@ -80,7 +85,7 @@ final class ArchiveViewModel {
 
     /** Searches again for the newest events. */
     void search() {
-        limit = EventsViewModel.SHOWN;
+        limit = EventList.SHOWN;
         find();
     }
 
@@ -99,17 +104,35 @@ final class ArchiveViewModel {
     private void find() {
         found.set(Optional.empty());
         EventFilter wanted = form.filterProperty().get();
-        archive.find(question(wanted), limit, answer -> fx.execute(() -> show(wanted, answer)));
+        boolean isRaw = raw.get();
+        archive.find(query(isRaw ? wanted : new ArchivePrefilter(wanted), wanted.range()), limit, answer -> {
+            List<EventRow> rows = isRaw ? EventRow.oneEach(answer.lines(), 0) : requestsIn(answer.lines(), wanted);
+            fx.execute(() -> {
+                if (isRaw == raw.get() && wanted.equals(form.filterProperty().get())) {
+                    rows(!isRaw).clear();
+                    rows(isRaw).setAll(rows);
+                    found.set(Optional.of(answer));
+                }
+            });
+        });
     }
 
-    private Archive.ArchiveQuery question(EventFilter wanted) {
-        return new Archive.ArchiveQuery(
-                names(), wanted, wanted.range().fromMillis(), wanted.range().untilMillis());
+    /** Joins the events into requests. The files cannot tell whether a request without an outcome is still waiting. */
+    private static List<EventRow> requestsIn(List<EventLine> lines, EventFilter wanted) {
+        RequestPairing pairing = new RequestPairing();
+        List<EventRow> rows = pairing.add(lines, 0);
+        pairing.forgetAll(EventRow.Doubt.NOT_FOLLOWED);
+        return rows.stream().filter(wanted::passes).toList();
+    }
+
+    private Archive.ArchiveQuery query(Predicate<EventLine> wanted, EventFilter.EventTimeRange range) {
+        return new Archive.ArchiveQuery(names(), wanted, range.fromMillis(), range.untilMillis());
     }
 
     /** Returns all events on disk that pass the current filter, for export. */
     TableSnapshot captured() {
-        Archive.ArchiveQuery query = question(form.filterProperty().get());
+        EventFilter wanted = form.filterProperty().get();
+        Archive.ArchiveQuery query = query(wanted, wanted.range());
         return EventColumns.LIVE.sheet(consumer ->
                 archive.read(query, consumer::accept, consumer::checkCancelled).forEach(consumer::leaveOut));
     }
@@ -121,12 +144,5 @@ final class ArchiveViewModel {
     private Function<HostPort, String> names() {
         ConsoleState now = state;
         return node -> now.nodes().node(node).map(NodeState::name).orElseGet(node::toString);
-    }
-
-    private void show(EventFilter answered, Archive.SearchResult answer) {
-        if (answered.equals(form.filterProperty().get())) {
-            shown.setAll(answer.lines());
-            found.set(Optional.of(answer));
-        }
     }
 }

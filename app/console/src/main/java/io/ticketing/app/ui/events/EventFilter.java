@@ -46,6 +46,11 @@ record EventFilter(
         boolean contain(long wallMillis) {
             return wallMillis >= fromMillis && wallMillis <= untilMillis;
         }
+
+        /** Returns whether the range has an instant in common with the time from a request's arrival to this event. */
+        boolean overlapRequestOf(ReportedEvent event) {
+            return event.wallMillis() >= fromMillis && event.wallMillis() - event.waitedMillis() <= untilMillis;
+        }
     }
 
     /** Trims a search text and converts it to lower case, without splitting it into words. */
@@ -60,6 +65,7 @@ record EventFilter(
                 .toList();
     }
 
+    /** Returns whether a raw event or a marker passes. */
     @Override
     public boolean test(EventLine line) {
         return range.contain(line.wallMillis())
@@ -67,18 +73,73 @@ record EventFilter(
                     case EventLine.Gap _, EventLine.Source _, EventLine.ObservationStart _, EventLine.OfOutage _ ->
                         true;
                     case EventLine.OfEvent(ReportedEvent event, String teller) ->
-                        passes(event)
-                                && within(node, teller)
-                                && words.stream().allMatch(word -> has(event, word) || within(word, teller));
+                        (row.isEmpty() || row.get() == event.row())
+                                && (outcome.isEmpty() || outcome.get() == event.kind())
+                                && hasFields(event, teller)
+                                && words.stream()
+                                        .allMatch(word -> has(event, event.address(), word)
+                                                || within(word, teller)
+                                                || within(
+                                                        word, Outcome.of(event).label()));
                 };
     }
 
-    private boolean passes(ReportedEvent event) {
-        return (row.isEmpty() || row.get() == event.row())
-                && (outcome.isEmpty() || outcome.get() == event.kind())
-                && (owner.isEmpty() || owner.getAsLong() == event.owner())
+    /**
+     * Returns whether the row of a request passes. The latest event stands for the earlier ones, so the answer does not
+     * depend on whether they were seen.
+     */
+    boolean passes(EventRow request) {
+        if (request.isMarker()) {
+            return test(request.line());
+        }
+        ReportedEvent event = request.latest();
+        boolean wasQueued = RequestType.wasQueued(event);
+        return range.overlapRequestOf(event)
+                && (row.isEmpty() || row.get() == event.row() || (wasQueued && row.get() == MatrixRow.A4))
+                && (outcome.isEmpty() || hasStep(event, outcome.get()))
+                && hasFields(event, request.node())
+                && words.stream()
+                        .allMatch(word -> has(event, request.client(), word)
+                                || within(word, request.node())
+                                || within(word, request.outcome().label())
+                                || (wasQueued && within(word, FORMATTER.outcome(ObservedEvent.Kind.QUEUED))));
+    }
+
+    /**
+     * Returns a wider filter for events that have not been joined into requests yet. It leaves out what only pairing can
+     * decide: whether a request is still open, and the exact time of its arrival.
+     */
+    EventFilter beforePairing() {
+        List<String> openLabels = Arrays.stream(Outcome.values())
+                .filter(Outcome::isOpen)
+                .map(open -> normalize(open.label()))
+                .toList();
+        long untilMillis = Math.max(range.untilMillis(), range.untilMillis() + RequestPairing.TOLERANCE_MILLIS);
+        return new EventFilter(
+                words.stream().filter(word -> !openLabels.contains(word)).toList(),
+                key,
+                owner,
+                token,
+                row,
+                outcome,
+                node,
+                new EventTimeRange(range.fromMillis(), untilMillis),
+                lookup);
+    }
+
+    /** Returns whether the request whose latest event this is has had an event of the given kind. */
+    private static boolean hasStep(ReportedEvent latest, ObservedEvent.Kind kind) {
+        return kind == latest.kind()
+                || (kind == ObservedEvent.Kind.ACQUIRE_REQUESTED && RequestType.of(latest) == RequestType.ACQUIRE)
+                || (kind == ObservedEvent.Kind.RELEASE_REQUESTED && RequestType.of(latest) == RequestType.RELEASE)
+                || (kind == ObservedEvent.Kind.QUEUED && RequestType.wasQueued(latest));
+    }
+
+    private boolean hasFields(ReportedEvent event, String teller) {
+        return (owner.isEmpty() || owner.getAsLong() == event.owner())
                 && (token.isEmpty() || has(event, token.getAsLong()))
-                && hasKey(event, key);
+                && hasKey(event, key)
+                && within(node, teller);
     }
 
     private static boolean has(ReportedEvent event, long token) {
@@ -93,20 +154,21 @@ record EventFilter(
      * Returns whether the word occurs in the name of a service or team that the event's client or keys belong to. Host
      * names are not searched, because that would cause a reverse DNS lookup for every client ever seen.
      */
-    private boolean hasService(ReportedEvent event, String word) {
+    private boolean hasService(ReportedEvent event, String client, String word) {
         Predicate<Service> fits = service -> within(word, service.name()) || within(word, service.team());
-        return lookup.ofAddress(event.address()).filter(fits).isPresent()
+        return lookup.ofAddress(client).filter(fits).isPresent()
                 || event.keys().stream()
                         .anyMatch(one -> lookup.ofKey(one.text()).filter(fits).isPresent());
     }
 
-    private boolean has(ReportedEvent event, String word) {
+    private boolean has(ReportedEvent event, String client, String word) {
         return hasKey(event, word)
-                || (!lookup.isEmpty() && hasService(event, word))
-                || within(word, event.address())
+                || (!lookup.isEmpty() && hasService(event, client, word))
+                || within(word, client)
+                || within(word, RequestType.of(event).label())
                 || within(word, FORMATTER.row(event))
                 || within(word, FORMATTER.outcome(event.kind()))
-                || within(word, Long.toUnsignedString(event.fencingToken()))
+                || (event.fencingToken() != 0 && within(word, Long.toUnsignedString(event.fencingToken())))
                 || within(word, Long.toUnsignedString(event.owner()))
                 || (word.startsWith("#") && within(word, SubjectNames.name(new Subject.OfOwner(event.owner()))));
     }

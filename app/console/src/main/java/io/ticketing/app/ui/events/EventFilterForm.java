@@ -7,11 +7,13 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -98,10 +100,29 @@ final class EventFilterForm {
                 && fields.values().stream().allMatch(typed -> typed.get().isBlank());
     }
 
+    /** Returns the number of criteria that are set, not counting the free text. */
+    long fieldsInUse() {
+        return (row.get() == null ? 0 : 1)
+                + (outcome.get() == null ? 0 : 1)
+                + Arrays.stream(Field.values())
+                        .filter(field -> field != Field.TEXT && !text(field).isEmpty())
+                        .count();
+    }
+
     /** Clears all criteria. */
     void clear() {
+        clearIf(_ -> true);
+    }
+
+    /** Clears all criteria except the free text. */
+    void clearFields() {
+        clearIf(field -> field != Field.TEXT);
+    }
+
+    private void clearIf(Predicate<Field> isCleared) {
         isClearing = true;
-        fields.values().forEach(typed -> typed.set(""));
+        Arrays.stream(Field.values()).filter(isCleared).forEach(field -> typed(field)
+                .set(""));
         row.set(null);
         outcome.set(null);
         isClearing = false;

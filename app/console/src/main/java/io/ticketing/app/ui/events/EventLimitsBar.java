@@ -3,19 +3,19 @@ package io.ticketing.app.ui.events;
 import io.ticketing.app.settings.Settings.EventLimits;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.time.ZoneId;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import javafx.geometry.Pos;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.layout.FlowPane;
 
 /** Lets the user choose how many events are kept in memory and on disk, and shows the time zone of their times. */
-final class EventLimitsBar extends FlowPane {
+final class EventLimitsBar extends Toolbar {
     private final Texts texts;
     private final Label now = Labels.of("", "hint");
     private EventLimits chosen;
@@ -26,22 +26,23 @@ final class EventLimitsBar extends FlowPane {
      * @param changes receives the new limits after each change
      */
     EventLimitsBar(Texts texts, EventLimits first, Consumer<EventLimits> changes) {
-        super(8, 6);
         this.texts = texts;
         this.chosen = first;
-        getStyleClass().add("toolbar");
-        setAlignment(Pos.CENTER_LEFT);
+        getStyleClass().add("event-limits");
         now.setId("events-now");
         Label zone = Labels.of("", "hint");
         Retranslation.bind(
                 zone.textProperty(),
                 () -> texts.text("kept.zone", ZoneId.systemDefault().getId()));
-        ComboBox<Integer> memory =
-                Inputs.list("events-kept-memory", EventLimits.EVENTS, first.events(), count -> Formats.count(count));
+        ComboBox<Integer> memory = Inputs.list(
+                "events-kept-memory",
+                EventLimits.EVENTS,
+                first.events(),
+                count -> texts.text("kept.events", Formats.count(count)));
         memory.valueProperty().addListener((_, _, next) -> change(was -> was.withEvents(next), changes));
         ComboBox<Integer> disk = Inputs.list("events-kept-disk", EventLimits.MEBIBYTES, first.mebibytes(), this::size);
         disk.valueProperty().addListener((_, _, next) -> change(was -> was.withMebibytes(next), changes));
-        getChildren().addAll(label("memory", memory), memory, now, label("disk", disk), disk, zone);
+        getChildren().addAll(label("memory", memory), memory, label("disk", disk), disk, Panes.spacer(), now, zone);
     }
 
     private void change(UnaryOperator<EventLimits> change, Consumer<EventLimits> changes) {
@@ -54,7 +55,7 @@ final class EventLimitsBar extends FlowPane {
     }
 
     private Label label(String name, ComboBox<Integer> box) {
-        return Labels.forControl(texts.text("kept." + name), box);
+        return Labels.forControl(texts.text("kept." + name), box, "hint");
     }
 
     /** Shows how many events are in memory and how many were dropped. */

@@ -6,6 +6,8 @@ import io.ticketing.app.export.Exportable;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.settings.Settings.EventLimits;
 import io.ticketing.app.ui.kit.EnumToggleBar;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -14,10 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.geometry.Pos;
-import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 
 /** The Events view, which searches all events that are kept in memory and on disk by any of their fields. */
 public final class EventTabs extends BorderPane implements View {
@@ -26,6 +28,7 @@ public final class EventTabs extends BorderPane implements View {
     private final ArchiveViewModel disk;
     private final Archive archive;
     private final EventLimitsBar kept;
+    private final LiveEvents live;
     private final ObjectProperty<EventStore> store = new SimpleObjectProperty<>(EventStore.MEMORY);
 
     /** The places where events are kept and can be searched. */
@@ -46,19 +49,31 @@ public final class EventTabs extends BorderPane implements View {
             EventsViewModel events, Archive archive, EventLimits first, Consumer<EventLimits> changes, Executor fx) {
         this.events = events;
         this.archive = archive;
-        this.disk = new ArchiveViewModel(events.form(), archive, fx);
+        this.disk = new ArchiveViewModel(events.form(), events.rawProperty(), archive, fx);
         this.kept = new EventLimitsBar(texts, first, next -> {
             keep(next);
             changes.accept(next);
         });
         getStyleClass().add("event-search");
-        Node live = new EventsView(events);
-        Node archived = new ArchivePane(disk, events);
-        SearchPane search = new SearchPane(texts, events.form());
-        EnumToggleBar<EventStore> places = new EnumToggleBar<>("events", one -> texts.text("place." + one), store);
-        places.setAlignment(Pos.CENTER_LEFT);
-        search.getChildren().addFirst(places);
-        setTop(search);
+        this.live = new LiveEvents(events, events.rawProperty());
+        ArchivedEvents archived = new ArchivedEvents(disk, events.rawProperty());
+        EventControls controls = new EventControls(events);
+        SearchPane fields = new SearchPane(events);
+        Button copy = controls.copyButton(() -> {
+            switch (store.get()) {
+                case MEMORY -> live.copySelected();
+                case DISK -> archived.copySelected();
+            }
+        });
+        Toolbar bar = new Toolbar(
+                controls.viewTitle(),
+                new EnumToggleBar<>("events", one -> texts.text("place." + one), store),
+                controls.textFilter(),
+                live.heldBackButton(),
+                controls.fieldsToggle(fields),
+                controls.rawToggle(),
+                Panes.row(4, live.pauseButton(), archived.searchAgainButton(), copy, live.clearButton()));
+        setTop(new VBox(bar, fields));
         // Both panes stay in the scene, so that both are translated when the language changes.
         setCenter(new StackPane(live, archived));
         live.visibleProperty().bind(store.isEqualTo(EventStore.MEMORY));
@@ -90,9 +105,9 @@ public final class EventTabs extends BorderPane implements View {
         disk.accept(frame);
     }
 
-    /** Updates the count of events in memory. */
     @Override
     public void tick(long nowNanos) {
+        live.tick(nowNanos);
         kept.show(events.recent());
     }
 }

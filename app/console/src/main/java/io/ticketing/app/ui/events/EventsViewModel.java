@@ -15,40 +15,31 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.ReadOnlyLongProperty;
-import javafx.beans.property.ReadOnlyLongWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.StringProperty;
-import javafx.collections.FXCollections;
-import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the newest events in memory that pass the filter, newest last. While it is paused, the list stays unchanged and
- * new events are only counted. A worker searches all events in memory, and new events are filtered as they arrive. Use
- * this class only on the JavaFX thread.
+ * Keeps the newest events in memory, together with the filter and the switches that all event tables of a window share.
+ * It only stores the events; each table has an {@link EventList} that pairs and filters them. Use this class only on the
+ * JavaFX thread.
  */
 public final class EventsViewModel {
-    /** The number of lines that the list shows. */
-    static final int SHOWN = 2_000;
-
     private final Executor worker;
     private final Executor fx;
     private final EventFilterForm form;
     private final RecentEvents recent = new RecentEvents(EventLimits.DEFAULT.events());
     private final KeyEventCache last = new KeyEventCache();
-    private final AtomicInteger newestSearch = new AtomicInteger();
-    private final ObservableList<EventLine> shown = FXCollections.observableArrayList();
     private final BooleanProperty paused = new SimpleBooleanProperty();
-    private final ReadOnlyLongWrapper heldBack = new ReadOnlyLongWrapper();
-    private boolean isSearching;
+    private final BooleanProperty raw = new SimpleBooleanProperty();
+    private long pausedAt = Long.MAX_VALUE;
+    private ConsoleState state = ConsoleState.EMPTY;
     private HistoryEvents earlier = HistoryEvents.NONE;
 
     /**
-     * Creates an empty list.
+     * Creates a model without events.
      *
      * @param wall the clock that relative times in the filter count back from
      * @param worker searches the events in memory
@@ -58,12 +49,13 @@ public final class EventsViewModel {
         this.form = new EventFilterForm(wall, ZoneId.systemDefault(), lookup);
         this.worker = worker;
         this.fx = fx;
-        form.filterProperty().addListener(_ -> search());
-        paused.addListener((_, _, isPaused) -> {
-            if (!isPaused) {
-                search();
-            }
-        });
+        // A new filter searches all events, including those that arrived during the pause.
+        form.filterProperty().addListener((_, _, _) -> notePause());
+        paused.addListener((_, _, _) -> notePause());
+    }
+
+    private void notePause() {
+        pausedAt = paused.get() ? recent.added() : Long.MAX_VALUE;
     }
 
     /** Sets the maximum number of lines to keep in memory. */
@@ -71,13 +63,29 @@ public final class EventsViewModel {
         recent.limit(events);
     }
 
-    /** Returns the newest lines that pass the filter. */
-    public ObservableList<EventLine> shown() {
-        return shown;
+    /** Creates the list for one table, with a row for each raw event or else for each request. */
+    EventList newList(boolean isRaw) {
+        return new EventList(this, isRaw, worker, fx);
     }
 
+    /** Returns whether there are no events in memory. */
+    public boolean isEmpty() {
+        return recent.size() == 0;
+    }
+
+    /** Returns whether new rows are only counted. The requests that are already listed still get their outcomes. */
     public BooleanProperty pausedProperty() {
         return paused;
+    }
+
+    /** Returns the position of the first line that arrived during the pause, or {@link Long#MAX_VALUE} without one. */
+    long pausedAt() {
+        return pausedAt;
+    }
+
+    /** Returns whether the tables show a row for each event, instead of one for each request. */
+    BooleanProperty rawProperty() {
+        return raw;
     }
 
     /** Returns the text that events must contain. */
@@ -90,13 +98,22 @@ public final class EventsViewModel {
         return form.rowProperty();
     }
 
-    /** Returns the number of matching lines that have arrived since the list was paused. */
-    public ReadOnlyLongProperty heldBackProperty() {
-        return heldBack.getReadOnlyProperty();
-    }
-
     EventFilterForm form() {
         return form;
+    }
+
+    EventFilter filter() {
+        return form.filterProperty().get();
+    }
+
+    /** Returns whether events arrive as they happen, so that a request without an outcome is really still open. */
+    boolean isLive() {
+        return state.link().isLive();
+    }
+
+    /** Returns the instant up to which the events are known, given the current instant. */
+    long knownUntilNanos(long nowNanos) {
+        return isLive() ? nowNanos : state.facts().asOfNanos();
     }
 
     /** Returns a copy of all lines in memory, oldest first, regardless of the filter. */
@@ -108,92 +125,33 @@ public final class EventsViewModel {
         return recent;
     }
 
-    /** Returns all lines in memory that pass the filter, oldest first, for export. */
+    /** Returns all raw events in memory that pass the filter, oldest first, for export. */
     TableSnapshot captured() {
         List<EventLine> lines = recent.all();
-        EventFilter wanted = form.filterProperty().get();
-        return () -> EventColumns.LIVE.sheet(RowSource.of(RecentEvents.newest(lines, wanted, Long.MAX_VALUE)));
+        EventFilter wanted = filter();
+        return () -> EventColumns.LIVE.sheet(
+                RowSource.of(lines.stream().filter(wanted).toList()));
     }
 
-    /** Adds the events that have arrived since the previous call. */
+    /** Stores the events that have arrived since the previous call. */
     public void accept(Frame frame) {
+        state = frame.state();
         if (frame.newServer()) {
             clear();
         }
-        List<EventLine> fresh = recent.add(frame);
-        last.add(fresh);
-        if (!fresh.isEmpty() && !isSearching) {
-            take(fresh);
-        }
-        if (!earlier.equals(frame.state().earlier())) {
-            earlier = frame.state().earlier();
+        recent.add(frame);
+        if (!earlier.equals(state.earlier())) {
+            earlier = state.earlier();
             if (!earlier.batches().isEmpty()) {
-                addEarlier(frame.state());
+                recent.addEarlier(state);
             }
-        }
-    }
-
-    private void addEarlier(ConsoleState state) {
-        recent.addEarlier(state);
-        last.clear();
-        if (!paused.get()) {
-            search();
-        }
-    }
-
-    private void take(List<EventLine> fresh) {
-        List<EventLine> passing =
-                RecentEvents.newest(fresh, form.filterProperty().get(), SHOWN);
-        if (paused.get()) {
-            heldBack.set(heldBack.get() + passing.size());
-        } else if (!passing.isEmpty()) {
-            append(passing);
-        }
-    }
-
-    /**
-     * Appends lines and trims the list in large batches, which is cheaper than many small removals and leaves the
-     * selection in place.
-     */
-    private void append(List<EventLine> passing) {
-        if (passing.size() >= SHOWN) {
-            shown.setAll(passing);
-            return;
-        }
-        shown.addAll(passing);
-        if (shown.size() > SHOWN + SHOWN / 4) {
-            shown.remove(0, shown.size() - SHOWN);
-        }
-    }
-
-    private void search() {
-        heldBack.set(0);
-        isSearching = true;
-        int mine = newestSearch.incrementAndGet();
-        long asOf = recent.added();
-        List<EventLine> lines = recent.all();
-        EventFilter wanted = form.filterProperty().get();
-        worker.execute(() -> {
-            if (mine == newestSearch.get()) {
-                List<EventLine> found = RecentEvents.newest(lines, wanted, SHOWN);
-                fx.execute(() -> show(mine, found, asOf));
-            }
-        });
-    }
-
-    private void show(int mine, List<EventLine> found, long asOf) {
-        if (mine == newestSearch.get()) {
-            isSearching = false;
-            shown.setAll(found);
-            take(recent.newest(recent.added() - asOf));
         }
     }
 
     /** Removes all events from memory. */
     public void clear() {
         recent.clear();
-        last.clear();
-        search();
+        notePause();
     }
 
     /**

@@ -17,25 +17,20 @@ final class KeyEventCache {
 
     private @Nullable Key key;
     private List<EventLine> newestFirst = List.of();
+    private int generation;
+    private long nextPosition;
 
     List<EventLine> of(Key wanted, RecentEvents recent) {
-        if (!wanted.equals(key)) {
+        if (!wanted.equals(key) || generation != recent.generation() || nextPosition < recent.firstPosition()) {
             key = wanted;
+            generation = recent.generation();
             newestFirst = shown(linesOf(wanted, recent.all()));
-        }
-        return newestFirst;
-    }
-
-    void add(List<EventLine> fresh) {
-        Key wanted = key;
-        if (wanted != null && !fresh.isEmpty()) {
+        } else if (nextPosition < recent.added()) {
+            List<EventLine> fresh = recent.from(nextPosition, Integer.MAX_VALUE);
             newestFirst = shown(Stream.concat(linesOf(wanted, fresh), newestFirst.stream()));
         }
-    }
-
-    void clear() {
-        key = null;
-        newestFirst = List.of();
+        nextPosition = recent.added();
+        return newestFirst;
     }
 
     private static Stream<EventLine> linesOf(Key wanted, List<EventLine> lines) {

@@ -6,11 +6,9 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** A bounded buffer of the newest event lines. It is not thread-safe. */
 final class RecentEvents {
@@ -19,6 +17,7 @@ final class RecentEvents {
     private String node = "";
     private long added;
     private long dropped;
+    private int generation;
 
     RecentEvents(int limit) {
         this.limit = limit;
@@ -39,6 +38,16 @@ final class RecentEvents {
         return dropped;
     }
 
+    /** Returns a number that changes whenever the lines are replaced, and not just added to. */
+    int generation() {
+        return generation;
+    }
+
+    /** Returns the position of the oldest line. The next line that is added gets the position {@link #added}. */
+    long firstPosition() {
+        return added - lines.size();
+    }
+
     int size() {
         return lines.size();
     }
@@ -46,15 +55,15 @@ final class RecentEvents {
     void clear() {
         lines.clear();
         dropped = 0;
+        generation++;
     }
 
-    /** Adds lines for the newly arrived events, for missed events and for outages, and returns the new lines. */
-    List<EventLine> add(Frame frame) {
+    /** Adds lines for the newly arrived events, for missed events and for outages. */
+    void add(Frame frame) {
         List<EventLine> fresh = linesOf(frame);
         lines.addAll(fresh);
         added += fresh.size();
         evictOldest();
-        return fresh;
     }
 
     /**
@@ -118,27 +127,17 @@ final class RecentEvents {
         return new ArrayList<>(lines);
     }
 
-    /** Returns at most the given number of the newest lines, oldest first. */
-    List<EventLine> newest(long max) {
-        return newest(lines.descendingIterator(), _ -> true, max);
-    }
-
-    /**
-     * Returns at most the given number of the newest lines that pass. The input and the result are both oldest first.
-     */
-    static List<EventLine> newest(List<EventLine> lines, Predicate<EventLine> passes, long max) {
-        return newest(lines.reversed().iterator(), passes, max);
-    }
-
-    private static List<EventLine> newest(Iterator<EventLine> newestFirst, Predicate<EventLine> passes, long max) {
-        List<EventLine> found = new ArrayList<>();
-        while (newestFirst.hasNext() && found.size() < max) {
-            EventLine line = newestFirst.next();
-            if (passes.test(line)) {
-                found.add(line);
+    /** Returns at most {@code max} lines, oldest first, from this position on or else from the oldest line on. */
+    List<EventLine> from(long position, int max) {
+        long count = Math.min(added - position, lines.size());
+        List<EventLine> newestFirst = new ArrayList<>();
+        Iterator<EventLine> older = lines.descendingIterator();
+        for (long left = count; left > 0; left--) {
+            EventLine line = older.next();
+            if (left <= max) {
+                newestFirst.add(line);
             }
         }
-        Collections.reverse(found);
-        return found;
+        return newestFirst.reversed();
     }
 }

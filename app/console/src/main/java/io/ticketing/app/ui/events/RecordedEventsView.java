@@ -3,21 +3,34 @@ package io.ticketing.app.ui.events;
 import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
-import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Supplier;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
 
 /** Searches the events of a recording up to the displayed time by any of their fields. */
 public final class RecordedEventsView extends BorderPane implements View {
     private final EventsViewModel events;
+    private final LiveEvents live;
 
     public RecordedEventsView(EventsViewModel events) {
         this.events = events;
+        this.live = new LiveEvents(events, events.rawProperty());
+        EventControls controls = new EventControls(events);
+        SearchPane fields = new SearchPane(events);
+        Toolbar bar = new Toolbar(
+                controls.viewTitle(),
+                controls.textFilter(),
+                live.heldBackButton(),
+                controls.fieldsToggle(fields),
+                controls.rawToggle(),
+                Panes.row(4, live.pauseButton(), controls.copyButton(live::copySelected), live.clearButton()));
         getStyleClass().add("event-search");
-        setTop(new SearchPane(Texts.forPackageOf(RecordedEventsView.class), events.form()));
-        setCenter(new EventsView(events));
+        setTop(new VBox(bar, fields));
+        setCenter(live);
     }
 
     /** Returns the export of all events that pass the filter. */
@@ -29,5 +42,10 @@ public final class RecordedEventsView extends BorderPane implements View {
     @Override
     public void accept(Frame frame) {
         events.accept(frame);
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        live.tick(nowNanos);
     }
 }

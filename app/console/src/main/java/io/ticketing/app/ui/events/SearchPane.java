@@ -10,6 +10,7 @@ import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.LabelConverter;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
@@ -24,33 +25,33 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
-import javafx.scene.control.Tooltip;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /** The search fields of the event filter. They wrap onto more lines if they do not fit on one. */
-final class SearchPane extends FlowPane {
-    private final Texts texts;
+final class SearchPane extends Toolbar {
+    private final Texts texts = Texts.forPackageOf(SearchPane.class);
     private final EventFilterForm form;
     private final FieldValidator validator = new FieldValidator();
 
-    SearchPane(Texts texts, EventFilterForm form) {
-        super(12, 6);
-        this.texts = texts;
-        this.form = form;
+    SearchPane(EventsViewModel events) {
+        this.form = events.form();
         EventFormatter formatter = new EventFormatter();
-        getStyleClass().add("toolbar");
+        getStyleClass().add("event-fields");
+        // Only the table of raw events shows the rules of the specification, such as A4.
+        Node rule = choice("row", form.rowProperty(), MatrixRow.values(), MatrixRow::name);
+        rule.visibleProperty().bind(events.rawProperty().or(form.rowProperty().isNotNull()));
+        rule.managedProperty().bind(rule.visibleProperty());
         getChildren()
                 .addAll(
                         field(Field.KEY, 130),
-                        choice("row", form.rowProperty(), MatrixRow.values(), MatrixRow::name),
                         choice("outcome", form.outcomeProperty(), ObservedEvent.Kind.values(), formatter::outcome),
                         field(Field.OWNER, 120),
                         field(Field.TOKEN, 80),
                         field(Field.NODE, 80),
                         field(Field.FROM, 130),
                         field(Field.UNTIL, 130),
+                        rule,
                         clear());
     }
 
@@ -72,7 +73,7 @@ final class SearchPane extends FlowPane {
     }
 
     private Node labelled(String name, Region control) {
-        return Panes.row(4, Labels.forControl(texts.text(name), control), control);
+        return Panes.row(4, Labels.forControl(texts.text(name), control, "muted"), control);
     }
 
     private <E> Node choice(String name, ObjectProperty<@Nullable E> chosen, E[] values, Function<E, String> words) {
@@ -82,13 +83,13 @@ final class SearchPane extends FlowPane {
         box.setId("event-" + name + "-choice");
         box.getItems().setAll(all);
         box.setConverter(new LabelConverter<>(words, () -> texts.text("search.any")));
+        box.setPromptText(texts.text("search.any"));
         box.valueProperty().bindBidirectional(chosen);
         return labelled("search." + name, box);
     }
 
     private Button clear() {
         Button clear = Buttons.of("event-search-clear", texts.text("search.clear"), form::clear);
-        clear.setTooltip(new Tooltip(texts.text("search.clear.hint")));
         clear.disableProperty().bind(Bindings.createBooleanBinding(form::isEmpty, form.filterProperty()));
         return clear;
     }

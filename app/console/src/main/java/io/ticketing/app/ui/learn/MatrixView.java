@@ -30,6 +30,7 @@ final class MatrixView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(MatrixView.class);
     private final MatrixViewModel live = new MatrixViewModel();
     private final EventsViewModel events;
+    private final EventsView eventsPane;
     private final MatrixGrid grid = new MatrixGrid(this::clicked);
     private final ExchangePane exchange = new ExchangePane();
 
@@ -43,7 +44,8 @@ final class MatrixView extends BorderPane implements View {
     /** Creates the view. A click on a rule of the specification filters {@code events} by that rule. */
     MatrixView(EventsViewModel events) {
         this.events = events;
-        SplitPane sides = new SplitPane(Panes.scrolling(grid), Panes.split(0.6, exchange, new EventsView(events)));
+        this.eventsPane = EventsView.ofRawEvents(events);
+        SplitPane sides = new SplitPane(Panes.scrolling(grid), Panes.split(0.6, exchange, eventsPane));
         sides.setDividerPositions(0.36);
         setCenter(sides);
         setBottom(missed);
@@ -94,6 +96,7 @@ final class MatrixView extends BorderPane implements View {
     /** Shows the changes and turns off expired highlights. It is called while the view is shown. */
     @Override
     public void tick(long nowNanos) {
+        eventsPane.tick(nowNanos);
         firedSinceTick.forEach(row -> litUntilNanos.put(row, nowNanos + LIT_NANOS));
         firedSinceTick.clear();
         litUntilNanos.values().removeIf(until -> until < nowNanos);

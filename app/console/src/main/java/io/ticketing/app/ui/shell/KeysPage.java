@@ -38,6 +38,7 @@ final class KeysPage implements View {
     private final SavedColumns columns;
     private final KeysViewModel model;
     private final EventsViewModel events;
+    private final EventsView eventsPane;
     private final KeyActions actions;
     private final KeysView keys;
     private final DetailsView details;
@@ -67,7 +68,8 @@ final class KeysPage implements View {
                 services.names(),
                 services::now,
                 navigation::showTimelineOfSelectedKey);
-        this.tables = new SideSplit(Orientation.VERTICAL, 0.7, keys, new EventsView(events));
+        this.eventsPane = new EventsView(events);
+        this.tables = new SideSplit(Orientation.VERTICAL, 0.7, keys, eventsPane);
         this.view = new SideSplit(Orientation.HORIZONTAL, 0.75, tables, details);
         tables.persistIn(layouts, "events");
         view.persistIn(layouts, "details");
@@ -81,7 +83,7 @@ final class KeysPage implements View {
     /** Hides panes in a small window: first the empty ones, then the events. */
     private void fitPanes() {
         double ratio = (double) settings.current().comfort().percent() / DisplaySettings.DEFAULT_PERCENT;
-        boolean hasEvents = !events.shown().isEmpty()
+        boolean hasEvents = !events.isEmpty()
                 || !events.filterProperty().get().isEmpty()
                 || events.pausedProperty().get();
         tables.showSide(view.getHeight() >= ratio * (hasEvents ? HEIGHT_FOR_EVENTS : HEIGHT_FOR_EMPTY_EVENTS), 0);
@@ -117,6 +119,7 @@ final class KeysPage implements View {
     public void tick(long nowNanos) {
         fitPanes();
         keys.tick(nowNanos);
+        eventsPane.tick(nowNanos);
         details.tick(nowNanos);
         actions.refresh();
     }

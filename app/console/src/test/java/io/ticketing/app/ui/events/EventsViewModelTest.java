@@ -24,6 +24,17 @@ class EventsViewModelTest {
     private final EventsViewModel model =
             new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
 
+    private final EventList list = model.newList(true);
+
+    private List<EventLine> shown() {
+        return linesOf(list);
+    }
+
+    private static List<EventLine> linesOf(EventList events) {
+        events.update(0, false);
+        return events.rows().stream().map(EventRow::line).toList();
+    }
+
     private static EventLine happened(ReportedEvent event) {
         return new EventLine.OfEvent(event, "");
     }
@@ -32,8 +43,8 @@ class EventsViewModelTest {
     void newEventsAreAppendedAtTheEnd() {
         script(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2));
 
-        assertThat(model.shown()).hasSize(2);
-        assertThat(model.shown().getLast()).isEqualTo(happened(Observed.granted(2, "b", 2)));
+        assertThat(shown()).hasSize(2);
+        assertThat(shown().getLast()).isEqualTo(happened(Observed.granted(2, "b", 2)));
     }
 
     @Test
@@ -42,12 +53,12 @@ class EventsViewModelTest {
         model.pausedProperty().set(true);
         script(0, Observed.granted(2, "a", 2), Observed.granted(3, "a", 3));
 
-        assertThat(model.shown()).hasSize(1);
-        assertThat(model.heldBackProperty().get()).isEqualTo(2);
+        assertThat(shown()).hasSize(1);
+        assertThat(list.heldBackProperty().get()).isEqualTo(2);
 
         model.pausedProperty().set(false);
-        assertThat(model.shown()).hasSize(3);
-        assertThat(model.heldBackProperty().get()).isZero();
+        assertThat(shown()).hasSize(3);
+        assertThat(list.heldBackProperty().get()).isZero();
     }
 
     @Test
@@ -55,7 +66,7 @@ class EventsViewModelTest {
         ReportedEvent next = Observed.granted(30, "a", 1);
         script(17, next);
 
-        assertThat(model.shown().getFirst()).isEqualTo(new EventLine.Gap(17, next.wallMillis()));
+        assertThat(shown().getFirst()).isEqualTo(new EventLine.Gap(17, next.wallMillis()));
     }
 
     @Test
@@ -63,7 +74,7 @@ class EventsViewModelTest {
         script(3, Observed.granted(1, "order", 1), Observed.granted(2, "stock", 2));
         model.filterProperty().set("STOCK");
 
-        assertThat(model.shown())
+        assertThat(shown())
                 .containsExactly(
                         new EventLine.Gap(3, Observed.granted(1, "order", 1).wallMillis()),
                         happened(Observed.granted(2, "stock", 2)));
@@ -73,12 +84,12 @@ class EventsViewModelTest {
     void theMatrixRowFilterShowsOnlyEventsOfThatRow() {
         script(0, Observed.granted(1, "r1", 1));
         model.rowProperty().set(MatrixRow.R1);
-        assertThat(model.shown()).isEmpty();
+        assertThat(shown()).isEmpty();
 
         model.rowProperty().set(MatrixRow.A1);
-        assertThat(model.shown()).hasSize(1);
+        assertThat(shown()).hasSize(1);
         script(0, Observed.granted(2, "b", 2));
-        assertThat(model.shown()).hasSize(2);
+        assertThat(shown()).hasSize(2);
     }
 
     @Test
@@ -90,8 +101,8 @@ class EventsViewModelTest {
                         .mapToObj(i -> Observed.granted(i, "a", i))
                         .toArray(ReportedEvent[]::new));
 
-        assertThat(model.shown()).hasSizeLessThanOrEqualTo(EventsViewModel.SHOWN);
-        assertThat(model.shown().getLast()).isEqualTo(happened(Observed.granted(50_000, "a", 50_000)));
+        assertThat(shown()).hasSizeLessThanOrEqualTo(EventList.SHOWN);
+        assertThat(shown().getLast()).isEqualTo(happened(Observed.granted(50_000, "a", 50_000)));
         assertThat(ExportedText.csv(model.captured().sheet())).hasSize(1 + 20_000);
         assertThat(model.recent().dropped()).isEqualTo(30_000);
     }
@@ -100,14 +111,17 @@ class EventsViewModelTest {
     void eventsThatArriveDuringASearchAreNotLost() {
         Queue<Runnable> work = new ArrayDeque<>();
         EventsViewModel slow = new EventsViewModel(InstantSource.system(), NameTable.EMPTY, work::add, Runnable::run);
+        EventList found = slow.newList(true);
         slow.accept(frame(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2)));
-        slow.filterProperty().set("a");
+        slow.form().typed(EventFilterForm.Field.KEY).set("a");
+        found.update(0, false);
         slow.accept(frame(0, Observed.granted(3, "a", 3), Observed.granted(4, "b", 4)));
-        slow.filterProperty().set("b");
+        slow.form().typed(EventFilterForm.Field.KEY).set("b");
+        found.update(0, false);
         slow.accept(frame(0, Observed.granted(5, "b", 5)));
         work.forEach(Runnable::run);
 
-        assertThat(slow.shown())
+        assertThat(linesOf(found))
                 .containsExactly(
                         happened(Observed.granted(2, "b", 2)),
                         happened(Observed.granted(4, "b", 4)),
@@ -135,7 +149,7 @@ class EventsViewModelTest {
         script(0, Observed.granted(1, "a", 1));
         model.accept(new Frame(ConsoleState.EMPTY, false, true, Map.of(), List.of(), 0));
 
-        assertThat(model.shown()).isEmpty();
+        assertThat(shown()).isEmpty();
         assertThat(model.lastOf(Key.of("a"))).isEmpty();
     }
 
@@ -155,7 +169,7 @@ class EventsViewModelTest {
                 Optional.of(new Frame.NewSource("n2", 1)),
                 List.of()));
 
-        assertThat(model.shown())
+        assertThat(shown())
                 .endsWith(
                         happened(before),
                         new EventLine.Source("n2", after.wallMillis()),

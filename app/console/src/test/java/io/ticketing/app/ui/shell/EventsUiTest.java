@@ -4,7 +4,10 @@ import static io.ticketing.app.Observed.granted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.EventScript;
 import io.ticketing.app.settings.Settings.Theme;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.MatrixRow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javafx.geometry.Bounds;
@@ -61,6 +64,8 @@ class EventsUiTest {
             console.network.script(granted(i, i % 2 == 0 ? "order" : "stock", i));
         }
         await().until(() -> rows(robot, ".event-search .events-table") == 40);
+        robot.clickOn("#events-fields");
+        UiRobot.settle();
         robot.clickOn("#event-key").write("stock");
         await().until(() -> rows(robot, ".event-search .events-table") == 20);
         robot.clickOn("#event-token").write("7");
@@ -107,6 +112,49 @@ class EventsUiTest {
         await().untilAsserted(() -> assertThat(
                         UiRobot.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .contains("\t'=1;'=2\t"));
+    }
+
+    @Test
+    void aRequestIsOneLineWhoseRawEventsAreInTheDetailsAndBehindAToggle(FxRobot robot) throws Exception {
+        console.connectAndAwaitKeys();
+        robot.clickOn("#rail-events");
+        EventScript script = new EventScript(System.nanoTime());
+        console.network.send(new Signal.Events(script.queued(7, "order:1").take(), 0));
+        await().until(() -> isInTable(robot, "waiting"));
+
+        script.after(1_200_000_000L)
+                .handed(MatrixRow.R1, 7, 17_982_345_600_001L, 17_982_345_600_000L, 1_200, "order:1");
+        console.network.send(new Signal.Events(script.take(), 0));
+        await().until(() -> isInTable(robot, "granted") && isInTable(robot, "1.2 s"));
+        assertThat(rows(robot, ".event-search .events-table")).isOne();
+        assertThat(isInTable(robot, "A4")).isFalse();
+
+        script.busy(8, "order:1")
+                .timedOut(9, 0, "order:1")
+                .notCurrent(9, 4, "stock")
+                .queued(6, "order:1", "stock");
+        console.network.send(new Signal.Events(
+                script.expired(7, 17_982_345_600_001L, 30_000, "order:1").take(), 17));
+        await().until(() -> isInTable(robot, "17 events were missed here."));
+        robot.clickOn("#events-fields").clickOn("granted");
+        await().until(() -> robot.lookup("#event-details .rule").queryAll().size() == 2);
+        UiRobot.settle();
+        assertThat(UiRobot.onFx(() -> LayoutFaults.in(console.window.getCenter())))
+                .isEmpty();
+        Screenshots.save("event-details-light-1240", console.window);
+
+        robot.clickOn("#events-raw");
+        await().until(() -> rows(robot, ".event-search .events-table") == 8 && isInTable(robot, "A4"));
+        UiRobot.settle();
+        assertThat(UiRobot.onFx(() -> LayoutFaults.in(console.window.getCenter())))
+                .isEmpty();
+        Screenshots.save("raw-events-light-1240", console.window);
+    }
+
+    private static boolean isInTable(FxRobot robot, String text) {
+        return UiRobot.onFx(() -> LayoutFaults.visibleNodes(
+                        robot.lookup(".event-search .events-table").query())
+                .anyMatch(node -> node instanceof Labeled label && text.equals(label.getText())));
     }
 
     private static Bounds onScreen(Node node) {

@@ -201,7 +201,7 @@ class KeysUiTest {
 
         assertThat(onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .contains("\tpayment:settle\t")
-                .endsWith("\tgranted\tbilling\t");
+                .endsWith("\tgranted\t0 ms\t\t12\tbilling\t");
     }
 
     @Test

@@ -311,7 +311,7 @@ class OverviewUiTest {
                         "<td>account:bob",
                         "<h2>Actions from",
                         "it &lt;b&gt;died")
-                .containsOnlyOnce("timed out at once")
+                .containsOnlyOnce("timed out without waiting")
                 .doesNotContain("<script", "<b>", ">order:", "elsewhere");
         try (Recording recording = Recording.open(Path.of(page.toString().replace(".html", ".rec")))) {
             assertThat(recording.endNanos() - recording.startNanos()).isGreaterThan(TimeUnit.SECONDS.toNanos(90));

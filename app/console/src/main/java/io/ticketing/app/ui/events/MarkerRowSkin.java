@@ -1,0 +1,41 @@
+package io.ticketing.app.ui.events;
+
+import io.ticketing.app.archive.EventFormatter;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.ui.kit.Labels;
+import javafx.scene.control.Label;
+import javafx.scene.control.TableRow;
+import javafx.scene.control.skin.TableRowSkin;
+
+/**
+ * Lays the sentence of a marker, such as "17 events were missed", across all columns after the first, because no single
+ * column is wide enough for it.
+ */
+final class MarkerRowSkin extends TableRowSkin<EventRow> {
+    private final EventFormatter formatter = new EventFormatter();
+    private final Label sentence = Labels.of("", "marker-text", Labels.CUT_AT_END);
+
+    MarkerRowSkin(TableRow<EventRow> row) {
+        super(row);
+        sentence.setManaged(false);
+        registerChangeListener(row.itemProperty(), _ -> row.requestLayout());
+    }
+
+    @Override
+    protected void layoutChildren(double x, double y, double width, double height) {
+        super.layoutChildren(x, y, width, height);
+        EventRow item = getSkinnable().getItem();
+        if (item == null || !item.isMarker()) {
+            getChildren().remove(sentence);
+            return;
+        }
+        sentence.setText(formatter.line(item.line(), NameTable.EMPTY));
+        // The base class replaces all children when the columns change.
+        if (sentence.getParent() == null) {
+            getChildren().add(sentence);
+            sentence.applyCss();
+        }
+        double left = getVisibleLeafColumns().getFirst().getWidth();
+        sentence.resizeRelocate(x + left, y, Math.max(0, width - left), height);
+    }
+}
