@@ -6,6 +6,7 @@ import io.ticketing.app.fx.Frame;
 import io.ticketing.app.ui.audit.AuditView;
 import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.requests.RequestsView;
@@ -15,6 +16,8 @@ import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 
@@ -37,15 +40,28 @@ public final class ActionsView extends BorderPane implements View {
         this.requests = requests;
         this.audit = audit;
         Texts texts = Texts.forPackageOf(ActionsView.class);
-        setTop(new Toolbar(
-                Labels.title(texts.text("title")),
-                new EnumToggleBar<>("actions", one -> texts.text("part." + one), part)));
+        Toolbar bar = new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                new EnumToggleBar<>("actions", one -> texts.text("part." + one), part),
+                Panes.spacer());
+        addButtons(bar, requests, requests.toolbarButtons());
+        addButtons(bar, audit, audit.toolbarButtons());
+        setTop(bar);
         StackPane both = new StackPane(requests, audit);
         both.setMinSize(0, 0);
         both.setAlignment(Pos.TOP_LEFT);
         setCenter(both);
         requests.visibleProperty().bind(part.isEqualTo(Part.REQUESTS));
         audit.visibleProperty().bind(part.isEqualTo(Part.AUDIT));
+    }
+
+    /** Adds the buttons of a part, which appear only while that part is visible. */
+    private static void addButtons(Toolbar bar, Node owner, List<Button> buttons) {
+        for (Button button : buttons) {
+            button.visibleProperty().bind(owner.visibleProperty());
+            button.managedProperty().bind(button.visibleProperty());
+            bar.getChildren().add(button);
+        }
     }
 
     @Override
@@ -60,7 +76,9 @@ public final class ActionsView extends BorderPane implements View {
 
     @Override
     public void tick(long nowNanos) {
-        requests.tick(nowNanos);
+        if (requests.isVisible()) {
+            requests.tick(nowNanos);
+        }
     }
 
     @Override

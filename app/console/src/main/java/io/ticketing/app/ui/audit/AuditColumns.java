@@ -15,30 +15,51 @@ public final class AuditColumns extends Columns<AuditRow> {
     /** Creates the columns, with titles in the current language. */
     public AuditColumns() {
         field("time", row -> time(row.asked().time()))
-                .shown("time", 200, (row, _) -> localTime(row.asked().time()));
-        field("operator", requestCell(AuditLine::operator)).shown("operator", 90);
-        field("profile", requestCell(AuditLine::profile)).shown("profile", 120);
-        field("node", requestCell(AuditLine::node)).shown("node", 130);
-        field("action", requestCell(AuditLine::action)).shown("action", 100, (row, _) -> texts().ofStored(
-                        "stored.", row.asked().action()));
-        field("key", requestCell(AuditLine::key)).shown("key", 160).cutInMiddle();
+                .shown("time", 150, (row, _) -> localTime(row.asked().time()));
+        field("operator", requestCell(AuditLine::operator))
+                .shown("operator", 100)
+                .cutAtEnd();
+        field("profile", requestCell(AuditLine::profile))
+                .shown("profile", 120)
+                .optional()
+                .cutAtEnd();
+        field("node", requestCell(AuditLine::node))
+                .shown("node", 130)
+                .optional()
+                .cutInMiddle();
+        field("action", requestCell(AuditLine::action))
+                .shown("action", 100, (row, _) -> texts().ofStored(
+                                "stored.", row.asked().action()))
+                .essential();
+        field("key", requestCell(AuditLine::key))
+                .shown("key", 190)
+                .styled("key-cell")
+                .essential()
+                .cutInMiddle();
         field(
                 "otherKeys",
                 row -> row.asked().otherKeys().isEmpty()
                         ? Cell.NOTHING
                         : new Cell.Texts(row.asked().otherKeys()));
-        field("tokenSeen", row -> token(row.asked().tokenSeen())).shown("seen", 110);
-        field("tokenAfter", row -> token(row.last().tokenAfter())).shown("after", 110);
+        field("tokenSeen", row -> token(row.asked().tokenSeen()))
+                .shown("seen", 110)
+                .styled("mono", "figure");
+        field("tokenAfter", row -> token(row.last().tokenAfter()))
+                .shown("after", 110)
+                .styled("mono", "figure")
+                .optional();
         field("reason", requestCell(AuditLine::reason)).shown("reason", 160).cutAtEnd();
         field(
                         "outcome",
                         row -> Cell.text(
                                 row.hasNoOutcome() ? "unknown" : row.last().outcome()))
-                .shown("outcome", 120, (row, _) -> outcome(row));
+                .shown("outcome", 120, (row, _) -> outcome(row))
+                .essential();
         field("detail", row -> Cell.text(row.last().detail()))
                 .shown("detail", 220, (row, _) -> Texts.localized(row.last().detailAsProblem()))
+                .optional()
                 .cutAtEnd();
-        screenOrder("time", "operator", "profile", "node", "action", "key", "seen", "after", "outcome");
+        screenOrder("time", "operator", "action", "key", "outcome", "seen", "reason", "profile", "after", "detail");
     }
 
     private String outcome(AuditRow row) {

@@ -16,8 +16,11 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
@@ -27,7 +30,9 @@ public final class AuditView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(AuditView.class);
     private final AuditViewModel model;
     private final Runnable export;
-    private final Label note = Labels.note("audit-note");
+    private final AuditColumns columns = new AuditColumns();
+    private final FlowPane details = new FlowPane();
+    private final Label note = Labels.note("audit-note", "warning-line");
 
     /**
      * Creates the view, which reads the file whenever it becomes visible.
@@ -38,8 +43,8 @@ public final class AuditView extends BorderPane implements View {
         this.model = model;
         this.export = export;
         getStyleClass().add("audit-view");
-        setTop(head());
         setCenter(table());
+        setBottom(new VBox(details, footer()));
         model.noteProperty().addListener((_, _, said) -> note.setText(describe(said)));
         Retranslation.onLanguageChange(
                 this, () -> note.setText(describe(model.noteProperty().get())));
@@ -58,22 +63,53 @@ public final class AuditView extends BorderPane implements View {
         return List.of(new Exportable.Table("audit", model::captured));
     }
 
-    private Region head() {
-        Label where = Labels.of("", "hint");
+    /** Creates the buttons that the enclosing view shows in its toolbar. */
+    public List<Button> toolbarButtons() {
+        return List.of(
+                Buttons.of("audit-refresh", texts.text("refresh"), MaterialDesignR.REFRESH, model::refresh),
+                Buttons.of("audit-exporting", texts.text("export"), MaterialDesignE.EXPORT, export));
+    }
+
+    private Region footer() {
+        Label where = Labels.of("", "hint", Labels.CUT_IN_MIDDLE);
         Retranslation.bind(where.textProperty(), () -> texts.text("where", model.path()));
-        where.setMinWidth(0);
-        Button refresh = Buttons.of("audit-refresh", texts.text("refresh"), MaterialDesignR.REFRESH, model::refresh);
-        Button exporting = Buttons.of("audit-exporting", texts.text("export"), MaterialDesignE.EXPORT, export);
-        HBox bar = Panes.row(8, where, Panes.spacer(), refresh, exporting);
-        return Panes.column("form-pane", 6, Labels.of(texts.text("title"), "view-title"), bar, note);
+        return Panes.column("audit-footer", 0, note, where);
     }
 
     private TableView<AuditRow> table() {
-        LiveTable<AuditRow> table = new LiveTable<>("audit-table", new AuditColumns(), model.rows());
+        LiveTable<AuditRow> table = new LiveTable<>("audit-table", columns, model.rows());
         table.sortInPlace();
+        table.setMinHeight(0);
         table.setPlaceholder(new EmptyView(MaterialDesignC.CLIPBOARD_TEXT_CLOCK_OUTLINE, texts, "none"));
         table.setAccessibleText(texts.text("title"));
+        details.setId("audit-details");
+        details.getStyleClass().addAll("event-details", "event-facts");
+        details.managedProperty().bind(details.visibleProperty());
+        table.getSelectionModel().selectedItemProperty().subscribe(this::showDetails);
+        Retranslation.onLanguageChange(
+                this, () -> showDetails(table.getSelectionModel().getSelectedItem()));
         return table;
+    }
+
+    /** Shows every field of the selected row in full, because a narrow table hides some columns and cuts others. */
+    private void showDetails(@Nullable AuditRow row) {
+        details.setVisible(row != null);
+        details.getChildren().clear();
+        if (row != null) {
+            columns.onScreen().forEach(column -> addDetail(columns.title(column.id()), column.text(row, 0)));
+            addDetail(texts.text("other.keys"), String.join(", ", row.asked().otherKeys()));
+        }
+    }
+
+    private void addDetail(String name, String value) {
+        if (!value.isEmpty()) {
+            Label text = Labels.paragraph(value);
+            HBox fact = new HBox(4, Labels.uncut(name, "fact-name"), text);
+            fact.setMinWidth(0);
+            // A FlowPane gives a part its preferred size, so only a width limit of its own makes the text wrap.
+            text.maxWidthProperty().bind(details.widthProperty().multiply(0.75));
+            details.getChildren().add(fact);
+        }
     }
 
     private String describe(AuditViewModel.Note said) {

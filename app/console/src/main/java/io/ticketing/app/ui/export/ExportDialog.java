@@ -13,6 +13,7 @@ import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Painter;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -26,6 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -41,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks what to export to which file, writes the file and shows the outcome. Use it only on the JavaFX thread. */
 public final class ExportDialog {
-    private static final double TEXT_WIDTH = 460;
+    private static final double TEXT_WIDTH = 440;
+    private static final double FILE_WIDTH = 340;
     private static final String BLANK_LINE = "\u00a0";
     /** The maximum number of unreadable files that the outcome lists by name. The others are only counted. */
     private static final int MAX_NAMED = 3;
@@ -93,6 +96,8 @@ public final class ExportDialog {
         add(grid, "format", formats());
         add(grid, "file", file());
         Label zone = Labels.of(texts.text("zone", ZoneId.systemDefault().getId()), "hint");
+        // Only the tables contain times as text.
+        zone.visibleProperty().bind(model.chosenProperty().map(_ -> model.isTable()));
         note.setId("export-note");
         Dialogs.wrap(zone, TEXT_WIDTH);
         Dialogs.wrap(note, TEXT_WIDTH);
@@ -119,6 +124,7 @@ public final class ExportDialog {
     private Node contentChoice() {
         ComboBox<Exportable> box = Inputs.list(
                 "export-what", model.offers(), model.offers().getFirst(), offer -> texts.text("what." + offer.id()));
+        box.setMaxWidth(Double.MAX_VALUE);
         box.valueProperty().bindBidirectional(model.chosenProperty());
         return box;
     }
@@ -133,7 +139,9 @@ public final class ExportDialog {
         };
         model.chosenProperty().addListener(_ -> choose.run());
         choose.run();
-        return new StackPane(tables, pictures);
+        StackPane either = new StackPane(tables, pictures);
+        either.setAlignment(Pos.CENTER_LEFT);
+        return either;
     }
 
     private Node file() {
@@ -141,10 +149,10 @@ public final class ExportDialog {
         typed.setId("export-file");
         typed.textProperty().bindBidirectional(model.fileProperty());
         typed.setAccessibleText(texts.text("file"));
-        Ems.prefWidth(typed, TEXT_WIDTH);
+        Ems.prefWidth(typed, FILE_WIDTH);
         HBox.setHgrow(typed, Priority.ALWAYS);
         Button choose = Buttons.of("export-choose", texts.text("choose"), this::choose);
-        return new HBox(6, typed, choose);
+        return Panes.row(8, typed, choose);
     }
 
     /** Opens the system's file chooser, which itself asks before a file is overwritten. */

@@ -21,6 +21,7 @@ final class AcquirePane extends RequestPane {
     AcquirePane(Consumer<Intent> intents, LongSupplier owners) {
         super("acquire");
         key.setId("acquire-key");
+        key.getStyleClass().add("mono");
         send.setId("acquire-button");
         owner.setPromptText(texts.text("owner.prompt"));
         send.setOnAction(_ -> typed().intent(owners).ifPresent(intents));

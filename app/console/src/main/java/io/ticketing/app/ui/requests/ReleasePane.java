@@ -15,6 +15,8 @@ final class ReleasePane extends RequestPane {
     ReleasePane(Consumer<Intent.Release> releases) {
         super("release");
         key.setId("release-key");
+        key.getStyleClass().add("mono");
+        token.getStyleClass().add("mono");
         token.setId("release-token");
         send.setId("release-button");
         send.setOnAction(_ -> typed().intent().ifPresent(releases));

@@ -11,32 +11,45 @@ import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** Shows one request: its parameters, its status or outcome, and its bytes field by field. */
+/** Shows one request with its parameters and its status or outcome. Its bytes appear when the user asks for them. */
 final class RequestCard extends Card {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private final Texts texts = Texts.forPackageOf(RequestCard.class);
     private final RequestStatusFormatter formatter;
-    private final Label what = Labels.title("");
+    private final Label what = Labels.uncut("", "strip-title");
+    private final Label subject = Labels.of("", "mono", Labels.CUT_IN_MIDDLE);
     private final Label asked = new Label();
     private final Label elapsed = Labels.uncut("", "muted");
     private final Label status = Labels.wrapped("");
     private final Label lease = new Label();
-    private final VBox bytes = new VBox(6);
+    private final VBox bytes = Panes.column("request-bytes", 0);
+    private final ToggleButton showBytes = new ToggleButton(texts.text("bytes"));
     private final Button releaseButton = new Button(texts.text("hold.release"));
     private RequestEntry entry;
-    private List<RequestEntry.Frame> shownFrames = List.of();
+    private Optional<List<RequestEntry.Frame>> shownFrames = Optional.empty();
 
     RequestCard(RequestEntry first, NameLookup lookup, Consumer<Intent> intents) {
         this.formatter = new RequestStatusFormatter(lookup);
         entry = first;
-        what.setMinWidth(0);
+        getStyleClass().add("request-card");
+        subject.setMinWidth(0);
+        showBytes.setMinWidth(USE_PREF_SIZE);
+        showBytes.setTooltip(new Tooltip(texts.text("bytes.hint")));
+        showBytes.setVisible(first.kind() != RequestEntry.Kind.FORCE_RELEASE_BATCH);
+        showBytes.managedProperty().bind(showBytes.visibleProperty());
+        showBytes.selectedProperty().addListener((_, _, _) -> showBytes());
+        bytes.visibleProperty().bind(showBytes.selectedProperty());
+        bytes.managedProperty().bind(bytes.visibleProperty());
         releaseButton.setMinWidth(USE_PREF_SIZE);
         releaseButton.managedProperty().bind(releaseButton.visibleProperty());
         for (Label label : List.of(asked, lease)) {
@@ -44,35 +57,36 @@ final class RequestCard extends Card {
             label.setWrapText(true);
         }
         lease.managedProperty().bind(lease.textProperty().isNotEmpty());
-        HBox top = Panes.row(8, what, Panes.spacer(), elapsed, releaseButton);
-        getChildren().addAll(top, asked, status, lease, bytes);
+        HBox top = Panes.row(8, what, subject, Panes.spacer(), elapsed, releaseButton, showBytes);
+        getChildren().addAll(top, status, asked, lease, bytes);
         releaseButton.setOnAction(_ -> intents.accept(new Intent.Release(entry.key(), entry.fencingToken())));
-        if (first.kind() != RequestEntry.Kind.FORCE_RELEASE_BATCH) {
-            bytes.getChildren().setAll(noBytes());
-        }
         Retranslation.onLanguageChange(this, this::showAgain);
     }
 
     private void showAgain() {
-        if (!shownFrames.isEmpty()) {
-            shownFrames = List.of();
-        }
+        shownFrames = Optional.empty();
         show(entry);
     }
 
     void show(RequestEntry next) {
         entry = next;
-        what.setText(String.join("  ", texts.text("kind." + entry.kind()), formatter.subjectOf(entry)));
+        what.setText(texts.text("kind." + entry.kind()));
+        subject.setText(formatter.subjectOf(entry));
         asked.setText(parametersText(entry));
         status.setText(formatter.of(entry.status()));
         status.getStyleClass().setAll("label", formatter.styleOf(entry.status()));
         releaseButton.setVisible(isHeld());
-        if (!entry.frames().equals(shownFrames)) {
-            shownFrames = entry.frames();
-            bytes.getChildren()
-                    .setAll(shownFrames.stream()
-                            .map(frame -> new FrameLine(frame, widthProperty()))
-                            .toList());
+        showBytes();
+    }
+
+    private void showBytes() {
+        if (showBytes.isSelected() && !shownFrames.equals(Optional.of(entry.frames()))) {
+            shownFrames = Optional.of(entry.frames());
+            bytes.getChildren().clear();
+            entry.frames().forEach(frame -> bytes.getChildren().add(new FrameLine(frame, widthProperty())));
+            if (entry.frames().isEmpty()) {
+                bytes.getChildren().add(Labels.of(texts.text("bytes.none"), "hint"));
+            }
         }
     }
 
@@ -98,10 +112,6 @@ final class RequestCard extends Card {
 
     private boolean isHeld() {
         return entry.status() instanceof RequestStatus.Granted granted && granted.held();
-    }
-
-    private Label noBytes() {
-        return Labels.of(texts.text("bytes.none"), "hint");
     }
 
     /** Updates the elapsed time and the remaining lease. */

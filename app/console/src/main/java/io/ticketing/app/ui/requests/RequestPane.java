@@ -4,6 +4,7 @@ import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldValidator;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyProblem;
@@ -28,19 +29,18 @@ abstract class RequestPane extends Card {
     final Texts texts = Texts.forPackageOf(RequestPane.class);
     private final FieldValidator validator = new FieldValidator();
     private final GridPane grid = new GridPane();
-    private final Label reason = Labels.wrapped("");
+    private final Label reason = Labels.paragraph("");
     private final List<TextField> fields = new ArrayList<>();
     private final List<Supplier<Optional<String>>> problems = new ArrayList<>();
 
     RequestPane(String heading) {
         grid.getStyleClass().add("form-grid");
-        getChildren().addAll(Labels.title(texts.text(heading)), grid, reason);
+        getChildren().addAll(Labels.title(texts.text(heading)), grid);
     }
 
     final void field(String name, TextField field, Supplier<Optional<String>> problem) {
-        Label label = new Label(texts.text(name));
-        label.setLabelFor(field);
-        Ems.minWidth(label, 84);
+        Label label = Labels.forControl(texts.text(name), field);
+        Ems.minWidth(label, 88);
         GridPane.setHgrow(field, Priority.ALWAYS);
         grid.addRow(fields.size(), label, field);
         fields.add(field);
@@ -50,7 +50,8 @@ abstract class RequestPane extends Card {
 
     /** Adds the button, which is disabled while a field is invalid or missing. */
     final void finish(Button send, BooleanSupplier isOff, TextField key) {
-        getChildren().add(send);
+        send.setMinWidth(USE_PREF_SIZE);
+        getChildren().add(Panes.row(8, reason, Panes.spacer(), send));
         Runnable look = () -> {
             send.setDisable(isOff.getAsBoolean());
             showHint(key);

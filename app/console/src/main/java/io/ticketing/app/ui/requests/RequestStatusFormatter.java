@@ -84,7 +84,6 @@ public final class RequestStatusFormatter {
                 texts.text(
                         name + ".held",
                         by.address().isEmpty() ? texts.text("somebody") : lookup.client(by.address()),
-                        Formats.shortOwner(by.owner()),
                         Formats.unsigned(by.fencingToken()));
         };
     }

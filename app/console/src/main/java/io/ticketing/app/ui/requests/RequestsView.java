@@ -6,11 +6,10 @@ import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
@@ -23,7 +22,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
@@ -31,8 +29,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
- * Lets the operator acquire and release keys by hand. It shows the forms, and each request with its status, reply and
- * bytes.
+ * Lets the operator acquire and release keys by hand. It shows the forms, and each request with its status.
  */
 public final class RequestsView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(RequestsView.class);
@@ -42,7 +39,7 @@ public final class RequestsView extends BorderPane implements View {
     private final NameLookup lookup;
     private final VBox list = Panes.column("request-cards", 0);
     private final EmptyView nothing = new EmptyView(MaterialDesignS.SWAP_HORIZONTAL, texts, "list.none");
-    private final Button clear = new Button(texts.text("clear"));
+    private final Button clear;
     private final Map<Long, RequestCard> cards = new HashMap<>();
     private List<RequestEntry> shown = List.of();
     private Consumer<Intent.Release> typedReleases;
@@ -59,31 +56,30 @@ public final class RequestsView extends BorderPane implements View {
         this.typedReleases = intents::accept;
         this.acquire = new AcquirePane(intents, owners);
         this.release = new ReleasePane(typed -> typedReleases.accept(typed));
+        this.clear =
+                Buttons.of("requests-clear", texts.text("clear"), () -> intents.accept(new Intent.ClearRequests()));
+        clear.setDisable(true);
         getStyleClass().add("requests-view");
         setLeft(forms());
         setCenter(requests());
     }
 
     private Node forms() {
-        Label title = Labels.of(texts.text("title"), "view-title");
-        VBox forms = Panes.column("form-pane", 12, title, acquire, release);
-        Ems.prefWidth(forms, 320);
+        VBox forms = Panes.column("request-forms", 0, acquire, release);
+        Ems.prefWidth(forms, 340);
         return Panes.scrolling(forms);
     }
 
     private Node requests() {
-        clear.setDisable(true);
-        clear.setOnAction(_ -> intents.accept(new Intent.ClearRequests()));
-        Toolbar bar = new Toolbar(Labels.title(texts.text("list")), Panes.spacer(), clear);
-        list.setSpacing(8);
-        ScrollPane scroll = new ScrollPane(list);
-        scroll.setFitToWidth(true);
+        ScrollPane scroll = Panes.scrolling(list);
         scroll.setId("request-list");
-        StackPane center = new StackPane(nothing, scroll);
         scroll.visibleProperty().bind(nothing.visibleProperty().not());
-        BorderPane pane = new BorderPane(center);
-        pane.setTop(bar);
-        return pane;
+        return new StackPane(nothing, scroll);
+    }
+
+    /** Returns the buttons that the enclosing view shows in its toolbar. */
+    public List<Button> toolbarButtons() {
+        return List.of(clear);
     }
 
     /**

@@ -144,6 +144,9 @@ class ConsoleUiTest {
         robot.clickOn("#rail-actions").clickOn("#acquire-key").write("mine:1").clickOn("#acquire-button");
 
         await().until(() -> isShown(robot, "granted with token 99"));
+        assertThat(robot.lookup(".request-bytes .label").queryAll()).isEmpty();
+        robot.clickOn("Bytes");
+        await().until(() -> robot.lookup(".request-bytes .label").tryQuery().isPresent());
         assertThat(network.acquires).singleElement().satisfies(request -> {
             assertThat(request.keys()).isEqualTo(KeySet.of(Key.of("mine:1")));
             assertThat(request.owner()).isEqualTo(4_711);
@@ -195,8 +198,7 @@ class ConsoleUiTest {
         network.change(held("order:1", 13, System.nanoTime() + 600 * SECOND));
         robot.clickOn("#rail-actions");
 
-        await().until(() ->
-                isShown(robot, "not current: nothing was released; 10.0.3.13:4000 #32c8 holds it with token 13"));
+        await().until(() -> isShown(robot, "not released: 10.0.3.13:4000 holds the key with token 13"));
     }
 
     @Test

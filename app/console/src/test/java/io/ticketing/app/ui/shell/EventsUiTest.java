@@ -76,6 +76,8 @@ class EventsUiTest {
         robot.push(KeyCode.CONTROL, KeyCode.E);
         TextInputControl name = robot.lookup("#export-file").query();
         robot.interact(() -> name.setText(file.toString()));
+        assertThat(UiRobot.onFx(() -> LayoutFaults.in(name.getScene().getRoot())))
+                .isEmpty();
         Screenshots.take("export-light-1240", name);
         robot.type(KeyCode.ENTER);
         await().until(() ->

@@ -191,7 +191,7 @@ class OperatorActionsTest {
         robot.clickOn("#rail-actions").clickOn("#release-key").write("k");
         robot.clickOn("#release-token").write("0");
 
-        await().until(() -> isShown(robot, "A token is an unsigned 64-bit number above 0."));
+        await().until(() -> isShown(robot, "Enter the token as a whole number above 0."));
         assertThat(robot.lookup("#release-button").queryButton().isDisabled()).isTrue();
         robot.type(KeyCode.ENTER);
         UiRobot.settle();
