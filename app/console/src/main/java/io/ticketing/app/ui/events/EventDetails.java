@@ -100,7 +100,7 @@ final class EventDetails extends HBox {
     private void drawFacts(EventRow row) {
         ReportedEvent event = row.latest();
         facts.getChildren().clear();
-        event.keys().forEach(key -> addFact("key", KeyText.escaped(key), key.text()));
+        event.keys().forEach(key -> addFact("key", KeyText.escaped(key), KeyText.forField(key)));
         addFact("client", row.client().isEmpty() ? "" : lookup.client(row.client()), row.client());
         addNumber("token", event.fencingToken());
         addNumber("previous", event.previousToken());
