@@ -94,7 +94,12 @@ final class EventTable extends LiveTable<EventRow> {
         Callback<TableView<EventRow>, TableRow<EventRow>> plainRows = table.getRowFactory();
         table.setRowFactory(view -> {
             TableRow<EventRow> row = plainRows.call(view);
-            row.setSkin(new MarkerRowSkin(row));
+            // A skin creates its cells from the table's columns, so the row must already know its table.
+            row.tableViewProperty().addListener((_, _, owner) -> {
+                if (owner != null && row.getSkin() == null) {
+                    row.setSkin(new MarkerRowSkin(row));
+                }
+            });
             return row;
         });
         return table;
