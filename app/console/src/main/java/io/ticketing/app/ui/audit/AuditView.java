@@ -82,6 +82,7 @@ public final class AuditView extends BorderPane implements View {
         table.setMinHeight(0);
         table.setPlaceholder(new EmptyView(MaterialDesignC.CLIPBOARD_TEXT_CLOCK_OUTLINE, texts, "none"));
         table.setAccessibleText(texts.text("title"));
+        details.prefWrapLengthProperty().bind(widthProperty().subtract(24));
         details.setId("audit-details");
         details.getStyleClass().addAll("event-details", "event-facts");
         details.managedProperty().bind(details.visibleProperty());

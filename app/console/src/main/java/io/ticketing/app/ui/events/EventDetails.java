@@ -28,6 +28,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
  * and the fields that the table leaves out. Use it only on the JavaFX thread.
  */
 final class EventDetails extends HBox {
+    /** The width that the padding and the close button take, in pixels. */
+    private static final double MARGIN_WIDTH = 56;
+
     private final Texts texts = Texts.forPackageOf(EventDetails.class);
     private final EventFormatter formatter = new EventFormatter();
     private final GridPane steps = new GridPane();
@@ -46,6 +49,8 @@ final class EventDetails extends HBox {
         facts.getStyleClass().add("event-facts");
         facts.managedProperty().bind(facts.visibleProperty());
         facts.setMinWidth(0);
+        // Give the pane its available width, or it computes its height for a narrower one.
+        facts.prefWrapLengthProperty().bind(widthProperty().subtract(MARGIN_WIDTH));
         VBox content = Panes.column("event-details-content", 0, steps, note, facts);
         content.setMinWidth(0);
         setHgrow(content, Priority.ALWAYS);
@@ -57,7 +62,7 @@ final class EventDetails extends HBox {
         Retranslation.onLanguageChange(this, () -> shown.ifPresent(this::draw));
     }
 
-    /** Shows only the events, for a pane that has little height. */
+    /** Shows only the events and the client, for a pane that has little height. */
     void setCompact(boolean isCompact) {
         facts.setVisible(!isCompact);
     }
@@ -85,6 +90,11 @@ final class EventDetails extends HBox {
                     Labels.uncut(formatter.row(event), "mono", "rule"),
                     Labels.of(formatter.describe(event), Labels.CUT_AT_END));
         }
+        // A pane that is too low for the facts may also be too narrow for the table's column of clients.
+        Label client = Labels.of(lookup.client(row.client()), "muted", Labels.CUT_IN_MIDDLE);
+        client.visibleProperty().bind(facts.visibleProperty().not());
+        client.managedProperty().bind(client.visibleProperty());
+        steps.addRow(0, client);
         note.setText(what.isRaw() ? "" : noteOn(row));
         drawFacts(row);
     }

@@ -49,8 +49,7 @@ final class SearchPane extends Toolbar {
                         field(Field.OWNER, 120),
                         field(Field.TOKEN, 80),
                         field(Field.NODE, 80),
-                        field(Field.FROM, 130),
-                        field(Field.UNTIL, 130),
+                        Panes.row(8, field(Field.FROM, 130), field(Field.UNTIL, 130)),
                         rule,
                         clear());
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.settings.Settings.Theme;
+import io.ticketing.client.AcquireOutcome;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.MatrixRow;
 import java.nio.file.Files;
@@ -140,17 +141,40 @@ class EventsUiTest {
         await().until(() -> isInTable(robot, "17 events were missed here."));
         robot.clickOn("#events-fields").clickOn("granted");
         await().until(() -> robot.lookup("#event-details .rule").queryAll().size() == 2);
-        UiRobot.settle();
-        assertThat(UiRobot.onFx(() -> LayoutFaults.in(console.window.getCenter())))
-                .isEmpty();
-        Screenshots.save("event-details-light-1240", console.window);
+        assertFits("event-details-light-1240");
 
         robot.clickOn("#events-raw");
         await().until(() -> rows(robot, ".event-search .events-table") == 8 && isInTable(robot, "A4"));
+        assertFits("raw-events-light-1240");
+    }
+
+    @Test
+    void aRequestAndItsAuditEntryFitWithTheirDetailsOpen(FxRobot robot) throws Exception {
+        console.network.acquireOutcome = new AcquireOutcome.Granted(17_982_345_600_001L);
+        console.connectAndAwaitKeys();
+        robot.clickOn("#rail-actions");
+        TextInputControl key = robot.lookup("#acquire-key").query();
+        robot.interact(() -> key.setText(BusyServer.UUID_KEY));
+        robot.clickOn("#acquire-button");
+        await().until(() ->
+                robot.lookup(".request-card .status-good").tryQuery().isPresent());
+        robot.clickOn("Bytes");
+        assertFits("request-light-1240");
+
+        robot.clickOn("#actions-audit");
+        await().until(() -> rows(robot, "#audit-table") == 1);
+        TableView<?> audit = robot.lookup("#audit-table").query();
+        robot.interact(() -> audit.getSelectionModel().selectFirst());
+        assertThat(robot.lookup("#audit-details").query().isVisible()).isTrue();
+        assertFits("audit-details-light-1240");
+    }
+
+    private void assertFits(String picture) throws Exception {
         UiRobot.settle();
+        UiRobot.settle();
+        Screenshots.save(picture, console.window);
         assertThat(UiRobot.onFx(() -> LayoutFaults.in(console.window.getCenter())))
                 .isEmpty();
-        Screenshots.save("raw-events-light-1240", console.window);
     }
 
     private static boolean isInTable(FxRobot robot, String text) {
