@@ -51,8 +51,8 @@ final class ReplyWriter implements ReplySink {
         waiting++;
     }
 
-    /** Returns the number of unanswered acquires. */
-    int waiting() {
+    @Override
+    public int waiting() {
         return waiting;
     }
 

@@ -26,6 +26,9 @@ public interface LockState {
     /** Returns the number of waiting requests. A request for a key set counts once. */
     int waiterCount();
 
+    /** Returns the number of waiters of the key that has the most. */
+    int longestQueue();
+
     /** Returns the unsigned token of the latest grant, or 0 if there has been none. */
     long highestToken();
 

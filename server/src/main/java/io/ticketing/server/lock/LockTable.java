@@ -148,6 +148,11 @@ public final class LockTable implements LockState {
     }
 
     @Override
+    public int longestQueue() {
+        return store.longestQueue();
+    }
+
+    @Override
     public long highestToken() {
         return store.highestToken();
     }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class LockTableStore {
     private final KeyMap<KeyEntry> entries = new KeyMap<>();
     private final KeyMap<KeyEntry> contended = new KeyMap<>();
+
+    private final QueueLengths queueLengths = new QueueLengths();
     private final Map<Long, Integer> grantsByConnection = new HashMap<>();
     private final Map<Long, WaitQueue> waitersByConnection = new HashMap<>();
     private final DeadlineHeap<Grant> leases = new DeadlineHeap<>();
@@ -53,6 +55,10 @@ final class LockTableStore {
 
     List<Key> contendedKeysOf(int shard) {
         return contended.keys(shard);
+    }
+
+    int longestQueue() {
+        return queueLengths.longest();
     }
 
     /** Returns the entries of the keys in order, creating those that are missing. */
@@ -246,6 +252,7 @@ final class LockTableStore {
         waits.add(waiter);
         for (KeyEntry entry : keys) {
             contended.put(entry.key, entry);
+            queueLengths.grewTo(entry.waiterCount());
             makeDueAgain(entry);
         }
         return waiter;
@@ -263,6 +270,7 @@ final class LockTableStore {
         waits.remove(waiter);
         waiter.leave(row, nowNanos);
         for (KeyEntry entry : waiter.entries()) {
+            queueLengths.shrankTo(entry.waiterCount());
             if (entry.waiterCount() == 0) {
                 contended.remove(entry.key);
             }

@@ -77,6 +77,15 @@ public final class ConnectionDirectory {
         }
     }
 
+    /** Returns the highest number of unanswered acquires on one connection. It visits every open connection. */
+    public int maxUnanswered() {
+        int max = 0;
+        for (OpenConnection connection : open.values()) {
+            max = Math.max(max, connection.sink.waiting());
+        }
+        return max;
+    }
+
     public boolean isOpen(long number) {
         return open.containsKey(number);
     }

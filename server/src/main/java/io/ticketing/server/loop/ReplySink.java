@@ -21,6 +21,11 @@ public interface ReplySink {
     /** Records that a request of this connection may have taken effect, and that its reply will come later or never. */
     default void mayHaveServed() {}
 
+    /** Returns the number of unanswered acquires, or 0 if this sink does not count them. */
+    default int waiting() {
+        return 0;
+    }
+
     /** Buffers a notification that the leader has changed. */
     void leaderChanged(int slot);
 

@@ -1,6 +1,7 @@
 package io.ticketing.server.observer;
 
 import io.ticketing.observer.MessageEncoder;
+import io.ticketing.observer.proto.LimitUse;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.RowCount;
 import io.ticketing.protocol.MatrixRow;
@@ -37,6 +38,10 @@ public record StatisticsSource(
                 .setHighestToken(state.highestToken())
                 .setUptimeMillis((loop.nowNanos() - startedNanos) / NANOS_PER_MILLI)
                 .setHeapUsedBytes(heapUsedBytes())
+                .setHeapMaxBytes(Runtime.getRuntime().maxMemory())
+                .setLimitUse(LimitUse.newBuilder()
+                        .setWaitersPerKey(state.longestQueue())
+                        .setPipelinedPerConnection(loop.connections().maxUnanswered()))
                 .setProtocolErrors(frontEnds.protocolErrorCount())
                 .setConnectionsRefused(frontEnds.refusedCount());
         for (MatrixRow row : MatrixRow.values()) {

@@ -218,6 +218,11 @@ public final class Replica implements LockState {
     }
 
     @Override
+    public int longestQueue() {
+        return 0;
+    }
+
+    @Override
     public long highestToken() {
         return progress().highestToken();
     }

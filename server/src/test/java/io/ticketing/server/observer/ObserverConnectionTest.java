@@ -230,6 +230,27 @@ class ObserverConnectionTest {
         assertThat(last.getRowCountsList())
                 .contains(RowCount.newBuilder().setRow(Row.ROW_A1).setCount(3).build());
         assertThat(last.getUptimeMillis()).isBetween(3_000L, 4_000L);
+        assertThat(last.getHeapMaxBytes()).isGreaterThanOrEqualTo(last.getHeapUsedBytes());
+    }
+
+    @Test
+    void theStatisticsFollowTheLongestQueueAsWaitersComeAndGo() {
+        Observer observer = fixture.observer();
+        fixture.hold(1, 600, "long");
+        fixture.hold(1, 600, "short");
+        for (int owner = 1; owner <= 20; owner++) {
+            fixture.acquire(2, owner, 2, 30, "long");
+        }
+        fixture.acquire(2, 21, 4, 30, "short");
+        fixture.acquire(2, 22, 4, 30, "long", "short");
+        observer.subscribe(Subscribe.newBuilder().setFiguresEveryMillis(1_000));
+        fixture.pass(5.5);
+        observer.read();
+
+        assertThat(observer.figures.stream()
+                        .map(each -> each.getLimitUse().getWaitersPerKey())
+                        .distinct())
+                .containsExactly(21, 2, 0);
     }
 
     @Test
