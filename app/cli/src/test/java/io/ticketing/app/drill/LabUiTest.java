@@ -47,7 +47,7 @@ final class LabUiTest {
 
     private void startNodes(int count) {
         press("#lab-start-" + count);
-        awaitText("#cluster-headline", "leads; " + count + " of " + count);
+        awaitText("#cluster-headline", "is the leader. " + count + " of " + count);
     }
 
     @AfterEach
@@ -63,7 +63,7 @@ final class LabUiTest {
         startNodes(3);
         int killed = leader();
         press("#fault-sigkill-" + killed);
-        awaitLane(killed, "not reached");
+        awaitLane(killed, "Unreachable");
         DrillResult result = awaitResult(1);
 
         assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
@@ -81,13 +81,13 @@ final class LabUiTest {
         startNodes(3);
         int slow = leader();
         press("#fault-slow-disk-" + slow);
-        awaitLane(slow, "follows");
+        awaitLane(slow, "Follower");
         press("#fault-slow-disk-" + slow);
         assertThat(awaitResult(1).verdict()).isEqualTo(DrillVerdict.SOUND);
 
         int full = leader();
         press("#fault-full-disk-" + full);
-        awaitLane(full, "not reached");
+        awaitLane(full, "Unreachable");
         press("#fault-sigterm-" + full);
         awaitAllThree();
         assertThat(awaitResult(2).verdict()).isEqualTo(DrillVerdict.SOUND);
@@ -110,7 +110,7 @@ final class LabUiTest {
         awaitText("#drill-course", "start n" + leader);
         press("#fault-pause-" + leader);
 
-        awaitText("#drill-list .table-cell", "By hand");
+        awaitText("#drill-list .table-cell", "Manual");
         assertThat(awaitResult(2).newLeaderMillis()).isPresent();
     }
 
@@ -143,7 +143,7 @@ final class LabUiTest {
         int cut = leader();
         press("#fault-cut-clients-" + cut);
         awaitText("#cluster-headline", "No grant seen for");
-        awaitLane(cut, "leads");
+        awaitLane(cut, "Leader");
         press("#fault-cut-clients-" + cut);
         assertThat(awaitResult(1).firstGrantMillis()).isPresent();
 
@@ -153,7 +153,7 @@ final class LabUiTest {
             assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
             assertThat(result.firstGrantMillis()).isPresent();
         }
-        awaitText("#cluster-headline", "leads; 3 of 5");
+        awaitText("#cluster-headline", "is the leader. 3 of 5");
     }
 
     /**
@@ -161,11 +161,11 @@ final class LabUiTest {
      * console sees it as a follower.
      */
     private void awaitAllThree() {
-        awaitText("#cluster-headline", "leads; 3 of 3");
+        awaitText("#cluster-headline", "is the leader. 3 of 3");
     }
 
     private int leader() {
-        return Character.digit(awaitText("#cluster-headline", " leads;").charAt(1), 10);
+        return Character.digit(awaitText("#cluster-headline", " is the leader.").charAt(1), 10);
     }
 
     /** Waits until this many results are stored, and returns the newest as another console would read it. */
@@ -201,7 +201,7 @@ final class LabUiTest {
     }
 
     private void awaitLane(int slot, String standing) {
-        awaitNode("#cluster-lanes", lanes -> lanes.getAccessibleText().contains("n" + slot + " " + standing));
+        awaitNode("#cluster-lanes", lanes -> lanes.getAccessibleText().contains("n" + slot + ": " + standing));
     }
 
     private String awaitText(String selector, String part) {

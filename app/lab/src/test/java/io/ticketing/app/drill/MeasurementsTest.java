@@ -167,7 +167,7 @@ final class MeasurementsTest {
         assertThat(DrillReportFormatter.ENGLISH.lines(result)).noneMatch(DrillReportFormatter.Line::isBad);
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("not everything could be checked", "5; 395 later operations were not recorded")
-                .doesNotContain("Something was wrong");
+                .doesNotContain("did not behave correctly");
         assertThat(ReportJson.of(List.of(result))).contains("\"sound\" : false", "\"verdict\" : \"unchecked\"");
     }
 
@@ -196,7 +196,7 @@ final class MeasurementsTest {
         List<DrillResult> results = List.of(resultOfAFaultAt(1_000));
 
         assertThat(ReportHtml.of(results, Instant.EPOCH, DrillReportFormatter.ENGLISH))
-                .contains("Nothing was wrong.", "150 ms", "<svg");
+                .contains("No violations.", "150 ms", "<svg");
         assertThat(ReportJson.of(results)).contains("150 ms", "\"sound\" : true", "\"fault\" : \"sigkill\"");
     }
 
@@ -208,7 +208,7 @@ final class MeasurementsTest {
                 .contains(
                         new DrillReportFormatter.Line("runs", "runs", "3"),
                         new DrillReportFormatter.Line("medianoutage", "median outage", "500 ms (400 ms to 900 ms)"),
-                        new DrillReportFormatter.Line("violations", "violations in all", "0"));
+                        new DrillReportFormatter.Line("violations", "total violations", "0"));
         assertThat(ReportHtml.of(runs, Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("500 ms (400 ms to 900 ms)");
         assertThat(ReportJson.of(runs)).contains("\"median\" : 500.0");
@@ -252,7 +252,7 @@ final class MeasurementsTest {
         assertThat(result.firstGrantMillis()).hasValue(300);
         assertThat(result.undoneTenth()).hasValue(14);
         assertThat(DrillReportFormatter.ENGLISH.lines(result))
-                .contains(new DrillReportFormatter.Line("undone", "outage once it was undone", "400 ms"));
+                .contains(new DrillReportFormatter.Line("undone", "outage during recovery", "400 ms"));
         assertThat(ReportJson.of(List.of(result))).contains("\"undoneTenth\" : 14");
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("stroke=\"#1a7f37\"", "undone at the green");

@@ -109,6 +109,18 @@ public final class DrawingBuilder {
         }
     }
 
+    /** Adds a text, cut in the middle if it is wider than {@code room}. Keys and addresses differ at their ends. */
+    public void textCutInMiddle(double x, double y, String original, ThemeColour colour, double room) {
+        String text = drawable.apply(original);
+        int letters = (int) Math.max(1, room / (LETTER_EMS * em));
+        String shown = text.codePointCount(0, text.length()) <= letters
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, (letters - 1) / 2))
+                        + "…"
+                        + text.substring(text.offsetByCodePoints(text.length(), -letters / 2));
+        marks.add(new DrawingElement.Text(x, y, shown, colour, em, text));
+    }
+
     /** Fills a rectangle with diagonal lines. */
     public void hatch(double x, double y, double boxWidth, double boxHeight, ThemeColour colour) {
         double bottom = y + boxHeight;

@@ -31,8 +31,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                                 : Cell.text(row.snapshot().name(lookup)))
                 .shown("WHO", 256, (row, _) -> displayName(row))
                 .cutInMiddle()
-                .styled("who-cell")
-                .withTooltip(this::displayName);
+                .styled("who-cell");
         listed(
                 "owner",
                 (row, _) -> row.isConvoyHolder()
@@ -41,9 +40,10 @@ final class BlockerColumns extends Columns<BlockerRow> {
         field("key", row -> new Cell.OfKey(row.key()))
                 .shown("KEYS", 270, (row, _) -> keys(row))
                 .cutInMiddle()
-                .withTooltip(this::keys);
+                .styled("key-cell");
         field("waiting", row -> new Cell.Whole(row.waiting()))
                 .shown("DIRECT", 76)
+                .essential()
                 .alignedRight();
         blockerColumn("waitingBehind", blocker -> new Cell.Whole(blocker.indirect()))
                 .shown(
@@ -54,7 +54,8 @@ final class BlockerColumns extends Columns<BlockerRow> {
                                 : "")
                 .alignedRight();
         listed("causedMillis", (row, _) -> new Cell.Span(row.causedNanos()))
-                .shown("CAUSED", 124)
+                .shown("CAUSED", 110)
+                .essential()
                 .styled("figure", "caused-cell");
         listed("since", (row, now) -> now.time(row.sinceNanos()))
                 .shown(
@@ -63,16 +64,19 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         (row, _) -> row.kind() == BlockerRow.Kind.UNLISTED
                                 ? ""
                                 : Formats.clockTime(shown.get().wallMillisAt(row.sinceNanos())))
-                .alignedRight();
+                .alignedRight()
+                .optional();
         blockerColumn("growing", blocker -> new Cell.Flag(blocker.isGrowing()))
                 .shown(
                         "TREND",
                         96,
-                        (row, _) -> row.isRoot() && row.blocker().isGrowing() ? texts().text("growing") : "");
+                        (row, _) -> row.isRoot() && row.blocker().isGrowing() ? texts().text("growing") : "")
+                .optional();
         holderColumn(
                         "presence",
                         blocker -> new Cell.Text(blocker.holder().presence().name()))
                 .shown("PRESENCE", 104, (row, _) -> presence("presence.", row))
+                .essential()
                 .withTooltip(row -> presence("presence.hint.", row));
         holderColumn("heldKeys", blocker -> new Cell.Whole(blocker.heldKeys()));
         blockerColumn("turns", blocker -> blocker.convoy()
@@ -81,6 +85,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
         blockerColumn("meanTurnMillis", blocker -> blocker.convoy()
                 .<Cell>map(convoy -> new Cell.Span(convoy.meanTurnNanos()))
                 .orElse(Cell.NOTHING));
+        screenOrder("WHO", "KEYS", "PRESENCE", "DIRECT", "INDIRECT", "TREND", "CAUSED");
     }
 
     private Column<BlockerRow> blockerColumn(String name, Function<Blocker, Cell> value) {
@@ -106,7 +111,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
     private String keys(BlockerRow row) {
         int held = row.blocker().heldKeys();
         return switch (row.kind()) {
-            case HOLDER -> held <= 1 ? lookup.key(row.key()) : texts().text("keys", held, lookup.key(row.key()));
+            case HOLDER -> held <= 1 ? lookup.key(row.key()) : texts().text("keys", lookup.key(row.key()), held - 1);
             case CONVOY -> texts().text("convoy");
             case KEY, VICTIM, UNLISTED -> "";
         };

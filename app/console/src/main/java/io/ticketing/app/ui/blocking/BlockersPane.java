@@ -58,11 +58,11 @@ final class BlockersPane extends BorderPane implements View {
     private final LiveTable<LiveRow<BlockerRow>> table;
     private final EmptyView empty = new EmptyView(MaterialDesignL.LOCK_CLOCK, texts, "empty.none");
     private final ContactPane contact;
-    private final Label client = new Label();
+    private final Label client = Labels.of("", Labels.CUT_IN_MIDDLE);
     private final Button release =
             Buttons.of("blocker-release", "", MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, this::release);
     private final HBox selectionBar;
-    private final Label leftOut = Labels.paragraph("", "muted", "left-out");
+    private final Label leftOut = Labels.paragraph("", "hint", "left-out");
     private boolean mayRelease;
 
     BlockersPane(
@@ -103,11 +103,13 @@ final class BlockersPane extends BorderPane implements View {
 
     private void prepareTable() {
         table.setPlaceholder(empty);
-        table.setAccessibleText(texts.text("title"));
+        table.setAccessibleText(texts.text("part.BLOCKERS"));
         table.setMinHeight(0);
         table.onOpen(row -> open(row.value()));
         table.onInteraction(() -> model.touch(clocks.paceNanos()));
         table.rowState("holder", row -> row.value().isRoot());
+        table.rowState("convoy", row -> row.value().kind() == BlockerRow.Kind.CONVOY);
+        table.rowState("key", row -> row.value().kind() == BlockerRow.Kind.KEY);
         table.decorate("WHO", (cell, row) -> indent(cell, row.value()));
         table.decorate(
                 "TREND",

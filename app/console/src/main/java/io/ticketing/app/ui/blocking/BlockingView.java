@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -71,21 +72,26 @@ public final class BlockingView extends BorderPane implements View {
         getStyleClass().add("blocking-view");
         parts.setMinSize(0, 0);
         setMinSize(0, 0);
-        setTop(new VBox(
-                new Toolbar(
-                        Labels.title(texts.text("title")),
-                        Panes.spacer(),
-                        new EnumToggleBar<>("blocking", one -> texts.text("part." + one), part)),
-                cycles));
+        Toolbar bar = new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                new EnumToggleBar<>("blocking", one -> texts.text("part." + one), part),
+                Panes.spacer(),
+                onlyIn(Part.FIGURES, figures.tools()),
+                onlyIn(Part.GRAPH, graph.tools()));
+        setTop(new VBox(bar, cycles));
         setCenter(parts);
     }
 
     private void add(Part which, Region content, View... ofPart) {
         views.put(which, List.of(ofPart));
         content.setMinSize(0, 0);
-        content.visibleProperty().bind(part.isEqualTo(which));
-        content.managedProperty().bind(content.visibleProperty());
-        parts.getChildren().add(content);
+        parts.getChildren().add(onlyIn(which, content));
+    }
+
+    private Node onlyIn(Part which, Node node) {
+        node.visibleProperty().bind(part.isEqualTo(which));
+        node.managedProperty().bind(node.visibleProperty());
+        return node;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.DrawingPane;
+import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
@@ -32,6 +33,8 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 
 /**
  * Shows the heat map. The pointer or the arrow keys select a cell and show its description. A click or Enter opens the
@@ -47,7 +50,7 @@ final class HeatMapPane extends BorderPane implements View {
     private final ThemeColours colours = new ThemeColours();
     private final DrawingPane canvas = new DrawingPane(colours, this::draw);
     private final ScrollPane scroll = Panes.scrolling(canvas);
-    private final Label reading = Labels.of("", "muted");
+    private final Label reading = Labels.of("", "hint", Labels.CUT_IN_MIDDLE);
     private final RecentInteraction interaction = new RecentInteraction();
     private HeatMap map = InsightSnapshot.NONE.heatMap();
     private Optional<HeatMapRenderer.CellIndex> cursor = Optional.empty();
@@ -67,12 +70,15 @@ final class HeatMapPane extends BorderPane implements View {
         this.routes = routes;
         getStyleClass().add("heat-map");
         reading.setId("heat-reading");
+        // The text changes as the pointer moves. With a fixed preferred width, it never makes the toolbar wrap.
+        Ems.prefWidth(reading, 200);
+        reading.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(reading, Priority.ALWAYS);
         scroll.setFitToHeight(true);
         setMinHeight(0);
         setTop(new Toolbar(
                 Labels.uncut(texts.text("heat"), "strip-title"),
                 reading,
-                Panes.spacer(),
                 new EnumToggleBar<>("heat", one -> texts.text("window", one.seconds() / 60), window),
                 colours.node()));
         setCenter(scroll);

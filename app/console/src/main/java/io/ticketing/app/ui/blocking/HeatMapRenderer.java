@@ -20,7 +20,8 @@ import java.util.OptionalLong;
  */
 record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
     private static final Texts TEXTS = Texts.forPackageOf(HeatMapRenderer.class);
-    private static final double NAME_EMS = 18;
+    private static final double NAME_EMS = 22;
+    private static final double MARGIN_EMS = 1.1;
     private static final double AXIS_EMS = 2;
     private static final double MIN_ROW_EMS = 1.3;
     private static final double MAX_ROW_EMS = 2.4;
@@ -55,10 +56,10 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
 
     private void drawScale(DrawingBuilder builder, double highest) {
         double em = builder.em();
-        builder.text(0.75 * em, em, "0", ThemeColour.MUTED);
+        builder.text(MARGIN_EMS * em, em, "0", ThemeColour.MUTED);
         for (int step = 0; step < SCALE_STEPS; step++) {
             builder.box(
-                    (1.8 + 1.3 * step) * em,
+                    (2.1 + 1.3 * step) * em,
                     0.6 * em,
                     1.2 * em,
                     0.8 * em,
@@ -66,7 +67,7 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
                     opacity(step / (SCALE_STEPS - 1.0)));
         }
         builder.text(
-                (2.1 + 1.3 * SCALE_STEPS) * em,
+                (2.4 + 1.3 * SCALE_STEPS) * em,
                 em,
                 TEXTS.text("heat.scale", Formats.count((long) highest)),
                 ThemeColour.MUTED);
@@ -96,7 +97,12 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
         HeatMap.Row row = map.rows().get(index);
         double top = y(builder, index);
         double height = y(builder, index + 1) - top - 1;
-        builder.text(0.75 * builder.em(), top + height / 2, name(row), ThemeColour.TEXT, x(builder, 0) - builder.em());
+        builder.textCutInMiddle(
+                MARGIN_EMS * builder.em(),
+                top + height / 2,
+                name(row),
+                ThemeColour.TEXT,
+                x(builder, 0) - (MARGIN_EMS + 0.5) * builder.em());
         for (int slot = 0; slot < slots(); slot++) {
             double waiters = row.waiters().values().get(slot);
             double left = x(builder, slot);
@@ -116,14 +122,19 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
         int from = 0;
         for (int slot = 0; slot <= slots(); slot++) {
             if (slot == slots() || !time().values().get(slot).isNaN()) {
-                builder.hatch(
-                        x(builder, from),
-                        y(builder, 0),
-                        x(builder, slot) - x(builder, from),
-                        y(builder, map.rows().size()) - y(builder, 0),
-                        ThemeColour.LINE);
+                drawUnknown(builder, x(builder, from), x(builder, slot) - x(builder, from));
                 from = slot + 1;
             }
+        }
+    }
+
+    private void drawUnknown(DrawingBuilder builder, double left, double width) {
+        double top = y(builder, 0);
+        double height = y(builder, map.rows().size()) - top;
+        builder.hatch(left, top, width, height, ThemeColour.LINE);
+        String label = TEXTS.text("heat.gap");
+        if (builder.widthOf(label) + builder.em() < width) {
+            builder.text(left + (width - builder.widthOf(label)) / 2, top + height / 2, label, ThemeColour.MUTED);
         }
     }
 
@@ -212,7 +223,7 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
 
     private double x(DrawingBuilder builder, int slot) {
         double left = Math.min(NAME_EMS * builder.em(), builder.width() / 2);
-        return Math.floor(left + (builder.width() - left - 0.75 * builder.em()) * slot / slots());
+        return Math.floor(left + (builder.width() - left - MARGIN_EMS * builder.em()) * slot / slots());
     }
 
     private double y(DrawingBuilder builder, int row) {

@@ -16,25 +16,29 @@ import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.drill.DrillsPane;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.EnumToggleBar;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.nodes.NodesPane;
 import io.ticketing.app.ui.nodes.NodesViewModel;
 import io.ticketing.app.words.Texts;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.Tab;
-import javafx.scene.control.TabPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
@@ -42,8 +46,8 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
- * Shows which node leads and what clients experience when the leader fails. It contains a chart of the nodes over time,
- * buttons that inject faults into locally started nodes, and the tabs for nodes and for drills (failover tests).
+ * Shows the connected server or cluster. For a single server, it shows the server's limits and activity. For a cluster,
+ * it shows a chart of the nodes over time, above either the table of nodes or the drills (failover tests).
  */
 public final class ClusterView extends BorderPane implements View {
     /**
@@ -52,8 +56,7 @@ public final class ClusterView extends BorderPane implements View {
      */
     private static final long JUMP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private static final int TABS_EMS = 21;
-    private static final int NODE_ROW_EMS = 3;
+    private static final List<Integer> LOCAL_CLUSTER_SIZES = List.of(3, 5);
 
     private final Texts texts = Texts.forPackageOf(ClusterView.class);
     private final NodesViewModel nodes;
@@ -66,12 +69,22 @@ public final class ClusterView extends BorderPane implements View {
     private final FaultButtons faults = new FaultButtons(this::lab);
     private final LanesPane lanes;
     private final Optional<DrillBanner> banner;
-    private final TabPane tabs = new TabPane();
-    private final List<View> parts = new ArrayList<>();
+    private final ServerPane server = new ServerPane();
+    private final NodesPane nodesPane;
+    private final Optional<DrillsPane> drillsPane;
+    private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.STATUS);
+    private final EnumToggleBar<Part> partChoice =
+            new EnumToggleBar<>("cluster", one -> texts.text("part." + one), part);
+    private final MenuButton startMenu = new MenuButton(texts.text("start.menu"));
     private ClusterTimeline timeline = new ClusterTimeline();
     private ConsoleState state = ConsoleState.EMPTY;
     private long frameNanos;
     private Optional<DrillRecord> newest;
+
+    private enum Part {
+        STATUS,
+        DRILLS
+    }
 
     /**
      * Creates the view.
@@ -91,47 +104,54 @@ public final class ClusterView extends BorderPane implements View {
         this.drills = drills;
         this.now = now;
         this.intents = intents;
-        this.lanes = new LanesPane(nodes, now, stop);
+        this.lanes = new LanesPane(nodes, now);
         this.banner = drills.map(DrillBanner::new);
         this.newest = newestResult();
-        addTab("nodes", new NodesPane(nodes, () -> now.get().nowNanos()));
-        drills.ifPresent(model -> addTab("drill", new DrillsPane(model)));
-        tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
-        tabs.setAccessibleText(texts.text("tabs"));
-        // The tabs' hidden close buttons would otherwise keep an accessible text in the startup language.
-        tabs.skinProperty().addListener((_, _, _) -> tabs.lookupAll(".tab-close-button")
-                .forEach(close -> close.setAccessibleText(null)));
+        this.nodesPane = new NodesPane(nodes, () -> now.get().nowNanos());
+        this.drillsPane = drills.map(DrillsPane::new);
         offerStarts(connect);
-        VBox page = new VBox(nothing, lanes, faults, tabs);
-        tabs.setMinHeight(USE_PREF_SIZE);
-        nothing.setMinHeight(USE_PREF_SIZE);
-        List.of(nothing, lanes, tabs, stop, starts)
-                .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
-        List.of(nothing, tabs).forEach(part -> VBox.setVgrow(part, Priority.ALWAYS));
-        ScrollPane scroll = Panes.scrolling(page);
-        scroll.setFitToHeight(true);
-        setCenter(scroll);
-        banner.ifPresent(this::setTop);
+        VBox head = new VBox(new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                partChoice,
+                Panes.spacer(),
+                lanes.spanChoice(),
+                startMenu,
+                stop));
+        banner.ifPresent(head.getChildren()::add);
+        setTop(head);
+        setCenter(page());
+        Stream.of(partChoice, lanes.spanChoice(), startMenu, stop, starts).forEach(ClusterView::collapseWhileHidden);
+        part.addListener(_ -> tick(now.get().nowNanos()));
         getStyleClass().add("cluster-view");
         Retranslation.onLanguageChange(this, () -> tick(now.get().nowNanos()));
         tick(now.get().nowNanos());
     }
 
-    private <P extends Node & View> void addTab(String id, P part) {
-        Tab tab = new Tab(texts.text("tab." + id), part);
-        tab.setId("tab-" + id);
-        tabs.getTabs().add(tab);
-        parts.add(part);
+    private Node page() {
+        VBox page = new VBox(nothing, server, lanes, faults, nodesPane);
+        drillsPane.ifPresent(page.getChildren()::add);
+        page.getChildren().forEach(ClusterView::collapseWhileHidden);
+        nothing.setMinHeight(USE_PREF_SIZE);
+        Stream.concat(Stream.of(nothing, nodesPane), drillsPane.stream())
+                .forEach(each -> VBox.setVgrow(each, Priority.ALWAYS));
+        ScrollPane scroll = Panes.scrolling(page);
+        scroll.setFitToHeight(true);
+        return scroll;
+    }
+
+    private static void collapseWhileHidden(Node node) {
+        node.managedProperty().bind(node.visibleProperty());
     }
 
     private void offerStarts(Runnable connect) {
-        for (int size : List.of(3, 5)) {
-            starts.getChildren()
-                    .add(Buttons.of(
-                            "lab-start-" + size,
-                            texts.text("start." + size),
-                            () -> intents.accept(new Intent.StartLocalCluster(size))));
+        for (int size : LOCAL_CLUSTER_SIZES) {
+            Runnable start = () -> intents.accept(new Intent.StartLocalCluster(size));
+            starts.getChildren().add(Buttons.of("lab-start-" + size, texts.text("start." + size), start));
+            MenuItem item = new MenuItem(texts.text("start." + size));
+            item.setOnAction(_ -> start.run());
+            startMenu.getItems().add(item);
         }
+        startMenu.setId("lab-start");
         starts.getChildren().getFirst().getStyleClass().add("accent");
         starts.getChildren().add(Buttons.of("cluster-connect", texts.text("connect"), connect));
         starts.setAlignment(Pos.CENTER);
@@ -153,9 +173,7 @@ public final class ClusterView extends BorderPane implements View {
 
     @Override
     public void showPart(String id) {
-        tabs.getTabs().stream()
-                .filter(tab -> tab.getId().equals("tab-" + id))
-                .forEach(tabs.getSelectionModel()::select);
+        part.set(id.equals("drill") && drills.isPresent() ? Part.DRILLS : Part.STATUS);
     }
 
     @Override
@@ -170,7 +188,7 @@ public final class ClusterView extends BorderPane implements View {
         nodes.accept(frame);
         drills.ifPresent(model -> model.accept(state));
         if (isOther) {
-            showPart(lab().isPresent() ? "drill" : "nodes");
+            part.set(lab().isPresent() ? Part.DRILLS : Part.STATUS);
         }
         if (nodes.isCluster()) {
             timeline.accept(frame, nowNanos);
@@ -198,45 +216,66 @@ public final class ClusterView extends BorderPane implements View {
     @Override
     public void tick(long nowNanos) {
         followDrills(nowNanos);
-        LabStatus status = lab().map(Lab::status).orElse(LabStatus.NONE);
         arrange();
-        lanes.show(timeline, status, nowNanos);
-        faults.show(status, state.nodes().leader().map(NodeState::slot).orElse(NodeState.NO_SLOT));
         banner.ifPresent(DrillBanner::refresh);
-        parts.forEach(part -> part.tick(nowNanos));
+        LabStatus status = lab().map(Lab::status).orElse(LabStatus.NONE);
+        if (server.isVisible()) {
+            server.show(state.nodes().all().getFirst(), now.get());
+        }
+        if (lanes.isVisible()) {
+            lanes.show(timeline, status, nowNanos);
+        }
+        if (faults.isVisible()) {
+            faults.show(status, state.nodes().leader().map(NodeState::slot).orElse(NodeState.NO_SLOT));
+        }
+        if (nodesPane.isVisible()) {
+            nodesPane.tick(nowNanos);
+        }
+        // The drills are updated even while they are hidden, because that looks for results of other programs.
+        drillsPane.ifPresent(pane -> pane.tick(nowNanos));
     }
 
     private void arrange() {
         boolean isCluster = nodes.isCluster();
+        boolean isChosen =
+                nodes.isConnected() && !state.isStarting() && state.problem().isEmpty();
+        boolean showsDrills = part.get() == Part.DRILLS || !(isChosen || isCluster);
+        boolean isSingle = isChosen && !isCluster && state.facts().isWelcomed();
+        partChoice.setVisible(drills.isPresent() && (isChosen || isCluster));
+        server.setVisible(isSingle && !showsDrills);
+        startMenu.setVisible(server.isVisible() && drills.isPresent());
         lanes.setVisible(isCluster);
-        nothing.setVisible(!isCluster);
-        tabs.setVisible(isCluster || newest.isPresent());
-        tabs.getTabs().getFirst().setDisable(!isCluster && tabs.isVisible());
-        // The node table is as tall as its rows, and must leave space for the pane that compares a follower's keys with
-        // the leader's.
-        int rows = tabs.getSelectionModel().isSelected(0) ? nodes.lines().size() : 0;
-        tabs.setStyle("-fx-pref-height: " + (TABS_EMS + NODE_ROW_EMS * rows) + "em;");
-        starts.setVisible(drills.isPresent() && !state.isStarting());
-        stop.setVisible(lab().isPresent());
+        lanes.spanChoice().setVisible(isCluster);
+        nodesPane.setVisible(isCluster && !showsDrills);
+        drillsPane.ifPresent(pane -> pane.setVisible(showsDrills && (isCluster || newest.isPresent())));
+        faults.setVisible(showsDrills && lab().isPresent());
         faults.setDisable(drills.filter(DrillViewModel::allowsClicks).isEmpty());
+        stop.setVisible(lab().isPresent());
+        starts.setVisible(drills.isPresent() && !state.isStarting());
+        nothing.setVisible(!isCluster && !server.isVisible());
+        explain(showsDrills);
+    }
+
+    private void explain(boolean showsDrills) {
         if (state.problem().isPresent()) {
             nothing.showMessage(
                     texts.text("failed"), Texts.localized(state.problem().get()));
         } else if (state.isStarting()) {
             nothing.showMessage("empty.starting");
+        } else if (nodes.isConnected()) {
+            nothing.showMessage(showsDrills ? "empty.drills" : "empty.unseen");
         } else {
-            nothing.showMessage(nodes.isConnected() ? "empty.single" : "empty.none");
-        }
-        if (!isCluster && tabs.isVisible()) {
-            showPart("drill");
+            nothing.showMessage("empty.none");
         }
     }
 
     @Override
     public List<Exportable> exports(Supplier<ClockMapping> moment) {
-        return Stream.concat(
-                        Stream.of(new Exportable.Chart("cluster-lanes", lanes::drawing)),
-                        parts.stream().flatMap(part -> part.exports(moment).stream()))
+        return Stream.of(
+                        List.<Exportable>of(new Exportable.Chart("cluster-lanes", lanes::drawing)),
+                        nodesPane.exports(moment),
+                        drillsPane.map(pane -> pane.exports(moment)).orElse(List.of()))
+                .flatMap(List::stream)
                 .toList();
     }
 }

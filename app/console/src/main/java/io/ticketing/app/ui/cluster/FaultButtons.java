@@ -6,6 +6,7 @@ import io.ticketing.app.drill.Lab;
 import io.ticketing.app.drill.LabStatus;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
@@ -38,25 +39,28 @@ final class FaultButtons extends VBox {
     private final Texts texts = Texts.forPackageOf(FaultButtons.class);
     private final List<FaultButton> buttons = new ArrayList<>();
     private final Supplier<Optional<Lab>> lab;
+    private final Label hint = Labels.of("", "hint");
+    private final Node title = Panes.row(8, Labels.title(texts.text("faults")), hint);
     private final Label problem = Labels.note("lab-problem", "problem");
 
     private record FaultButton(Fault fault, int slot, ToggleButton button) {}
 
     FaultButtons(Supplier<Optional<Lab>> lab) {
-        super(3);
+        super(4);
         this.lab = lab;
-        getStyleClass().addAll("toolbar", "fault-buttons");
-        managedProperty().bind(visibleProperty());
+        getStyleClass().add("fault-buttons");
+        getChildren().add(title);
     }
 
     void show(LabStatus status, int leaderSlot) {
         int nodes = status.faults().size();
-        setVisible(nodes > 0);
         if (buttons.size() != nodes * OFFERED.size()) {
             buttons.clear();
-            getChildren().setAll(IntStream.range(0, nodes).mapToObj(this::row).toList());
+            getChildren().setAll(title);
+            getChildren().addAll(IntStream.range(0, nodes).mapToObj(this::row).toList());
             getChildren().add(problem);
         }
+        hint.setText(texts.text(status.isMeasuring() ? "measuring" : "faults.hint"));
         problem.setText(status.problem().map(Texts::localized).orElse(""));
         for (FaultButton each : buttons) {
             Set<Fault> faults = status.faults().get(each.slot);
@@ -69,7 +73,7 @@ final class FaultButtons extends VBox {
     }
 
     private Node row(int slot) {
-        FlowPane row = new FlowPane(4, 3, Labels.uncut(NodeState.nameOf(slot), "strip-title"));
+        FlowPane row = new FlowPane(4, 4, Labels.uncut(NodeState.nameOf(slot), "strip-title"));
         for (Fault fault : OFFERED) {
             ToggleButton button = new ToggleButton(DrillReportFormatter.LOCALIZED.action(fault));
             button.setId("fault-" + fault.label() + "-" + slot);

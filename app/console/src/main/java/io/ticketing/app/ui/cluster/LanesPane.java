@@ -2,17 +2,16 @@ package io.ticketing.app.ui.cluster;
 
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.drill.LabStatus;
 import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.Inputs;
-import io.ticketing.app.ui.kit.ItemLists;
-import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
-import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.Toolbar;
+import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.ui.nodes.NodesViewModel;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -25,7 +24,6 @@ import java.util.stream.Collectors;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
-import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
 /** Shows the chart of the cluster over time, below a headline that summarizes the cluster's status. */
@@ -36,42 +34,38 @@ final class LanesPane extends VBox {
     private final Texts texts = Texts.forPackageOf(LanesPane.class);
     private final NodesViewModel nodes;
     private final Supplier<ClockMapping> now;
-    private final Label headline = Labels.note("cluster-headline");
-    private final Label measuring = Labels.uncut(texts.text("measuring"), "muted");
+    private final StatusLine headline = new StatusLine("cluster-headline");
     private final ComboBox<Duration> span =
             Inputs.list("cluster-span", SPANS, SPANS.getFirst(), each -> texts.text("span." + each.toSeconds()));
-    private final DrawingPane chart = new DrawingPane(this::draw);
+    private final ThemeColours colours = new ThemeColours();
+    private final DrawingPane chart = new DrawingPane(colours, this::draw);
     private ClusterTimeline timeline = new ClusterTimeline();
     private LabStatus lab = LabStatus.NONE;
+    private Object drawn = List.of();
+    private long shownNanos;
 
-    /**
-     * Creates the pane.
-     *
-     * @param tool a control to put at the end of the toolbar
-     */
-    LanesPane(NodesViewModel nodes, Supplier<ClockMapping> now, Node tool) {
+    LanesPane(NodesViewModel nodes, Supplier<ClockMapping> now) {
         this.nodes = nodes;
         this.now = now;
         span.setAccessibleText(texts.text("span"));
+        span.valueProperty().addListener(_ -> drawn = List.of());
         span.setMinWidth(USE_PREF_SIZE);
-        measuring.managedProperty().bind(measuring.visibleProperty());
         chart.setId("cluster-lanes");
         chart.setMinHeight(USE_PREF_SIZE);
         chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
-        getChildren().addAll(new Toolbar(headline, Panes.spacer(), measuring, span, tool), chart);
+        getStyleClass().add("lanes-pane");
+        getChildren().addAll(headline, chart, colours.node());
+    }
+
+    /** Returns the control that chooses the time range, for the view's toolbar. */
+    Node spanChoice() {
+        return span;
     }
 
     void show(ClusterTimeline shown, LabStatus status, long nowNanos) {
         timeline = shown;
         lab = status;
-        Optional<Downtime> ongoing = timeline.ongoing(nowNanos);
-        headline.setText(ongoing.map(outage -> explained(
-                        texts.text("ongoing." + outage.kind(), Formats.seconds(nowNanos - outage.fromNanos()))))
-                .orElseGet(() -> normalHeadline(nowNanos)));
-        ItemLists.update(
-                headline.getStyleClass(),
-                List.of("label", "cluster-headline", ongoing.isPresent() ? "problem" : "plain"));
-        measuring.setVisible(lab.isMeasuring());
+        showHeadline(nowNanos);
         chart.setStyle(String.format(Locale.ROOT, "-fx-pref-height: %.2fem;", heightEms()));
         chart.setAccessibleText(timeline.nodes().all().stream()
                 .map(node -> texts.text(
@@ -79,7 +73,31 @@ final class LanesPane extends VBox {
                         node.name(),
                         texts.text("standing." + timeline.lane(node).currentCondition())))
                 .collect(Collectors.joining(", ")));
-        chart.draw();
+        // While time passes, the chart is redrawn in steps. In a paused replay, it follows every change of the nodes.
+        List<?> next = List.of(
+                nowNanos / LanesRenderer.stepNanos(span.getValue()),
+                nowNanos == shownNanos ? timeline.nodes() : Nodes.NONE,
+                chart.getAccessibleText(),
+                colours.of(ThemeColour.SURFACE));
+        shownNanos = nowNanos;
+        if (!next.equals(drawn)) {
+            drawn = next;
+            chart.draw();
+        }
+    }
+
+    private void showHeadline(long nowNanos) {
+        Optional<Downtime> ongoing = timeline.ongoing(nowNanos);
+        if (ongoing.isPresent()) {
+            String length = Formats.seconds(nowNanos - ongoing.get().fromNanos());
+            headline.show(
+                    StatusLine.Health.ALARM,
+                    explained(texts.text("ongoing." + ongoing.get().kind(), length)));
+        } else {
+            boolean isComplete = timeline.nodes().leader().isPresent()
+                    && timeline.nodes().all().stream().allMatch(NodeState::isLive);
+            headline.show(isComplete ? StatusLine.Health.GOOD : StatusLine.Health.WARNING, normalHeadline(nowNanos));
+        }
     }
 
     private String explained(String outage) {
@@ -91,12 +109,12 @@ final class LanesPane extends VBox {
 
     private String normalHeadline(long nowNanos) {
         List<NodeState> all = timeline.nodes().all();
-        long heard = all.stream().filter(NodeState::isLive).count();
+        long reachable = all.stream().filter(NodeState::isLive).count();
         String leader = timeline.nodes()
                 .leader()
-                .map(node -> texts.text("calm", node.name(), heard, all.size()))
+                .map(node -> texts.text("calm", node.name(), reachable, all.size()))
                 .or(() -> timeline.nodes().missingLeader().map(missing -> Texts.localized(missing.problem())))
-                .orElseGet(() -> texts.text("calm.leaderless", heard, all.size()));
+                .orElseGet(() -> texts.text("calm.leaderless", reachable, all.size()));
         List<Downtime> outages = timeline.outages(nowNanos);
         return outages.isEmpty()
                 ? leader

@@ -9,7 +9,6 @@ import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.nodes.NodeRow;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import io.ticketing.observer.proto.NodeFigures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,8 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Draws a cluster over time. From top to bottom it shows markers for faults, leader changes and restarts, a lane
- * (horizontal band) for each node, the grants, the test clients of a locally started cluster, and the time axis. Each
- * instance draws once.
+ * (horizontal band) for each node, the grants, the test clients of a locally started cluster, the time axis and a
+ * legend. Each instance draws once.
  */
 final class LanesRenderer {
     /** The following sizes are in ems. */
@@ -32,8 +31,10 @@ final class LanesRenderer {
     private static final double GRANTS = 4.2;
     private static final double CLIENT = 0.65;
     private static final double AXIS = 1.8;
-    private static final double FACTS = 26;
+    private static final double LEGEND = 1.8;
+    private static final double FACTS = 19;
 
+    private static final double OUTAGE_OPACITY = 0.14;
     private static final int BARS = 150;
     private static final int AXIS_STEPS = 6;
 
@@ -57,12 +58,17 @@ final class LanesRenderer {
         this.em = builder.em();
         this.left = Math.min(FACTS * em, builder.width() * 0.5);
         this.right = Math.max(left, builder.width() - em);
-        this.bottom = builder.height() - AXIS * em;
+        this.bottom = builder.height() - (AXIS + LEGEND) * em;
     }
 
     /** Returns the required height in ems. */
     static double height(int nodes, int clients) {
-        return MARKS + nodes * LANE + GRANTS + clients * CLIENT + AXIS;
+        return MARKS + nodes * LANE + GRANTS + clients * CLIENT + AXIS + LEGEND;
+    }
+
+    /** Returns how much time must pass before a redraw is worthwhile: one bar of grants, but at most a second. */
+    static long stepNanos(Duration span) {
+        return Math.min(span.toNanos() / BARS, TimeUnit.SECONDS.toNanos(1));
     }
 
     void draw(List<NodeRow> rows, List<List<ClientSpans.Span>> clients) {
@@ -77,6 +83,24 @@ final class LanesRenderer {
         grants(y);
         clients(clients, y + GRANTS * em);
         outages(y + 0.7 * em);
+        legend();
+    }
+
+    private void legend() {
+        double y = builder.height() - LEGEND * em / 2;
+        double x = left;
+        for (NodeCondition condition : NodeCondition.values()) {
+            fill(condition, x, y - 0.4 * em, 1.4 * em, 0.8 * em);
+            x = legendText(x, y, texts.text("standing." + condition));
+        }
+        builder.box(x, y - 0.4 * em, 1.4 * em, 0.8 * em, ThemeColour.ALARM, OUTAGE_OPACITY);
+        var _ = legendText(x, y, texts.text("legend.outage"));
+    }
+
+    /** Writes the text beside the sample that starts at {@code x}, and returns where the next sample starts. */
+    private double legendText(double x, double y, String text) {
+        builder.text(x + 1.8 * em, y, text, ThemeColour.MUTED);
+        return x + 2.4 * em + builder.widthOf(text);
     }
 
     private double x(long nanos) {
@@ -97,34 +121,27 @@ final class LanesRenderer {
     }
 
     private void caption(double y, String title, ThemeColour colour, String detail) {
-        builder.text(0.7 * em, y + 0.85 * em, title, colour, left - em);
-        builder.text(0.7 * em, y + 2.05 * em, detail, ThemeColour.MUTED, left - em);
+        builder.text(em, y + 0.85 * em, title, colour, left - em);
+        builder.text(em, y + 2.05 * em, detail, ThemeColour.MUTED, left - em);
     }
 
     private void facts(NodeRow row, double y) {
         NodeState node = row.node();
-        NodeFigures figures = node.facts().figures();
-        String standing = texts.text("standing." + timeline.lane(node).currentCondition());
+        String title = texts.text(
+                "lane",
+                node.name(),
+                texts.text("standing." + timeline.lane(node).currentCondition()));
         String term = Formats.unsigned(node.term());
         if (!node.hasStatistics()) {
-            caption(y, node.name(), ThemeColour.MUTED, standing);
+            caption(y, title, ThemeColour.MUTED, "");
         } else if (node.isLive()) {
-            caption(
-                    y,
-                    texts.text("facts.title", node.name(), standing, term),
-                    row.leads() ? ThemeColour.HELD : ThemeColour.TEXT,
-                    texts.text(
-                            "facts.live", figures.getCommitIndex(), row.behind().orElse(0), figures.getConnections()));
+            caption(y, title, row.leads() ? ThemeColour.HELD : ThemeColour.TEXT, texts.text("facts.live", term));
         } else {
             long heardMillis = now.nowWallMillis()
                     - TimeUnit.NANOSECONDS.toMillis(
                             now.nowNanos() - node.facts().statisticsNanos());
             String heard = Formats.clockTime(heardMillis);
-            caption(
-                    y,
-                    texts.text("facts.silent", node.name(), standing, heard),
-                    ThemeColour.MUTED,
-                    texts.text("facts.last", term, figures.getCommitIndex()));
+            caption(y, title, ThemeColour.MUTED, texts.text("facts.last", heard));
         }
     }
 
@@ -139,7 +156,7 @@ final class LanesRenderer {
         });
     }
 
-    private void stretch(NodeCondition standing, double x, double y, double width, double height) {
+    private void fill(NodeCondition standing, double x, double y, double width, double height) {
         switch (standing) {
             case LEADS -> builder.box(x, y, width, height, ThemeColour.HELD);
             case FOLLOWS -> builder.box(x, y, width, height, ThemeColour.TRACK);
@@ -147,6 +164,10 @@ final class LanesRenderer {
             case AWAY -> builder.hatch(x, y, width, height, ThemeColour.ALARM);
             case UNSEEN -> builder.outline(x, y, width, height, ThemeColour.MUTED, true);
         }
+    }
+
+    private void stretch(NodeCondition standing, double x, double y, double width, double height) {
+        fill(standing, x, y, width, height);
         String word = texts.text("standing." + standing);
         if (builder.widthOf(word) + em < width) {
             if (standing == NodeCondition.AWAY) {
@@ -224,7 +245,13 @@ final class LanesRenderer {
             double width = builder.widthOf(outage.length()) + em;
             double end = Math.min((from + to + width) / 2, right);
             if (to > left) {
-                builder.box(from, MARKS * em, Math.max(2, to - from), bottom - MARKS * em, ThemeColour.ALARM, 0.14);
+                builder.box(
+                        from,
+                        MARKS * em,
+                        Math.max(2, to - from),
+                        bottom - MARKS * em,
+                        ThemeColour.ALARM,
+                        OUTAGE_OPACITY);
             }
             if (to > left && end <= free) {
                 builder.box(end - width, labelY - 0.65 * em, width, 1.3 * em, ThemeColour.ALARM);

@@ -7,6 +7,7 @@ import io.ticketing.app.insight.client.SubjectNames;
 import io.ticketing.app.insight.contention.ContentionStatistics;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.names.NameLookup;
+import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;
 import java.util.Comparator;
@@ -23,57 +24,61 @@ final class ContentionColumns extends Columns<ContentionStatistics> {
      */
     ContentionColumns(NameLookup lookup, Supplier<TimeWindow> window) {
         ContentionFormatter formatter = new ContentionFormatter(texts());
-        shown("SUBJECT", 190, (row, _) -> SubjectNames.name(row.subject(), lookup))
-                .styled("subject-cell")
-                .withTooltip(row -> SubjectNames.name(row.subject(), lookup));
+        shown("SUBJECT", 240, (row, _) -> SubjectNames.name(row.subject(), lookup))
+                .styled("subject-cell", "key-cell")
+                .cutInMiddle();
         field("key", row -> row.subject() instanceof Subject.OfKey key ? new Cell.OfKey(key.key()) : Cell.NOTHING);
         field("owner", row -> owner(row.subject()));
         field("connection", row -> connection(row.subject()));
         field("address", row -> address(row.subject()));
         field("seconds", row -> new Cell.Fraction(row.seconds()));
-        count("waiting", "WAITING", 66, ContentionStatistics::waiting);
+        count("waiting", "WAITING", 66, ContentionStatistics::waiting).essential();
         field("longestWaitMillis", ContentionColumns::longestWait)
                 .shown("LONGEST", 84)
                 .alignedRight();
         field("waits", row -> new Cell.Whole(row.waits()));
-        percentile("waitP50Millis", "WAIT_P50", ContentionStatistics::waits, ContentionStatistics::waitP50);
+        percentile("waitP50Millis", "WAIT_P50", ContentionStatistics::waits, ContentionStatistics::waitP50)
+                .optional();
         percentile("waitP99Millis", "WAIT_P99", ContentionStatistics::waits, ContentionStatistics::waitP99);
         field("holds", row -> new Cell.Whole(row.holds()));
-        percentile("holdP50Millis", "HOLD_P50", ContentionStatistics::holds, ContentionStatistics::holdP50);
+        percentile("holdP50Millis", "HOLD_P50", ContentionStatistics::holds, ContentionStatistics::holdP50)
+                .optional();
         percentile("holdP99Millis", "HOLD_P99", ContentionStatistics::holds, ContentionStatistics::holdP99);
         rate("timeOuts", "TIME_OUTS", 70, ContentionStatistics::timeouts);
         rate("busy", "BUSY", 70, ContentionStatistics::busy);
         count("expiries", "EXPIRIES", 74, ContentionStatistics::expiries);
-        rate("handOvers", "HAND_OVERS", 84, ContentionStatistics::handovers);
+        rate("handOvers", "HAND_OVERS", 84, ContentionStatistics::handovers).optional();
         field("mostWaitingBySlot", ContentionColumns::trend)
                 .shown("TREND", 84)
                 .styled("trend-cell")
                 .withTooltip(row -> formatter.trend(row.trend(), window.get()))
                 .sorted(Comparator.comparingInt(row -> row.trend().stream().reduce(0, Integer::sum)));
         field("name", row -> new Cell.Text(SubjectNames.name(row.subject(), lookup)));
-        screenOrder("SUBJECT", "TREND");
+        screenOrder("SUBJECT", "WAITING", "TREND");
     }
 
-    private void count(String name, String id, double width, ToLongFunction<ContentionStatistics> count) {
-        field(name, row -> new Cell.Whole(count.applyAsLong(row)))
+    private Column<ContentionStatistics> count(
+            String name, String id, double width, ToLongFunction<ContentionStatistics> count) {
+        return field(name, row -> new Cell.Whole(count.applyAsLong(row)))
                 .shown(id, width, (row, _) -> ContentionFormatter.count(count.applyAsLong(row)))
                 .alignedRight();
     }
 
     /** Adds a column that is exported as a count and displayed as a rate per second. */
-    private void rate(String name, String id, double width, ToLongFunction<ContentionStatistics> count) {
-        field(name, row -> new Cell.Whole(count.applyAsLong(row)))
+    private Column<ContentionStatistics> rate(
+            String name, String id, double width, ToLongFunction<ContentionStatistics> count) {
+        return field(name, row -> new Cell.Whole(count.applyAsLong(row)))
                 .shown(id, width, (row, _) -> ContentionFormatter.rate(row, count.applyAsLong(row)))
                 .alignedRight();
     }
 
-    private void percentile(
+    private Column<ContentionStatistics> percentile(
             String name,
             String id,
             ToLongFunction<ContentionStatistics> samples,
             ToLongFunction<ContentionStatistics> nanos) {
         Predicate<ContentionStatistics> isKnown = row -> samples.applyAsLong(row) > 0;
-        field(name, row -> isKnown.test(row) ? new Cell.Fraction(nanos.applyAsLong(row) / 1e6) : Cell.NOTHING)
+        return field(name, row -> isKnown.test(row) ? new Cell.Fraction(nanos.applyAsLong(row) / 1e6) : Cell.NOTHING)
                 .shown(id, 78, (row, _) -> isKnown.test(row) ? Formats.duration(nanos.applyAsLong(row)) : "")
                 .alignedRight();
     }

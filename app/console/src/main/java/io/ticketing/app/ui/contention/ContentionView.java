@@ -12,19 +12,21 @@ import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.EmptyReason;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.EnumToggleBar;
+import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.ThemeColours;
-import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
@@ -36,7 +38,7 @@ public final class ContentionView extends BorderPane implements View {
     private final ContentionViewModel model;
     private final LiveTable<LiveRow<ContentionStatistics>> table;
     private final ThemeColours colours = new ThemeColours();
-    private final Label leftOut = Labels.of("", "warning-text");
+    private final Label leftOut = Labels.paragraph("", "warning-text");
     private final EmptyView empty;
     private final WindowClocks clocks;
     private final Runnable connect;
@@ -58,7 +60,7 @@ public final class ContentionView extends BorderPane implements View {
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
         prepareTable(open);
-        setTop(bar());
+        setBottom(Panes.column("footnote", 2, leftOut, Labels.paragraph(texts.text("legend"), "hint"), colours.node()));
         setCenter(table);
         explain(EmptyReason.NONE);
     }
@@ -74,21 +76,15 @@ public final class ContentionView extends BorderPane implements View {
                 sparkline.show(row.value().trend());
             };
         });
-        table.getColumns().forEach(column -> {
-            Label heading = new Label(column.getText());
-            heading.setTooltip(new Tooltip(texts.text("hint." + column.getId())));
-            column.setText("");
-            column.setGraphic(heading);
-        });
     }
 
-    private Toolbar bar() {
-        Label title = Labels.uncut(texts.text("title"), "strip-title");
-        return new Toolbar(title, groupings(), windows(), leftOut, colours.node());
-    }
-
-    private EnumToggleBar<Grouping> groupings() {
-        return new EnumToggleBar<>("contention", by -> texts.text("by." + by), model.groupingProperty());
+    /** Creates the controls for the grouping and the time window, which belong in the toolbar of the enclosing view. */
+    public Node tools() {
+        ComboBox<Grouping> grouping = Inputs.list(
+                "contention-grouping", List.of(Grouping.values()), Grouping.KEY, by -> texts.text("by." + by));
+        grouping.setAccessibleText(texts.text("grouping"));
+        grouping.valueProperty().bindBidirectional(model.groupingProperty());
+        return Panes.row(8, grouping, windows());
     }
 
     private EnumToggleBar<TimeWindow> windows() {

@@ -4,6 +4,7 @@ import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Texts;
+import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -21,14 +22,14 @@ public final class DrillBanner extends HBox {
     private final Button stop;
 
     public DrillBanner(DrillViewModel model) {
-        super(10);
+        super(8);
         this.model = model;
         this.confirm = Buttons.of("drill-sign", "", model::confirmStep);
         this.stop = Buttons.of("drill-stop", texts.text("stop"), model::stop);
-        getStyleClass().addAll("toolbar", "drill-banner");
+        getStyleClass().add("drill-banner");
         setAlignment(Pos.CENTER_LEFT);
         getChildren().addAll(statusLabel, Panes.spacer(), confirm, stop);
-        managedProperty().bind(visibleProperty());
+        List.of(this, confirm, stop).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
     }
 
     public void refresh() {

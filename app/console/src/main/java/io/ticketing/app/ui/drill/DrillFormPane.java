@@ -49,10 +49,11 @@ final class DrillFormPane extends VBox {
     private final Label sentence = Labels.wrapped("");
 
     DrillFormPane(DrillViewModel model, Texts texts) {
-        super(6);
+        super(4);
         this.model = model;
         this.texts = texts;
         this.start = Buttons.of("drill-start", texts.text("start"), this::start);
+        start.getStyleClass().add("accent");
         name.setId("drill-name");
         this.naming = named("name", name);
         naming.managedProperty().bind(naming.visibleProperty());
@@ -64,8 +65,8 @@ final class DrillFormPane extends VBox {
                 DrillForm.DEFAULT.fault(),
                 DrillReportFormatter.LOCALIZED::action);
         FlowPane fields = new FlowPane(
-                14,
-                6,
+                16,
+                8,
                 named("fault", fault),
                 named("workers", workers),
                 named("keys", keys),
@@ -75,6 +76,7 @@ final class DrillFormPane extends VBox {
         sentence.setId("drill-sentence");
         sentence.setMinHeight(Region.USE_PREF_SIZE);
         getChildren().addAll(fields, sentence);
+        managedProperty().bind(visibleProperty());
         check(workers, form -> form.workerCount(), "problem.workers");
         check(keys, form -> form.keyCount(), "problem.keys");
         check(seconds, form -> form.afterSeconds(), "problem.seconds");
@@ -104,7 +106,7 @@ final class DrillFormPane extends VBox {
     }
 
     private Node named(String title, Control field) {
-        return Panes.row(6, Labels.forControl(texts.text(title), field, "muted"), field);
+        return Panes.row(8, Labels.forControl(texts.text(title), field, "muted"), field);
     }
 
     private void check(TextField field, Function<DrillForm, OptionalInt> value, String problem) {
@@ -136,6 +138,7 @@ final class DrillFormPane extends VBox {
             fault.getItems().setAll(model.faults());
             fault.setValue(model.faults().getFirst());
         }
+        setVisible(model.isCluster());
         naming.setVisible(
                 target.filter(there -> there.safeguards().production()).isPresent());
         setDisable(model.running().isPresent());

@@ -130,6 +130,10 @@ public final class DrillViewModel {
         return pendingStep;
     }
 
+    boolean isCluster() {
+        return state.nodes().isCluster();
+    }
+
     Optional<Target> target() {
         return state.target();
     }

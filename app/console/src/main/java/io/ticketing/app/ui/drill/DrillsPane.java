@@ -50,14 +50,17 @@ public final class DrillsPane extends BorderPane implements View {
             }
         });
         HBox results = new HBox(list, result);
-        Ems.prefWidth(list, 700);
-        Ems.prefWidth(result, 440);
+        Ems.prefWidth(list, 560);
+        Ems.prefWidth(result, 480);
         HBox.setHgrow(result, Priority.ALWAYS);
         results.visibleProperty().bind(result.visibleProperty());
         EmptyView nothing = new EmptyView(MaterialDesignP.PULSE, texts, "empty");
         nothing.visibleProperty().bind(result.visibleProperty().not());
         setTop(form);
-        setCenter(new StackPane(nothing, results));
+        HBox.setHgrow(list, Priority.ALWAYS);
+        StackPane below = new StackPane(nothing, results);
+        below.getStyleClass().add("drill-results");
+        setCenter(below);
     }
 
     private boolean isAlarming(DrillRecord kept) {

@@ -23,7 +23,7 @@ public record InjectedFaults(boolean isDrillRunning, List<Set<Fault>> bySlot) {
         return isDrillRunning || bySlot.stream().anyMatch(faults -> !faults.isEmpty());
     }
 
-    /** Returns the button label and the node of each fault, such as "Cut from clients (n0)". */
+    /** Returns the button label and the node of each fault, such as "Isolate from clients (n0)". */
     public List<String> named() {
         return IntStream.range(0, bySlot.size())
                 .boxed()

@@ -16,17 +16,24 @@ final class ResultColumns extends Columns<DrillRecord> {
 
     ResultColumns() {
         DrillReportFormatter words = DrillReportFormatter.LOCALIZED;
-        field("time", kept -> new Cell.Time(kept.wallMillis())).shown("DATE", 140, (kept, _) -> date(kept));
+        field("time", kept -> new Cell.Time(kept.wallMillis())).shown("DATE", 130, (kept, _) -> date(kept));
         field("fault", kept -> new Cell.Text(kept.result().injection().fault().label()))
-                .shown("FAULT", 126, (kept, _) -> fault(kept));
-        field("cluster", kept -> new Cell.Text(kept.setup().cluster())).shown("CLUSTER", 108);
-        field("release", kept -> new Cell.Text(kept.release())).shown("RELEASE", 106);
+                .shown("FAULT", 126, (kept, _) -> fault(kept))
+                .essential();
+        field("cluster", kept -> new Cell.Text(kept.setup().cluster()))
+                .shown("CLUSTER", 140)
+                .cutInMiddle();
+        field("release", kept -> new Cell.Text(kept.release()))
+                .shown("RELEASE", 80)
+                .optional();
         field("outageMillis", kept -> new Cell.Fraction(kept.result().outageMillis()))
-                .shown("GAP", 108, (kept, _) -> words.millis(kept.result().outageMillis()))
-                .alignedRight();
+                .shown("GAP", 96, (kept, _) -> words.millis(kept.result().outageMillis()))
+                .alignedRight()
+                .essential();
         field("firstGrantMillis", kept -> Cell.whole(kept.result().firstGrantMillis()))
                 .shown("GRANT", 100, (kept, _) -> words.millis(kept.result().firstGrantMillis()))
-                .alignedRight();
+                .alignedRight()
+                .optional();
     }
 
     private static String date(DrillRecord kept) {

@@ -33,7 +33,7 @@ public final class DivergenceBanner extends HBox {
      * @param acknowledge runs when the user acknowledges the warning
      */
     public DivergenceBanner(Runnable look, Runnable acknowledge) {
-        super(10);
+        super(8);
         setId("divergence-banner");
         getStyleClass().add("alarm-banner");
         setAlignment(Pos.CENTER_LEFT);

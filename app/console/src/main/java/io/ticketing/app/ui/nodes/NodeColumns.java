@@ -18,18 +18,25 @@ final class NodeColumns extends Columns<NodeRow> {
     NodeColumns() {
         NodeFormatter formatter = new NodeFormatter(texts());
         twoLines(
-                "NODE",
-                118,
-                (row, _) -> NodeCellText.of(
-                        row.node().name(), row.node().endpoint().client().toString()));
-        statisticsColumn("ROLE", 104, (row, _) -> formatter.role(row));
+                        "NODE",
+                        170,
+                        (row, _) -> NodeCellText.of(
+                                row.node().name(),
+                                row.node().endpoint().client().toString()))
+                .cutInMiddle()
+                .essential();
+        statisticsColumn("ROLE", 104, (row, _) -> formatter.role(row)).essential();
         statisticsColumn("LEADER", 104, formatter::leader);
         statisticsColumn("INDEX", 110, (row, _) -> formatter.index(row));
         statisticsColumn("LAG", 154, (row, _) -> formatter.lag(row));
-        statisticsColumn("LOAD", 112, (row, _) -> formatter.load(row.node()));
-        statisticsColumn("NETWORK", 104, (row, _) -> formatter.network(row.node()));
-        twoLines("LINK", 108, (row, now) -> formatter.link(row.node(), now));
+        statisticsColumn("LOAD", 112, (row, _) -> formatter.load(row.node())).optional();
+        statisticsColumn("NETWORK", 104, (row, _) -> formatter.network(row.node()))
+                .optional();
+        twoLines("LINK", 150, (row, now) -> formatter.link(row.node(), now))
+                .cutAtEnd()
+                .essential();
 
+        screenOrder("NODE", "ROLE", "LINK", "LAG", "INDEX", "LEADER");
         field("node", row -> new Cell.Text(row.node().name()));
         field("client", row -> new Cell.Text(row.node().endpoint().client().toString()));
         field("observer", row -> new Cell.Text(row.node().id().toString()));

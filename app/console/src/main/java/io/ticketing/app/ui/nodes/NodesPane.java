@@ -17,18 +17,19 @@ public final class NodesPane extends BorderPane implements View {
     private final NodesViewModel model;
     private final NodeColumns columns = new NodeColumns();
     private final NodesTable table;
-    private final LeaderChangesList changes;
+    private final LeaderChangesPane changes;
     private final ReplicaPane replica;
 
     public NodesPane(NodesViewModel model, LongSupplier nanoTime) {
         Texts texts = Texts.forPackageOf(NodesPane.class);
         this.model = model;
         this.table = new NodesTable(model, columns, nanoTime);
-        this.changes = new LeaderChangesList(model, texts);
+        this.changes = new LeaderChangesPane(model);
         this.replica = new ReplicaPane(model);
         table.setAccessibleText(texts.text("title"));
         SplitPane below = new SplitPane(changes, replica);
-        below.setDividerPositions(0.42);
+        below.setDividerPositions(0.46);
+        below.getStyleClass().add("node-details");
         setTop(table);
         setCenter(below);
     }

@@ -1,11 +1,13 @@
 package io.ticketing.app.ui.nodes;
 
+import io.ticketing.app.table.Column;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.protocol.HostPort;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -27,7 +29,7 @@ final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
     NodesTable(NodesViewModel model, NodeColumns columns, LongSupplier nanoTime) {
         super("nodes-table", columns, model.lines(), LiveRow::value, nanoTime);
         this.model = model;
-        columns.onScreen().forEach(column -> draw(column.id(), cell -> twoLines(cell, columns, column.id())));
+        columns.onScreen().forEach(column -> draw(column.id(), cell -> twoLines(cell, columns, column)));
         rowState("stale", line -> !line.value().node().isLive());
         rowState("differs", line -> line.value().differs());
         fixedCellSizeProperty().addListener(_ -> fitToLines());
@@ -36,17 +38,23 @@ final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
     }
 
     private static LiveCell.Renderer<LiveRow<NodeRow>> twoLines(
-            LiveCell<LiveRow<NodeRow>> cell, NodeColumns columns, String id) {
+            LiveCell<LiveRow<NodeRow>> cell, NodeColumns columns, Column<NodeRow> column) {
         Label top = Labels.of("", "node-top");
         Label bottom = Labels.of("", "node-bottom");
+        switch (column.overrun()) {
+            case NEVER_CUT -> {}
+            case CUT_IN_MIDDLE ->
+                List.of(top, bottom).forEach(label -> label.getStyleClass().add(Labels.CUT_IN_MIDDLE));
+            case CUT_AT_END -> bottom.getStyleClass().add(Labels.CUT_AT_END);
+        }
         VBox box = new VBox(top, bottom);
         box.setAlignment(Pos.CENTER_LEFT);
         Map<NodeCellText.Mark, Node> icons = Map.of(
-                NodeCellText.Mark.GOOD, Icons.of(MaterialDesignC.CHECK_CIRCLE, "node-mark", "mark-good"),
-                NodeCellText.Mark.WARNING, Icons.of(MaterialDesignA.ALERT, "node-mark", "mark-warning"),
-                NodeCellText.Mark.ALARM, Icons.of(MaterialDesignA.ALERT_OCTAGON, "node-mark", "mark-alarm"));
+                NodeCellText.Mark.GOOD, Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good"),
+                NodeCellText.Mark.WARNING, Icons.of(MaterialDesignA.ALERT, "mark-warning"),
+                NodeCellText.Mark.ALARM, Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm"));
         return (line, nowNanos) -> {
-            NodeCellText lines = columns.lines(id, line.value(), nowNanos);
+            NodeCellText lines = columns.lines(column.id(), line.value(), nowNanos);
             top.setText(lines.top());
             top.setGraphic(icons.get(lines.mark()));
             bottom.setText(lines.bottom());

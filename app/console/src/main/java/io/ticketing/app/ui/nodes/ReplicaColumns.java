@@ -9,16 +9,19 @@ import io.ticketing.app.words.Formats;
 final class ReplicaColumns extends Columns<ReplicaRow> {
 
     ReplicaColumns() {
-        field("key", row -> new Cell.OfKey(row.key())).shown("key", 150).cutInMiddle();
+        field("key", row -> new Cell.OfKey(row.key()))
+                .shown("key", 200)
+                .styled("key-cell")
+                .cutInMiddle();
         field("tokenAtFollower", row -> Cell.unsigned(row.here()))
                 .shown("here", 90, (row, _) -> token(row.here()))
-                .alignedRight();
+                .styled("figure", "mono");
         field("tokenAtLeader", row -> Cell.unsigned(row.leader()))
                 .shown("atleader", 90, (row, _) -> token(row.leader()))
-                .alignedRight();
+                .styled("figure", "mono");
         field("difference", row -> new Cell.Text(row.difference().name()))
-                .shown("difference", 200, (row, _) -> difference(row))
-                .cutAtEnd();
+                .shown("difference", 150, (row, _) -> difference(row))
+                .essential();
     }
 
     private String token(long token) {

@@ -61,6 +61,7 @@ final class ReplicaPane extends StackPane {
         pane.setCenter(table());
         pane.setBottom(leftOut);
         pane.setVisible(false);
+        pane.managedProperty().bind(pane.visibleProperty());
         leftOut.managedProperty().bind(leftOut.textProperty().isNotEmpty());
         getChildren().addAll(nothing, pane);
     }
@@ -74,7 +75,7 @@ final class ReplicaPane extends StackPane {
                 Buttons.icon("replica-close", texts.text("close"), MaterialDesignC.CLOSE, () -> model.selectedProperty()
                         .set(null));
         HBox bar = Panes.row(8, title, Panes.spacer(), differencesOnly, close);
-        return Panes.column("toolbar", 4, bar, problem, summary, ages);
+        return Panes.column("replica-head", 4, bar, problem, summary, ages);
     }
 
     private TableView<ReplicaRow> table() {

@@ -77,7 +77,7 @@ final class CycleCard extends Card {
 
     private Node link(Subject subject, Supplier<String> name, String styleClass) {
         Hyperlink link = new Hyperlink();
-        link.getStyleClass().add(styleClass);
+        link.getStyleClass().addAll(styleClass, Labels.CUT_IN_MIDDLE);
         link.setOnAction(_ -> open.accept(subject));
         links.put(link, name);
         return link;

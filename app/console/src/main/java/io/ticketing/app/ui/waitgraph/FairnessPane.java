@@ -34,7 +34,7 @@ final class FairnessPane extends BorderPane {
     private final WaitGraphFormatter formatter;
     private final FontIcon sign = Icons.of(MaterialDesignH.HELP_CIRCLE_OUTLINE);
     private final Label verdict = new Label("", sign);
-    private final Label footnote = Labels.wrapped("", "muted");
+    private final Label footnote = Labels.paragraph("", "hint");
     private @Nullable FairnessReport shown;
 
     FairnessPane(WaitGraphViewModel model, WaitGraphFormatter formatter, Texts texts) {
@@ -43,11 +43,11 @@ final class FairnessPane extends BorderPane {
         getStyleClass().add("fairness");
         verdict.setId("fairness-verdict");
         verdict.setWrapText(true);
-        VBox head = Panes.column("toolbar", 4, Labels.title(texts.text("fairness")), verdict, footnote);
+        VBox head = Panes.column("fairness-head", 4, Labels.title(texts.text("fairness")), verdict, footnote);
         ListView<Overtaking> list = new ListView<>(model.errors());
         list.setMinHeight(MIN_LIST_PIXELS);
         list.setId("overtakings");
-        list.getStyleClass().add("leader-changes");
+        list.getStyleClass().add("overtakings");
         list.setCellFactory(_ -> new ErrorCell());
         // An empty list leaves its space to the table of waits.
         list.visibleProperty().bind(Bindings.isNotEmpty(model.errors()));
@@ -83,7 +83,7 @@ final class FairnessPane extends BorderPane {
     }
 
     private final class ErrorCell extends ListCell<Overtaking> {
-        private final Label at = Labels.of("", "event-time");
+        private final Label at = Labels.uncut("", "muted");
         private final Label what = Labels.paragraph("");
         private final HBox box = new HBox(8, at, what);
 

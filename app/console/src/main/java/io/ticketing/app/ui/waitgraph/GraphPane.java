@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.waitgraph;
 
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.ThemeColours;
@@ -13,6 +14,8 @@ import javafx.scene.layout.StackPane;
 
 /** Shows the wait graph as a scrollable picture. A click on a box opens its key or client. */
 final class GraphPane extends StackPane {
+    private static final double SCROLL_BAR_EMS = 1.5;
+
     private final WaitGraphFormatter formatter;
     private final WaitGraphViewModel model;
     private final ThemeColours colours = new ThemeColours();
@@ -40,12 +43,18 @@ final class GraphPane extends StackPane {
     }
 
     private WaitGraphRenderer renderer() {
-        return new WaitGraphRenderer(formatter, List.copyOf(model.links()), model::isOnCycle);
+        return new WaitGraphRenderer(
+                formatter, List.copyOf(model.links()), model::isOnCycle, getWidth() / colours.em() - SCROLL_BAR_EMS);
     }
 
     /** Redraws the picture if it has changed. The waits that it shows are updated at most once per second. */
     void tick() {
-        List<?> now = List.of(List.copyOf(model.links()), List.copyOf(model.cycles()), colours.asText(), colours.em());
+        List<?> now = List.of(
+                List.copyOf(model.links()),
+                List.copyOf(model.cycles()),
+                colours.of(ThemeColour.SURFACE),
+                colours.em(),
+                getWidth());
         if (!now.equals(drawn)) {
             drawn = now;
             WaitGraphRenderer renderer = renderer();

@@ -12,27 +12,34 @@ final class WaitColumns extends Columns<WaitLink> {
     WaitColumns(NameLookup lookup, Predicate<WaitLink> isOnCycle) {
         WaitGraphFormatter formatter = new WaitGraphFormatter(texts(), lookup);
         field("key", link -> new Cell.OfKey(link.key()))
-                .shown("KEY", 190, (link, _) -> lookup.key(link.key()))
+                .shown("KEY", 220, (link, _) -> lookup.key(link.key()))
                 .cutInMiddle()
-                .styled("subject-cell");
+                .styled("subject-cell", "key-cell")
+                .essential();
         field("waiterAddress", link -> Cell.text(link.waiter().address()))
-                .shown("WAITER", 210, (link, _) -> formatter.party(link.waiter()))
-                .cutInMiddle();
+                .shown("WAITER", 200, (link, _) -> link.waiter().name(lookup))
+                .cutInMiddle()
+                .essential();
         field("waiterConnection", link -> Cell.unsigned(link.waiter().connection()));
         field("waiterOwner", link -> new Cell.Unsigned(link.request().owner()));
         field("since", (link, now) -> now.time(link.request().sinceNanos()));
         field("waitingMillis", (link, now) -> now.millisSince(link.request().sinceNanos()))
                 .shown("SINCE", 80)
                 .alignedRight();
-        field("waits", link -> new Cell.Whole(link.waits())).shown("WAITS", 70).alignedRight();
+        field("waits", link -> new Cell.Whole(link.waits()))
+                .shown("WAITS", 70)
+                .alignedRight()
+                .optional();
         field("holderAddress", link -> Cell.text(link.holder().address()))
-                .shown("HOLDER", 210, (link, _) -> formatter.party(link.holder()))
-                .cutInMiddle();
+                .shown("HOLDER", 200, (link, _) -> link.holder().name(lookup))
+                .cutInMiddle()
+                .essential();
         field("holderConnection", link -> Cell.unsigned(link.holder().connection()));
         field("holderOwner", link -> new Cell.Unsigned(link.holderOwner()));
         field("fencingToken", link -> Cell.unsigned(link.fencingToken()))
                 .shown("TOKEN", 110)
-                .styled("mono");
+                .styled("figure", "mono")
+                .optional();
         field("leaseEnds", (link, now) -> now.time(link.leaseEndsNanos()))
                 .shown("LEASE", 100, formatter::leaseEnds)
                 .alignedRight();

@@ -22,15 +22,14 @@ final class WaitGraphFormatter {
         this.texts = texts;
     }
 
-    /**
-     * Names a client by its address, followed by its owner (the id that it sends with acquires) or, if it uses several
-     * owners, by how many.
-     */
+    /** Names a client by its address. If it uses several owners (the ids that it sends with acquires), adds how many. */
     String party(ClientSnapshot snapshot) {
-        String address = snapshot.name(lookup);
-        return snapshot.owners() > 1
-                ? texts.text("party", address, snapshot.owners())
-                : texts.text("party.owner", address, Formats.shortOwner(snapshot.owner()));
+        String address = client(snapshot);
+        return snapshot.owners() > 1 ? texts.text("party", address, snapshot.owners()) : address;
+    }
+
+    String client(ClientSnapshot snapshot) {
+        return snapshot.name(lookup);
     }
 
     String key(Key key) {
@@ -86,8 +85,12 @@ final class WaitGraphFormatter {
     }
 
     String fairnessFootnote(FairnessReport report) {
-        String expiry = texts.text("expiry", Formats.count(report.overtakenByExpiry()));
-        return report.unchecked() == 0 ? expiry : texts.text("besides", expiry, Formats.count(report.unchecked()));
+        String expiry =
+                report.overtakenByExpiry() == 0 ? "" : texts.text("expiry", Formats.count(report.overtakenByExpiry()));
+        return report.unchecked() == 0
+                ? expiry
+                : texts.text("besides", expiry, Formats.count(report.unchecked()))
+                        .strip();
     }
 
     /** Describes a grant that was out of queue order, naming the overtaken request and the request that overtook it. */

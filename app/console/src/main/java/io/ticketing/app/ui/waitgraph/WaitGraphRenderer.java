@@ -18,8 +18,9 @@ import java.util.function.Predicate;
  */
 final class WaitGraphRenderer {
     /** These sizes are in ems of the drawing's text. */
-    private static final double BOX = 16.5;
+    private static final double MIN_BOX = 11;
 
+    private static final double MAX_BOX = 30;
     private static final double GAP = 4;
     private static final double ROW = 3.2;
     private static final double BOX_HEIGHT = 2;
@@ -27,15 +28,20 @@ final class WaitGraphRenderer {
 
     private final WaitGraphFormatter formatter;
     private final GraphLayout layout;
+    private final double boxWidth;
 
-    WaitGraphRenderer(WaitGraphFormatter formatter, List<WaitLink> links, Predicate<WaitLink> isOnCycle) {
+    /** Creates a renderer whose boxes share the available width, as long as their names stay readable. */
+    WaitGraphRenderer(
+            WaitGraphFormatter formatter, List<WaitLink> links, Predicate<WaitLink> isOnCycle, double availableEms) {
         this.formatter = formatter;
         this.layout = GraphLayout.of(links, isOnCycle);
+        this.boxWidth = Math.clamp(
+                Math.floor((availableEms - 1 + GAP) / Math.max(1, layout.columns()) - GAP), MIN_BOX, MAX_BOX);
     }
 
     /** Returns the required width in pixels. */
     double width(double em) {
-        return (layout.columns() * (BOX + GAP) - GAP + 1) * em;
+        return (layout.columns() * (boxWidth + GAP) - GAP + 1) * em;
     }
 
     double height(double em) {
@@ -56,7 +62,7 @@ final class WaitGraphRenderer {
     /** Returns the key or client whose box is at the given point, in ems. */
     Optional<Subject> at(double x, double y) {
         return layout.positions().entrySet().stream()
-                .filter(box -> Math.abs(x - left(box.getValue()) - BOX / 2) <= BOX / 2
+                .filter(box -> Math.abs(x - left(box.getValue()) - boxWidth / 2) <= boxWidth / 2
                         && Math.abs(y - middle(box.getValue())) <= BOX_HEIGHT / 2)
                 .findFirst()
                 .map(box -> switch (box.getKey()) {
@@ -65,8 +71,8 @@ final class WaitGraphRenderer {
                 });
     }
 
-    private static double left(GridPosition position) {
-        return position.column() * (BOX + GAP) + 0.5;
+    private double left(GridPosition position) {
+        return position.column() * (boxWidth + GAP) + 0.5;
     }
 
     private static double middle(GridPosition position) {
@@ -76,14 +82,14 @@ final class WaitGraphRenderer {
     private void drawParty(DrawingBuilder builder, Vertex.ClientVertex vertex, double left, double top) {
         double em = builder.em();
         ThemeColour colour = layout.isWaiting(vertex) ? ThemeColour.WAITING : ThemeColour.HELD;
-        builder.box(left, top, BOX * em, BOX_HEIGHT * em, ThemeColour.SURFACE);
-        builder.outline(left, top, BOX * em, BOX_HEIGHT * em, colour, false);
-        builder.text(
+        builder.box(left, top, boxWidth * em, BOX_HEIGHT * em, ThemeColour.SURFACE);
+        builder.outline(left, top, boxWidth * em, BOX_HEIGHT * em, colour, false);
+        builder.textCutInMiddle(
                 left + em / 2,
                 top + BOX_HEIGHT * em / 2,
-                formatter.party(vertex.snapshot()),
+                formatter.client(vertex.snapshot()),
                 ThemeColour.TEXT,
-                (BOX - 1) * em);
+                (boxWidth - 1) * em);
     }
 
     /** Draws a key's box, with the number of its waiters at the right end. */
@@ -91,10 +97,10 @@ final class WaitGraphRenderer {
         double em = builder.em();
         double middle = top + BOX_HEIGHT * em / 2;
         String waits = Formats.count(layout.waits().getOrDefault(vertex, 0));
-        double end = BOX * em - em / 2 - builder.widthOf(waits);
-        builder.box(left, top, BOX * em, BOX_HEIGHT * em, ThemeColour.SURFACE);
-        builder.box(left, top, BOX * em, BOX_HEIGHT * em, ThemeColour.TRACK);
-        builder.text(left + em / 2, middle, formatter.key(vertex.key()), ThemeColour.ACCENT, end - em);
+        double end = boxWidth * em - em / 2 - builder.widthOf(waits);
+        builder.box(left, top, boxWidth * em, BOX_HEIGHT * em, ThemeColour.SURFACE);
+        builder.box(left, top, boxWidth * em, BOX_HEIGHT * em, ThemeColour.TRACK);
+        builder.textCutInMiddle(left + em / 2, middle, formatter.key(vertex.key()), ThemeColour.ACCENT, end - em);
         builder.text(left + end, middle, waits, ThemeColour.MUTED);
     }
 
@@ -106,8 +112,8 @@ final class WaitGraphRenderer {
         GridPosition from = layout.positionOf(arrow.from());
         GridPosition to = layout.positionOf(arrow.to());
         int way = to.column() < from.column() ? -1 : 1;
-        double fromX = left(from) + (way < 0 ? 0 : BOX);
-        double toX = left(to) + (way < 0 ? BOX : 0);
+        double fromX = left(from) + (way < 0 ? 0 : boxWidth);
+        double toX = left(to) + (way < 0 ? boxWidth : 0);
         double fromY = middle(from) + way * ASIDE;
         double toY = middle(to) + way * ASIDE;
         Pen pen = new Pen(builder, isCircle ? ThemeColour.ALARM : ThemeColour.MUTED, isCircle ? 2 : 1);

@@ -14,7 +14,6 @@ import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.words.Texts;
@@ -24,10 +23,12 @@ import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 
@@ -44,7 +45,8 @@ public final class WaitGraphView extends BorderPane implements View {
 
     private final FairnessPane fairness;
     private final Label counts = Labels.of("", "muted");
-    private final Label leftOut = Labels.of("", "warning-text");
+    private final Label leftOut = Labels.paragraph("", "warning-text", "left-out");
+    private final Label legend = Labels.paragraph("", "hint", "left-out");
     private final EmptyView empty;
     private final WindowClocks clocks;
     private final Runnable connect;
@@ -87,20 +89,20 @@ public final class WaitGraphView extends BorderPane implements View {
                 (cell, link) -> cell.icon(model.isOnCycle(link) ? MaterialDesignA.ALERT_OCTAGON : null, "mark-alarm"));
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
-        SplitPane parts = Panes.split(0.72, new StackPane(table, picture), fairness);
+        BorderPane waits = new BorderPane(new StackPane(table, picture));
+        waits.setBottom(new VBox(leftOut, legend));
+        SplitPane parts = Panes.split(0.72, waits, fairness);
         // An empty picture would hide the empty table's explanation.
         picture.visibleProperty()
                 .bind(displayMode.isEqualTo(DisplayMode.PICTURE).and(Bindings.isNotEmpty(model.links())));
         table.visibleProperty().bind(picture.visibleProperty().not());
-        setTop(bar());
         setCenter(parts);
         explain(EmptyReason.NONE);
     }
 
-    private Toolbar bar() {
-        Label title = Labels.uncut(texts.text("title"), "strip-title");
-        EnumToggleBar<DisplayMode> looks = new EnumToggleBar<>("waits", one -> texts.text("look." + one), displayMode);
-        return new Toolbar(title, counts, leftOut, Panes.spacer(), looks);
+    /** Creates the count of waiters and the choice of table or diagram, which belong in the toolbar of the enclosing view. */
+    public Node tools() {
+        return Panes.row(8, counts, new EnumToggleBar<>("waits", one -> texts.text("look." + one), displayMode));
     }
 
     @Override
@@ -113,7 +115,8 @@ public final class WaitGraphView extends BorderPane implements View {
     }
 
     private Drawing drawing(ClockMapping now) {
-        WaitGraphRenderer renderer = new WaitGraphRenderer(formatter, model.links(), model::isOnCycle);
+        WaitGraphRenderer renderer =
+                new WaitGraphRenderer(formatter, model.links(), model::isOnCycle, Charts.WIDTH / Charts.EM);
         return Charts.at(
                 texts.text("title"),
                 now.nowWallMillis(),
@@ -142,6 +145,7 @@ public final class WaitGraphView extends BorderPane implements View {
             picture.tick();
         }
 
+        legend.setText(picture.isVisible() ? texts.text("legend") : "");
         fairness.tick();
         counts.setText(isSeen ? formatter.counts(model.graph()) : texts.text("counts.unseen"));
         leftOut.setText(formatter.leftOut(model.graph()));

@@ -85,7 +85,7 @@ class BlockersViewModelTest {
 
         assertThat(Stream.of("WHO", "KEYS", "PRESENCE")
                         .map(id -> columns.get(id).text(model.all().getFirst(), START)))
-                .containsExactly("hot", "its holders take turns", "");
+                .containsExactly("hot", "Many holders in turn", "");
         List<String> lines = ExportedText.csv(columns.sheet(model.all(), now));
         assertThat(lines.get(1)).startsWith("CONVOY,0,,,hot,4,").endsWith(",40,1000");
         assertThat(lines.get(2)).startsWith("KEY,1,,,hot,");
@@ -102,7 +102,7 @@ class BlockersViewModelTest {
         assertThat(new BlockerColumns(NameTable.EMPTY, () -> new ClockMapping(START, 0))
                         .get("KEYS")
                         .text(model.all().getFirst(), START))
-                .isEqualTo("200 keys, among them shard:91");
+                .isEqualTo("shard:91 and 199 more");
     }
 
     @Test

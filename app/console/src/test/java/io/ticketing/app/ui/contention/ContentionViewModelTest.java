@@ -102,7 +102,7 @@ class ContentionViewModelTest {
     void aTrendCanBeReadInNumbers() {
         assertThat(new ContentionFormatter(Texts.forPackageOf(ContentionView.class))
                         .trend(List.of(0, 3, 1200), TimeWindow.MINUTE))
-                .isEqualTo("The most that waited at a time, every 5 s, the newest at the end:\n0 · 3 · 1,200");
+                .isEqualTo("Peak number of waiters in each 5 s, oldest first:\n0 · 3 · 1,200");
     }
 
     @Test
@@ -165,8 +165,7 @@ class ContentionViewModelTest {
                         of.queue(),
                         List.of(),
                         InsightSnapshot.NONE.diagnosis())))
-                .isEqualTo(
-                        "17 events not seen, 1,200 calmer ones left out, 30 waits not followed, 4 holds not followed");
+                .isEqualTo("17 events missed, 1,200 quieter rows not shown, 30 waits not tracked, 4 holds not tracked");
     }
 
     private void show(ContentionStatistics... figures) {

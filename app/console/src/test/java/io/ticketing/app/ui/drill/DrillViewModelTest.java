@@ -77,12 +77,12 @@ class DrillViewModelTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0, 8, 8, Workers",
-        "many, 8, 8, Workers",
-        "513, 8, 8, Workers",
-        "16, 0, 8, Keys",
-        "16, 8, 301, The time",
-        "16, 8, '', The time"
+        "0, 8, 8, Enter 1 to 512 workers",
+        "many, 8, 8, Enter 1 to 512 workers",
+        "513, 8, 8, Enter 1 to 512 workers",
+        "16, 0, 8, Enter 1 to 1024 keys",
+        "16, 8, 301, Enter a duration",
+        "16, 8, '', Enter a duration"
     })
     void anInvalidFormIsReportedAndStartsNoDrill(String workers, String keys, String seconds, String problem) {
         model.type(new DrillForm(Fault.TRANSFER, workers, keys, seconds, ""));
@@ -123,7 +123,7 @@ class DrillViewModelTest {
         assertThat(drills.stops()).isEqualTo(1);
         drills.listener().onEnd(new DrillOutcome.Stopped());
         drills.listener().onProgress(new DrillProgress(DrillPhase.LOAD, 1, Optional.empty()));
-        assertThat(model.statusText()).isEqualTo("The drill was stopped.");
+        assertThat(model.statusText()).isEqualTo("The drill was cancelled.");
     }
 
     @Test

@@ -70,13 +70,13 @@ class NodesViewModelTest {
                 .extracting(line -> line.value().id())
                 .containsExactly(observer(0), observer(1), observer(2));
         assertThat(row(0).leads()).isTrue();
-        assertThat(cellText(0, "ROLE")).isEqualTo(new NodeCellText("leader", "term 5", NodeCellText.Mark.GOOD, ""));
-        assertThat(cellText(1, "ROLE")).isEqualTo(NodeCellText.of("follower", "term 5"));
+        assertThat(cellText(0, "ROLE")).isEqualTo(new NodeCellText("Leader", "term 5", NodeCellText.Mark.GOOD, ""));
+        assertThat(cellText(1, "ROLE")).isEqualTo(NodeCellText.of("Follower", "term 5"));
     }
 
     @Test
     void aLaggingNodeShowsItsLagAndTheLeadersViewOfIt() {
-        assertThat(cellText(1, "LAG")).isEqualTo(NodeCellText.of("up to date", "leader sees 0, 40 ms ago"));
+        assertThat(cellText(1, "LAG")).isEqualTo(NodeCellText.of("Up to date", "contact 40 ms ago"));
         assertThat(cellText(2, "LAG").top()).isEqualTo("4 entries");
         assertThat(cellText(0, "LAG").bottom()).as("of itself it says nothing").isEmpty();
     }
@@ -126,10 +126,10 @@ class NodesViewModelTest {
         show();
         assertThat(cellText(1, "LINK"))
                 .isEqualTo(new NodeCellText(
-                        "lost",
-                        "Nothing listens on 10.0.3.2:5325. Next try in 0.4 s.",
+                        "Disconnected",
+                        "Nothing listens on 10.0.3.2:5325. Next attempt in 0.4 s.",
                         NodeCellText.Mark.ALARM,
-                        "Nothing listens on 10.0.3.2:5325. Next try in 0.4 s."));
+                        "Nothing listens on 10.0.3.2:5325. Next attempt in 0.4 s."));
         assertThat(cellText(1, "INDEX").top()).isEqualTo("1,204");
         assertThat(row(1).hasOlderTerm()).isFalse();
     }
@@ -138,10 +138,10 @@ class NodesViewModelTest {
     void operationsAreCountedPerSecondHoweverOftenStatisticsArrive() {
         reportStatistics(0, counting(leads(0, 5, 1_204), 300, SECOND / 4));
         show();
-        assertThat(cellText(0, "LOAD").top()).as("a quarter of a second").isEqualTo("0 ops/s");
+        assertThat(cellText(0, "LOAD").top()).as("a quarter of a second").isEqualTo("0 requests/s");
         reportStatistics(0, counting(leads(0, 5, 1_204), 1_200, SECOND));
         show();
-        assertThat(cellText(0, "LOAD").top()).isEqualTo("1,200 ops/s");
+        assertThat(cellText(0, "LOAD").top()).isEqualTo("1,200 requests/s");
     }
 
     @Test
@@ -149,7 +149,7 @@ class NodesViewModelTest {
         observe(1, new Signal.RoundTrip(420_000, 12));
         observe(2, new Signal.RoundTrip(420_000, -61_000));
         show();
-        assertThat(cellText(1, "NETWORK")).isEqualTo(NodeCellText.of("0.42 ms", "offset 12 ms"));
+        assertThat(cellText(1, "NETWORK")).isEqualTo(NodeCellText.of("0.42 ms", "clock offset 12 ms"));
         assertThat(cellText(2, "NETWORK").mark()).isEqualTo(NodeCellText.Mark.WARNING);
     }
 

@@ -153,7 +153,7 @@ class OverviewViewModelTest {
 
         faults = new InjectedFaults(false, List.of(Set.of(), Set.of(Fault.CUT_CLIENTS), Set.of()));
         assertThat(verdictAt(1).level()).isEqualTo(Verdict.VerdictLevel.WARNING);
-        assertThat(verdictAt(1).fault()).contains("Cut from clients (n1)");
+        assertThat(verdictAt(1).fault()).contains("Isolate from clients (n1)");
 
         faults = new InjectedFaults(true, List.of());
         assertThat(verdictAt(1).headline()).isEqualTo("A drill is running");

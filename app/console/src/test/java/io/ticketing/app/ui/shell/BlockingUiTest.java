@@ -92,7 +92,7 @@ class BlockingUiTest {
     @Test
     void theReleaseButtonOfAHolderOffersItsKeys() {
         robot.clickOn("settlement (10.0.3.1:4000)");
-        await().until(() -> isShown(robot, "Release its 1 key…"));
+        await().until(() -> isShown(robot, "Force release 1 key…"));
 
         robot.clickOn("#blocker-release");
         assertThat(console.network.releases).isEmpty();
@@ -106,12 +106,12 @@ class BlockingUiTest {
     @Test
     void aServerThatIsNotSeenIsNotCalledCalm() {
         console.network.snapshot();
-        await().until(() -> isShown(robot, "Nobody is known to be blocked"));
+        await().until(() -> isShown(robot, "No blocked clients"));
 
         console.network.send(
                 new Signal.Lost(ConsoleFixture.TARGET.observer(), Problem.verbatim("Gone."), System.nanoTime()));
 
-        await().until(() -> isShown(robot, "It is not known who waits"));
+        await().until(() -> isShown(robot, "No current data"));
     }
 
     @Test

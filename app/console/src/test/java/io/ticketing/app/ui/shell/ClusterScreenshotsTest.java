@@ -136,18 +136,18 @@ class ClusterScreenshotsTest {
         await().until(() -> {
             send(console, 0, leads(0, 13, 18_210).setConnections(13).setLeaderClaimMillis(612_000));
             send(console, 1, follows(0, 13, 18_210).setConnections(2).setLeaderClaimMillis(611_000));
-            return isShown(robot, "another token");
+            return isShown(robot, "Other token");
         });
         console.network.send(
                 observer(1), new Signal.Delta(List.of(), List.of(Key.of("job:nightly")), 2, 2, System.nanoTime()));
         send(console, 0, leads(0, 13, 18_212).setConnections(13).setLeaderClaimMillis(613_000));
-        await().until(() -> isShown(robot, "lag: missing here"));
+        await().until(() -> isShown(robot, "Missing (lag)"));
     }
 
     private static void beLeaderless(ConsoleFixture console, FxRobot robot) {
         console.network.send(observer(0), lost(0, System.nanoTime() + 2 * SECOND));
         send(console, 1, figures(Role.ROLE_CANDIDATE, -1, 14, 18_212));
-        await().until(() -> isShown(robot, "candidate"));
+        await().until(() -> isShown(robot, "Candidate"));
     }
 
     private static void differ(ConsoleFixture console, FxRobot robot) {

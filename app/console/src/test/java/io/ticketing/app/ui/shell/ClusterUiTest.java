@@ -24,7 +24,6 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.ListView;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
 import javafx.stage.Stage;
@@ -81,7 +80,7 @@ class ClusterUiTest {
     void afterTheLeaderDiesTheTableTheTimelineAndTheKeysRecover() {
         robot.clickOn("#rail-cluster");
         network.send(observer(0), lost(0, System.nanoTime()));
-        await().until(() -> isShown(robot, "lost"));
+        await().until(() -> isShown(robot, "Disconnected"));
         await().untilAsserted(() ->
                 assertThat(robot.lookup("#leaderless").query().isVisible()).isTrue());
         robot.clickOn("#rail-keys");
@@ -102,7 +101,7 @@ class ClusterUiTest {
 
         robot.clickOn("#rail-cluster");
         await().until(() -> isShown(robot, "n0 → n2"));
-        assertThat(robot.lookup("#leader-changes").<ListView<?>>query().getItems())
+        assertThat(robot.lookup("#leader-changes").<TableView<?>>query().getItems())
                 .hasSize(2);
         await().untilAsserted(() -> assertThat(isShown(robot, "term 6")).isTrue());
     }
@@ -141,23 +140,24 @@ class ClusterUiTest {
         network.send(observer(1), snapshot(held("order:1", 12, later()), held("order:2", 99, later())));
         send(0, leads(0, 5, 11));
         send(1, follows(0, 5, 10));
-        await().until(() -> isShown(robot, "lag: another token"));
+        await().until(() -> isShown(robot, "Other token (lag)"));
 
         await().until(() -> {
             send(0, leads(0, 5, 11));
             send(1, follows(0, 5, 11));
-            return isShown(robot, "another token");
+            return isShown(robot, "Other token");
         });
         robot.clickOn("#differences-only");
         await().until(() ->
                 robot.lookup("#replica-keys").<TableView<?>>query().getItems().size() == 1);
         await().untilAsserted(() -> assertThat(
                         robot.lookup("#replica-summary").<Labeled>query().getText())
-                .contains("1 differ"));
+                .contains("Different: 1"));
 
         robot.clickOn(client(0).toString());
         await().until(() -> !network.asked(observer(1)).keys());
-        await().untilAsserted(() -> assertThat(isShown(robot, "n0 leads")).isTrue());
+        await().untilAsserted(
+                        () -> assertThat(isShown(robot, "n0 is the leader")).isTrue());
     }
 
     @Test

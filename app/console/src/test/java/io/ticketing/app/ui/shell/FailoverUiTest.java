@@ -87,8 +87,8 @@ class FailoverUiTest {
 
         pass(40, 2, 5, 1, 2);
         assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText())
-                .isEqualTo("n0 not reached, n1 follows, n2 leads");
-        assertThat(drawn("cluster-lanes")).contains("1,300 ms", "n0: Kill", "n2 elected", "then: term 1 · commit 121");
+                .isEqualTo("n0: Unreachable, n1: Follower, n2: Leader");
+        assertThat(drawn("cluster-lanes")).contains("1,300 ms", "n0: Kill", "n2 elected", "n0: Unreachable");
 
         keep(0, killed, 1_312);
         assertThat(drawn("cluster-lanes")).contains("1,312 ms").doesNotContain("1,300 ms");
@@ -115,14 +115,14 @@ class FailoverUiTest {
         pass(30, 0, 0, 0, 1, 2);
         pass(1, 0, 1, 0, 1, 2);
         pass(30, 0, 0, 0, 1, 2);
-        assertThat(text("#cluster-headline")).isEqualTo("n0 leads; 3 of 3 nodes are heard.");
+        assertThat(text("#cluster-headline")).isEqualTo("n0 is the leader. 3 of 3 nodes are reachable.");
         assertThat(robot.lookup("#fault-sigkill-0").tryQuery()).isEmpty();
 
         send(0, new Signal.Silent(now.get()));
         pass(9, NOBODY, 0, 1, 2);
         pass(1, 1, 0, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("no leader seen for 1,000 ms.");
-        assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText()).startsWith("n0 unseen");
+        assertThat(text("#cluster-headline")).endsWith("1,000 ms without a known leader.");
+        assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText()).startsWith("n0: No data");
     }
 
     @Test
@@ -130,7 +130,7 @@ class FailoverUiTest {
         keep(1, 0, 900);
         keep(0, 0, 2_400);
         compare();
-        assertThat(text("#drill-regression")).endsWith("had 900 ms.");
+        assertThat(text("#drill-regression")).endsWith("was 900 ms.");
         assertThat(robot.lookup("#drill-list .mark-alarm").queryAll()).hasSize(1);
         assertThat(drawn("drill-strip"))
                 .anyMatch(text -> text.endsWith("900 ms"))

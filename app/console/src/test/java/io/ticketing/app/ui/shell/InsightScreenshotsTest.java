@@ -4,10 +4,12 @@ import static io.ticketing.app.ui.shell.UiRobot.isShown;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.insight.client.Grouping;
 import io.ticketing.app.settings.Settings;
 import java.nio.file.Path;
 import java.util.Locale;
 import javafx.geometry.Pos;
+import javafx.scene.control.ComboBox;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -103,11 +105,12 @@ class InsightScreenshotsTest {
     private void showOtherParts() throws Exception {
         open("contention");
         take("contention");
-        robot.clickOn("#contention-connection");
+        ComboBox<Grouping> grouping = robot.lookup("#contention-grouping").query();
+        robot.interact(() -> grouping.setValue(Grouping.CONNECTION));
         await().until(() -> isShown(robot, "20  checkout (10.0.3.20:4000)"));
         robot.clickOn("#wait-badge");
         await().until(() ->
-                robot.lookup("#fairness-verdict").queryLabeled().getText().startsWith("Yes"));
+                robot.lookup("#fairness-verdict").queryLabeled().getText().startsWith("Waiters were served in order"));
         take("waitgraph");
         robot.clickOn("#waits-picture");
         take("waitgraph-picture");

@@ -52,7 +52,7 @@ class WaitGraphViewModelTest {
         assertThat(model.cycles()).hasSize(1);
 
         assertThat(formatter.end(model.cycles().getFirst(), script.now))
-                .isEqualTo("The lease of b (token 6) ends soonest, in 8.8 s.");
+                .isEqualTo("The lease of b (token 6) expires first, in 8.8 s.");
         assertThat(model.links()).filteredOn(model::isOnCycle).hasSize(2);
         assertThat(model.links()).hasSize(3);
     }
@@ -70,9 +70,7 @@ class WaitGraphViewModelTest {
         assertThat(layout.positions().values()).doesNotHaveDuplicates();
         assertThat(layout.arrows()).hasSize(5);
         assertThat(layout.arrows().values()).filteredOn(isCircle -> isCircle).hasSize(4);
-        assertThat(texts(picture()))
-                .extracting(DrawingElement.Text::text)
-                .contains("a", "b", "2", "10.0.3.1:4000 #0001");
+        assertThat(texts(picture())).extracting(DrawingElement.Text::text).contains("a", "b", "2", "10.0.3.1:4000");
     }
 
     @Test
@@ -97,8 +95,20 @@ class WaitGraphViewModelTest {
         });
     }
 
+    @Test
+    void theBoxesOfTheDiagramShareTheAvailableWidth() {
+        scene.keys(START, held("a", 1, 5, 30), held("b", 2, 6, 9));
+        script.queued(2, "a");
+        show();
+
+        for (double ems : new double[] {50, 90}) {
+            assertThat(new WaitGraphRenderer(formatter, model.links(), model::isOnCycle, ems).width(1))
+                    .isBetween(ems - 5, ems);
+        }
+    }
+
     private Drawing picture() {
-        WaitGraphRenderer renderer = new WaitGraphRenderer(formatter, model.links(), model::isOnCycle);
+        WaitGraphRenderer renderer = new WaitGraphRenderer(formatter, model.links(), model::isOnCycle, 120);
         DrawingBuilder builder = new DrawingBuilder(renderer.width(12), renderer.height(12), 12);
         renderer.draw(builder);
         return builder.build();
@@ -128,7 +138,7 @@ class WaitGraphViewModelTest {
         show();
         script.after(SECOND / 4);
         show();
-        assertThat(formatter.explanation(model.cycles().getFirst(), true)).contains("might still go on");
+        assertThat(formatter.explanation(model.cycles().getFirst(), true)).contains("might still continue");
         assertThat(formatter.party(model.links().getFirst().waiter())).isEqualTo("10.0.3.7:4000, 2 owners");
     }
 
@@ -167,7 +177,7 @@ class WaitGraphViewModelTest {
         scene.keys(START, held("a", 1, 5, 1));
         script.queued(2, "a").after(SECOND);
         show();
-        assertThat(formatter.leaseEnds(model.links().getFirst(), script.now)).isEqualTo("ended");
+        assertThat(formatter.leaseEnds(model.links().getFirst(), script.now)).isEqualTo("expired");
     }
 
     @Test
@@ -176,10 +186,10 @@ class WaitGraphViewModelTest {
         script.released(MatrixRow.R1, 1, 5, 0, "a").handed(MatrixRow.R1, 3, 6, 5, 0, "a");
         show();
         assertThat(formatter.verdict(model.fairness()))
-                .startsWith("By the events that this console received, 1 of 2 grants");
+                .startsWith("According to the events that this console received, 1 of 2 grants");
         assertThat(formatter.error(model.errors().getFirst()))
-                .isEqualTo("a: 2 (10.0.3.2:4000, event 2) waited, and 3 (10.0.3.3:4000, event 3) got token 6 by R1"
-                        + " before it.");
+                .isEqualTo("a: owner 2 (10.0.3.2:4000, event 2) was ahead in the queue, but owner 3"
+                        + " (10.0.3.3:4000, event 3) got token 6 (rule R1 of the specification).");
     }
 
     @Test
@@ -192,7 +202,8 @@ class WaitGraphViewModelTest {
     void unobservedWaitersAreCounted() {
         scene.keys(START, held("a", 1, 5, 30));
         show();
-        assertThat(formatter.leftOut(model.graph())).isEqualTo("1 more waits whose request was not seen");
+        assertThat(formatter.leftOut(model.graph()))
+                .isEqualTo("1 more waiter is not shown because the console missed its request");
     }
 
     private void show() {
