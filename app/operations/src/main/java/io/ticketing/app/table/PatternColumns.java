@@ -34,7 +34,7 @@ public final class PatternColumns extends Columns<PatternSummary> {
 
     private PatternColumns() {
         field("pattern", row -> new Cell.Text(row.pattern().text()))
-                .shown("PATTERN", 136, (row, _) -> name(row.pattern()))
+                .shown("PATTERN", 180, (row, _) -> name(row.pattern()))
                 .cutInMiddle()
                 .styled("key-cell")
                 .printed("PATTERN", -7);
@@ -42,6 +42,7 @@ public final class PatternColumns extends Columns<PatternSummary> {
         field("clients", row -> new Cell.Whole(row.clients()))
                 .shown("CLIENTS", 58, (row, _) -> count(row.clients()) + (row.clients() >= MAX_CLIENTS ? "+" : ""))
                 .alignedRight()
+                .optional()
                 .printed("CLIENTS", 7);
         field("grants", row -> new Cell.Whole(row.grants()));
         field("grantsPerSecond", row -> new Cell.Fraction(row.grantsPerSecond()))
@@ -49,19 +50,18 @@ public final class PatternColumns extends Columns<PatternSummary> {
                 .alignedRight()
                 .printed("GRANTS/S", 8);
         duration("waitP50Millis", "WAIT_P50", PatternColumns::hasWaits, PatternSummary::waitP50)
-                .under("WAIT");
-        duration("waitP99Millis", "WAIT_P99", PatternColumns::hasWaits, PatternSummary::waitP99)
-                .under("WAIT");
+                .optional();
+        duration("waitP99Millis", "WAIT_P99", PatternColumns::hasWaits, PatternSummary::waitP99);
         field("releases", row -> new Cell.Whole(row.releases()));
-        duration("holdP50Millis", "HOLD_P50", row -> row.releases() > 0, PatternSummary::holdP50)
-                .under("HOLD");
+        duration("holdP50Millis", "HOLD_P50", row -> row.releases() > 0, PatternSummary::holdP50);
         duration("holdP99Millis", "HOLD_P99", row -> row.releases() > 0, PatternSummary::holdP99)
-                .under("HOLD");
+                .essential();
         field("longestHoldMillis", row -> row.releases() > 0 ? millis(row.longestHold()) : Cell.NOTHING);
         field("shortestLeaseMillis", row -> leaseCell(row.shortestLease()));
         field("longestLeaseMillis", row -> leaseCell(row.longestLease()))
                 .shown("LEASE", 66, (row, _) -> lease(row))
                 .alignedRight()
+                .essential()
                 .printed("LEASE", 5);
         count("expiries", "EXPIRIES", 62, PatternSummary::expiries).printed("EXPIRED", 7);
         count("lateReleases", "LATE", 48, PatternSummary::lateReleases).printed("LATE", 4);
@@ -73,10 +73,22 @@ public final class PatternColumns extends Columns<PatternSummary> {
                                 row.fit().name().toLowerCase(Locale.ROOT).replace('_', '-')))
                 .shown("VERDICT", 186, (row, _) -> verdict(row))
                 .sorted(Comparator.comparingInt(row -> BY_URGENCY.indexOf(row.fit())))
+                .essential()
                 .printed("THE LEASE IS", -12);
         field(
                 "suggestedLeaseSeconds",
                 row -> row.suggestedLeaseSeconds() == 0 ? Cell.NOTHING : new Cell.Whole(row.suggestedLeaseSeconds()));
+        screenOrder(
+                "PATTERN",
+                "VERDICT",
+                "LEASE",
+                "HOLD_P50",
+                "HOLD_P99",
+                "EXPIRIES",
+                "LATE",
+                "WAIT_P50",
+                "WAIT_P99",
+                "GRANTS");
     }
 
     /** Returns the text of a key pattern, such as {@code job:*}, escaped for display. */

@@ -19,7 +19,7 @@ final class LeaseAdviceFormatter {
         return texts.text("answer." + row.fit());
     }
 
-    /** Returns the evidence on whether the lease suits how long the keys are held, followed by advice. */
+    /** Returns the evidence on whether the lease suits how long the keys are held, one sentence per line. */
     String reasons(PatternSummary row) {
         List<String> sentences = new ArrayList<>();
         if (row.longestLease() > 0) {
@@ -38,7 +38,11 @@ final class LeaseAdviceFormatter {
         if (row.expiries() > row.lateReleases()) {
             sentences.add(texts.text("expiries", row.expiries()));
         }
-        sentences.add(texts.text("advice." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds())));
-        return String.join(" ", sentences);
+        return String.join("\n", sentences);
+    }
+
+    /** Returns what to do about the lease. */
+    String advice(PatternSummary row) {
+        return texts.text("advice." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
     }
 }

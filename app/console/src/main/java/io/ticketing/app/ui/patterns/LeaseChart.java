@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * hold that exceeds the lease has the alarm color.
  */
 final class LeaseChart {
-    static final double HEIGHT_EMS = 11;
+    static final double HEIGHT_EMS = 9.5;
 
     private static final double ROW_EMS = 1.8;
     private static final double VALUE_EMS = 6.5;
@@ -71,16 +71,16 @@ final class LeaseChart {
             double top = middle - builder.em() / 2;
             double width = Math.max(2, row.nanos() * perNano);
             builder.text(0, middle, row.label(), ThemeColour.MUTED);
-            builder.box(left, top, width, builder.em(), row.colour(), 0.85);
+            builder.box(left, top, width, builder.em(), row.colour());
             if (row.colour() == ThemeColour.HELD
                     && statistics.longestLease() > 0
                     && row.nanos() > statistics.longestLease()) {
                 builder.box(left + leaseWidth, top, width - leaseWidth, builder.em(), ThemeColour.ALARM);
             }
-            builder.text(left + width + builder.em() / 2, middle, row.value(), ThemeColour.TEXT);
+            builder.text(builder.width() - (VALUE_EMS - 1) * builder.em(), middle, row.value(), ThemeColour.TEXT);
         }
         if (statistics.longestLease() > 0 && statistics.releases() > 0) {
-            builder.line(left + leaseWidth, 0, left + leaseWidth, rows.size() * rowHeight, ThemeColour.MUTED);
+            builder.box(Math.round(left + leaseWidth) - 1, 0, 1, rows.size() * rowHeight, ThemeColour.TEXT);
         }
     }
 }

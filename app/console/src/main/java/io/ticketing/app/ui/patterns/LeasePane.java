@@ -12,6 +12,7 @@ import io.ticketing.app.words.Texts;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -26,33 +27,38 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 final class LeasePane extends HBox {
     private final Texts texts = Texts.forPackageOf(LeasePane.class);
     private final LeaseAdviceFormatter formatter = new LeaseAdviceFormatter();
-    private final Label pattern = Labels.of("", "view-title");
+    private final Label pattern = Labels.of("", "strip-title", "mono", Labels.CUT_IN_MIDDLE);
     private final Label answer = Labels.note("pattern-answer", "strip-title");
-    private final Label reasons = Labels.note("pattern-reasons");
+    private final Label reasons = Labels.note("pattern-reasons", "muted");
+    private final Label advice = Labels.note("pattern-advice");
     private final Button keys;
     private Optional<PatternSummary> shown = Optional.empty();
     private final DrawingPane chart =
             new DrawingPane(builder -> shown.ifPresent(row -> new LeaseChart(row).draw(builder)));
 
     LeasePane(Consumer<KeyPattern> showKeys) {
-
         keys = Buttons.of("pattern-keys", texts.text("keys"), MaterialDesignK.KEY_VARIANT, () -> shown.map(
                         PatternSummary::pattern)
                 .ifPresent(showKeys));
         pattern.setId("pattern-name");
-        VBox said = new VBox(6, Panes.row(12, pattern, keys), answer, reasons);
-        said.prefWidthProperty().bind(widthProperty().multiply(0.5));
-        said.setMinWidth(0);
-        HBox.setHgrow(said, Priority.ALWAYS);
         chart.setId("pattern-chart");
         chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         chart.accessibleTextProperty().bind(reasons.textProperty());
-        setMinWidth(0);
-        chart.prefWidthProperty().bind(widthProperty().multiply(0.4));
         chart.minHeightProperty().bind(reasons.fontProperty().map(font -> LeaseChart.HEIGHT_EMS * font.getSize()));
-        getStyleClass().addAll("toolbar", "lease-pane");
-        setSpacing(24);
-        getChildren().addAll(said, chart);
+        HBox heading = Panes.row(12, pattern, keys);
+        Label chartTitle = Labels.title(texts.text("chart"));
+        chartTitle.minHeightProperty().bind(keys.heightProperty());
+        setMinWidth(0);
+        getStyleClass().add("lease-pane");
+        getChildren().addAll(half(heading, answer, advice, reasons), half(chartTitle, chart));
+    }
+
+    private VBox half(Node... parts) {
+        VBox half = new VBox(8, parts);
+        half.setMinWidth(0);
+        half.prefWidthProperty().bind(widthProperty().multiply(0.45));
+        HBox.setHgrow(half, Priority.ALWAYS);
+        return half;
     }
 
     /**
@@ -64,6 +70,7 @@ final class LeasePane extends HBox {
         shown = row;
         pattern.setText(PatternColumns.ALL.name(which));
         answer.setText(row.map(formatter::answer).orElse(""));
+        advice.setText(row.map(formatter::advice).orElse(""));
         reasons.setText(row.map(formatter::reasons).orElseGet(() -> texts.text("quiet")));
         keys.setVisible(row.isPresent() && !which.equals(PatternTracker.OTHERS));
         chart.draw();

@@ -42,6 +42,7 @@ public final class PatternsView extends BorderPane implements View {
     private final EmptyView empty = new EmptyView(MaterialDesignA.ASTERISK, texts, "empty.none");
     private final LeasePane lease;
     private boolean isUpdating;
+    private EmptyReason reason = EmptyReason.NONE;
 
     /**
      * Creates the view.
@@ -62,13 +63,14 @@ public final class PatternsView extends BorderPane implements View {
         getStyleClass().add("patterns-view");
         setMinSize(0, 0);
         setTop(new Toolbar(
-                Labels.title(texts.text("title")),
+                Labels.of(texts.text("title"), "view-title"),
                 Panes.spacer(),
+                Labels.uncut(texts.text("window.label"), "muted"),
                 new EnumToggleBar<>(
                         "patterns", window -> texts.text("window", window.seconds() / 60), model.windowProperty())));
         setCenter(table);
         setBottom(lease);
-        explain(EmptyReason.NONE);
+        explain();
     }
 
     private void prepareTable() {
@@ -121,10 +123,14 @@ public final class PatternsView extends BorderPane implements View {
     @Override
     public void accept(Frame frame) {
         table.setStale(!frame.state().link().isLive());
-        explain(EmptyReason.of(frame.state()));
+        EmptyReason next = EmptyReason.of(frame.state());
+        if (next != reason) {
+            reason = next;
+            explain();
+        }
     }
 
-    private void explain(EmptyReason reason) {
+    private void explain() {
         empty.showMessage("empty." + reason.id());
         empty.setButton(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
     }

@@ -37,6 +37,7 @@ public final class PatternsViewModel {
     private Optional<KeyPattern> chosen = Optional.empty();
     private String column = DEFAULT_SORT_COLUMN;
     private boolean ascending = true;
+    private boolean isSorted = true;
 
     public PatternsViewModel(InsightSource source, NameLookup lookup) {
         this.source = source;
@@ -99,13 +100,15 @@ public final class PatternsViewModel {
         if (next.query().patternWindow() == window.get() && !next.patterns().equals(taken)) {
             taken = next.patterns();
             rows = LiveRow.updated(rows, taken, PatternSummary::pattern);
+            isSorted = false;
         }
-        if (shown.isEmpty() || !interaction.isRecent(paceNanos)) {
+        if (!isSorted && (shown.isEmpty() || !interaction.isRecent(paceNanos))) {
             order();
         }
     }
 
     private void order() {
+        isSorted = true;
         Comparator<PatternSummary> order = PatternColumns.ALL
                 .get(column)
                 .order(ascending, 0)
