@@ -14,6 +14,7 @@ import io.ticketing.app.insight.timeline.WallClockJump;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class TimelineTest {
@@ -231,6 +232,43 @@ class TimelineTest {
         insight.accept(TestChanges.events(List.of(ClockJump.byAnHour(event))), script.now);
         assertThat(line().spans().getFirst()).isEqualTo(before.spans().getFirst());
         assertThat(line().wallMillis() - before.wallMillis()).isEqualTo(3_600_000);
+    }
+
+    @Test
+    void spansAreGroupedByClientOverAllItsConnections() {
+        long series = 0xC3C2_5506_0000_0000L;
+        script.from("10.0.3.1:4000").granted(series + 10, 5, "k");
+        script.from("10.0.3.1:4001").queued(series + 20, "k").queued(2, "k");
+        assertThat(line().clients())
+                .extracting(each -> each.client().host(), each -> each.spans().size())
+                .containsExactly(tuple("10.0.3.1", 2), tuple("10.0.3.2", 1));
+    }
+
+    @Test
+    void aHoldHasTheEndOfItsLeaseAndAWaitHasNone() {
+        script.granted(1, 5, "k").queued(2, "k").after(SECOND).released(MatrixRow.R1, 1, 5, 1_000, "k");
+        assertThat(line().spans())
+                .extracting(LockSpan::leaseEndsNanos)
+                .containsExactly(OptionalLong.of(START + 30 * SECOND), OptionalLong.empty());
+    }
+
+    @Test
+    void aReleaseThatTheServerAcceptedAfterTheLeaseIsLate() {
+        script.granted(1, 5, "k").after(34 * SECOND).released(MatrixRow.R2, 1, 5, 34_000, "k");
+        assertThat(line().spans())
+                .extracting(LockSpan::leaseEndsNanos, LockSpan::lateReleaseNanos)
+                .containsExactly(tuple(OptionalLong.of(START + 30 * SECOND), OptionalLong.of(START + 34 * SECOND)));
+    }
+
+    @Test
+    void aLeaseThatANewLeaderMayHaveExtendedHasNoKnownEnd() {
+        script.granted(1, 5, "k");
+        see();
+        insight.leads(2, 2, script.after(10 * SECOND).now);
+        script.after(24 * SECOND).released(MatrixRow.R2, 1, 5, 34_000, "k");
+        assertThat(line().spans())
+                .extracting(LockSpan::leaseEndsNanos, LockSpan::lateReleaseNanos)
+                .containsExactly(tuple(OptionalLong.empty(), OptionalLong.empty()));
     }
 
     private void see() {

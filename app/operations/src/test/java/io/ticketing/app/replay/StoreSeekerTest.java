@@ -38,7 +38,10 @@ class StoreSeekerTest {
                 assertThat(shown.events()).isEqualTo(seen.events());
                 assertThat(shown.insight().rows())
                         .hasSameElementsAs(seen.insight().rows());
-                assertThat(shown.insight().timeline()).isEqualTo(seen.insight().timeline());
+                assertThat(shown.insight().timeline())
+                        .usingRecursiveComparison()
+                        .ignoringFields("clients.client")
+                        .isEqualTo(seen.insight().timeline());
                 // Ignore the fields that the live view has updated since: whether a wait is known to be still open, and
                 // the details of clients. Client numbers depend on the order in which clients were first seen.
                 assertThat(shown.insight().graph())

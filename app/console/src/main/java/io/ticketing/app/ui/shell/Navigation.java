@@ -40,7 +40,7 @@ record Navigation(
                         services.names(),
                         services.clocks().pace(),
                         views::openConnect,
-                        () -> views.open("blocking")),
+                        () -> views.open(Views.KEYS)),
                 new PatternsView(
                         new PatternsViewModel(services.source(), services.names()),
                         services.clocks(),

@@ -23,8 +23,8 @@ final class BarColumns extends Columns<LockSpan> {
         field("connection", bar -> Cell.unsigned(bar.connection()));
         field("address", bar -> Cell.text(bar.address()));
         field("from", bar -> new Cell.Time(wallAt.applyAsLong(bar.fromNanos())));
-        field("until", bar -> new Cell.Time(wallAt.applyAsLong(Lanes.end(bar, nowNanos))));
-        field("millis", bar -> new Cell.Fraction((Lanes.end(bar, nowNanos) - bar.fromNanos()) / NANOS_PER_MILLI));
+        field("until", bar -> new Cell.Time(wallAt.applyAsLong(Bars.end(bar, nowNanos))));
+        field("millis", bar -> new Cell.Fraction((Bars.end(bar, nowNanos) - bar.fromNanos()) / NANOS_PER_MILLI));
         field(
                 "outcome",
                 bar -> new Cell.Text((bar.outcome() == LockSpan.SpanOutcome.FORCED

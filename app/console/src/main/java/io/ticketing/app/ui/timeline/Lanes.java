@@ -1,125 +1,126 @@
 package io.ticketing.app.ui.timeline;
 
+import io.ticketing.app.insight.client.ClientSnapshot;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.locks.LockSpan;
+import io.ticketing.app.insight.timeline.ClientSpans;
+import io.ticketing.app.insight.timeline.TimelineSnapshot;
+import io.ticketing.app.words.Formats;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Assigns the bars of a timeline (holds and waits) to horizontal lanes so that they do not overlap. In a key's
- * timeline, the holds are in the first lane, because there is only one at a time, and the waits are below. A client's
- * timeline has lanes for each key. This record is immutable.
- *
- * @param keys for a client's timeline, an entry per lane; a key appears at the first of its lanes
- * @param leftOut the number of bars that got no lane
+ * Sorts the holds and waits of a timeline into lanes. A key's timeline has a lane for each client, and a client's
+ * timeline has a lane for each key. Lanes are in the order of their first request. Instances are immutable.
  */
-record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
-    static final Lanes NONE = new Lanes(List.of(), List.of(), 0);
-    private static final int MAX_LANES = 1_000;
+final class Lanes {
+    static final Lanes NONE = new Lanes(List.of(), Map.of());
 
-    /**
-     * Returns the bars (holds and waits) that overlap the given time range, sorted by start time. A bar that has not
-     * ended extends to now.
-     */
-    static List<LockSpan> within(List<LockSpan> bars, Span span, long nowNanos) {
-        List<LockSpan> visible = new ArrayList<>();
-        for (LockSpan bar : bars) {
-            if (bar.fromNanos() - span.endNanos() < 0
-                    && bar.lateReleaseNanos().orElse(end(bar, nowNanos)) - span.beginNanos() > 0) {
-                visible.add(bar);
+    /** With more clients, the clients of each host share a lane. Short-lived processes would each get one otherwise. */
+    private static final int MAX_CLIENTS = 500;
+
+    /** With more keys, keys that have the same prefix share a lane. */
+    private static final int MAX_KEYS = 40;
+
+    private static final String PREFIX_ENDS = ":/|#=,;";
+
+    private final List<Row> rows;
+
+    /** When each lane was first used, by lane id. It is remembered so that evicting old bars does not reorder lanes. */
+    private final Map<String, Long> firstNanos;
+
+    private Lanes(List<Row> rows, Map<String, Long> firstNanos) {
+        this.rows = rows;
+        this.firstNanos = firstNanos;
+    }
+
+    /** Returns the lanes for newer data of the same key or client. */
+    Lanes updated(TimelineSnapshot data) {
+        boolean isOfKey = data.subject().filter(Subject.OfKey.class::isInstance).isPresent();
+        List<Row> packed = new ArrayList<>();
+        Map<String, Long> first = new HashMap<>();
+        (isOfKey ? byClient(data.clients()) : byKey(data.spans())).forEach((lane, bars) -> {
+            List<Row> own = RowPacker.pack(lane, bars);
+            packed.addAll(own);
+            first.put(
+                    lane.id(),
+                    firstNanos.getOrDefault(
+                            lane.id(), own.getFirst().bars().getFirst().fromNanos()));
+        });
+        packed.sort(Comparator.<Row>comparingLong(
+                        row -> first.getOrDefault(row.lane().id(), 0L))
+                .thenComparing(row -> row.lane().id()));
+        return new Lanes(packed, first);
+    }
+
+    private static Map<Lane, List<LockSpan>> byClient(List<ClientSpans> clients) {
+        Map<Lane, List<LockSpan>> lanes = new HashMap<>();
+        for (ClientSpans each : clients) {
+            lanes.computeIfAbsent(laneOf(each.client(), clients.size() > MAX_CLIENTS), _ -> new ArrayList<>())
+                    .addAll(each.spans());
+        }
+        return lanes;
+    }
+
+    private static Lane laneOf(ClientSnapshot client, boolean isByHost) {
+        String id = Integer.toString(client.number());
+        if (client.address().isEmpty()) {
+            return new Lane(Lane.Kind.OWNER, id, Formats.unsigned(client.owner()));
+        }
+        return isByHost
+                ? Lane.named(Lane.Kind.ADDRESS, client.host())
+                : new Lane(Lane.Kind.ADDRESS, id, client.address());
+    }
+
+    private static Map<Lane, List<LockSpan>> byKey(List<LockSpan> bars) {
+        Map<Key, List<LockSpan>> ofKey = new HashMap<>();
+        bars.forEach(bar -> bar.keys().forEach(key -> ofKey.computeIfAbsent(key, _ -> new ArrayList<>())
+                .add(bar)));
+        Map<Lane, List<LockSpan>> lanes = new HashMap<>();
+        ofKey.keySet().stream()
+                .collect(Collectors.groupingBy(key -> ofKey.size() > MAX_KEYS ? prefix(key) : key.text()))
+                .forEach((prefix, keys) -> lanes.put(
+                        keys.size() == 1
+                                ? Lane.named(Lane.Kind.KEY, keys.getFirst().text())
+                                : Lane.named(Lane.Kind.PREFIX, prefix),
+                        keys.stream()
+                                .flatMap(key -> ofKey.getOrDefault(key, List.of()).stream())
+                                .distinct()
+                                .toList()));
+        return lanes;
+    }
+
+    /** Returns the key up to and including its first separator, or an empty string if it has none. */
+    private static String prefix(Key key) {
+        String text = key.text();
+        for (int i = 0; i < text.length(); i++) {
+            if (PREFIX_ENDS.indexOf(text.charAt(i)) >= 0) {
+                return text.substring(0, i + 1);
             }
         }
-        visible.sort(Comparator.comparingLong(bar -> bar.fromNanos() - span.endNanos()));
-        return visible;
+        return "";
     }
 
     /**
-     * Assigns a horizontal lane of the timeline to each bar (a hold or a wait).
+     * Returns the rows that have bars in the time range, with only those bars.
      *
-     * @param visible the bars, sorted by start time
+     * @param fixed rows that must keep their positions even if they are now empty; other rows follow them
      */
-    static Lanes of(Subject subject, List<LockSpan> visible, long nowNanos) {
-        return subject instanceof Subject.OfKey ? ofKey(visible, nowNanos) : ofKeys(visible, nowNanos);
-    }
-
-    static long end(LockSpan span, long nowNanos) {
-        return span.outcome() == LockSpan.SpanOutcome.LASTS ? nowNanos : span.toNanos();
-    }
-
-    private static Lanes ofKey(List<LockSpan> visible, long nowNanos) {
-        Packing waits = new Packing(MAX_LANES - 1);
-        List<PlacedBar> placed = new ArrayList<>();
-        for (LockSpan span : visible) {
-            if (span.kind() == LockSpan.Kind.HOLD) {
-                placed.add(new PlacedBar(span, 0));
-            } else {
-                waits.place(span, nowNanos, 1, placed);
+    List<Row> within(Span span, long nowNanos, List<Row> fixed) {
+        Map<String, Row> visible = new LinkedHashMap<>();
+        fixed.forEach(row -> visible.put(row.id(), row.with(List.of())));
+        for (Row row : rows) {
+            List<LockSpan> bars = Bars.within(row.bars(), span, nowNanos);
+            if (!bars.isEmpty()) {
+                visible.put(row.id(), row.with(bars));
             }
         }
-        return new Lanes(placed, List.of(), waits.leftOut);
-    }
-
-    private static Lanes ofKeys(List<LockSpan> visible, long nowNanos) {
-        Map<Key, List<LockSpan>> byKey = new LinkedHashMap<>();
-        visible.forEach(span -> span.keys().forEach(key -> byKey.computeIfAbsent(key, _ -> new ArrayList<>())
-                .add(span)));
-        List<PlacedBar> placed = new ArrayList<>();
-        List<Optional<Key>> keys = new ArrayList<>();
-        int leftOut = 0;
-        for (Map.Entry<Key, List<LockSpan>> each : byKey.entrySet()) {
-            Packing lanes = new Packing(MAX_LANES - keys.size());
-            int first = keys.size();
-            each.getValue().forEach(bar -> lanes.place(bar, nowNanos, first, placed));
-            for (int i = 0; i < lanes.endsNanos.size(); i++) {
-                keys.add(i == 0 ? Optional.of(each.getKey()) : Optional.empty());
-            }
-            leftOut += lanes.leftOut;
-        }
-        return new Lanes(placed, keys, leftOut);
-    }
-
-    /** Returns the number of lanes. */
-    int count() {
-        int highest = bars.stream().mapToInt(PlacedBar::lane).max().orElse(0);
-        return Math.max(keys.size(), highest + 1);
-    }
-
-    /** Puts each bar into the first free lane. */
-    private static final class Packing {
-        private final int maxLanes;
-        private final List<Long> endsNanos = new ArrayList<>();
-        private int leftOut;
-
-        Packing(int maxLanes) {
-            this.maxLanes = maxLanes;
-        }
-
-        void place(LockSpan span, long nowNanos, int firstLane, List<PlacedBar> placed) {
-            int lane = free(span.fromNanos());
-            if (lane < 0) {
-                leftOut++;
-                return;
-            }
-            endsNanos.set(lane, end(span, nowNanos));
-            placed.add(new PlacedBar(span, firstLane + lane));
-        }
-
-        private int free(long fromNanos) {
-            for (int lane = 0; lane < endsNanos.size(); lane++) {
-                if (endsNanos.get(lane) - fromNanos <= 0) {
-                    return lane;
-                }
-            }
-            if (endsNanos.size() >= maxLanes) {
-                return -1;
-            }
-            endsNanos.add(fromNanos);
-            return endsNanos.size() - 1;
-        }
+        return List.copyOf(visible.values());
     }
 }

@@ -1,11 +1,8 @@
 package io.ticketing.app.ui.timeline;
 
-import io.ticketing.app.drawing.DrawingBuilder;
-import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.insight.locks.LockSpan;
 import io.ticketing.app.insight.locks.WaiterGroup;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -62,25 +59,5 @@ final class QueueDepth {
             }
         }
         return peaks;
-    }
-
-    /** Draws the number of waiters in the given time range as an area chart with its scale. */
-    void draw(DrawingBuilder builder, Span span, TimelineFormatter formatter) {
-        int[] peaks = peaks(span, Math.max(1, (int) builder.width()));
-        int highest = Arrays.stream(peaks).max().orElse(0);
-        double top = 2 * builder.em();
-        double base = Math.floor(builder.height() - builder.em() / 2);
-        builder.line(0, top, builder.width(), top, ThemeColour.TRACK);
-        builder.line(0, base, builder.width(), base, ThemeColour.LINE);
-        int from = 0;
-        for (int x = 1; x <= peaks.length; x++) {
-            if (x == peaks.length || peaks[x] != peaks[from]) {
-                double height = (base - top) * peaks[from] / Math.max(1, highest);
-                builder.box(from, base - height, x - from, height, ThemeColour.WAITING, 0.3);
-                builder.box(from, base - height, x - from, Math.min(1.5, height), ThemeColour.WAITING);
-                from = x;
-            }
-        }
-        builder.text(8, top - 0.7 * builder.em(), formatter.depth(highest), ThemeColour.WAITING);
     }
 }

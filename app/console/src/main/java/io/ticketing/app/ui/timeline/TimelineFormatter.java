@@ -10,6 +10,7 @@ import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,8 +20,7 @@ import java.util.stream.Stream;
  * Formats the texts of a timeline: its bars (holds and waits), the periods that were not observed, and its time range.
  */
 final class TimelineFormatter {
-    private static final int LAST_DIGITS = 4;
-
+    private static final String SEPARATOR = "  ·  ";
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Texts texts;
@@ -31,60 +31,99 @@ final class TimelineFormatter {
         this.texts = texts;
     }
 
-    /**
-     * Returns the possible labels of a bar, longest first. A shortened token keeps its last digits, because those are
-     * the ones that differ.
-     */
-    List<String> labels(LockSpan span) {
-        String owner = Formats.shortOwner(span.owner());
-        String client = lookup.client(span.address()) + " " + owner;
-        if (span.kind() != LockSpan.Kind.HOLD) {
-            return List.of(client, owner);
-        }
-        String token = Formats.unsigned(span.fencingToken());
-        String end = token.length() > LAST_DIGITS ? "…" + token.substring(token.length() - LAST_DIGITS) : token;
-        return List.of(token + "  " + client, token + " " + owner, token, end);
-    }
+    /** The two lines that describe what the pointer is over. */
+    record Details(String summary, String facts) {}
 
-    /** Returns the symbol for the end of a bar, which shows the outcome without relying on color. */
-    String sign(LockSpan.SpanOutcome outcome) {
-        return switch (outcome) {
-            case LASTS -> "";
-            case RELEASED -> "R";
-            case FORCED -> "F";
-            case RELEASED_ELSEWHERE -> "R*";
-            case EXPIRED -> "✕";
-            case RETURNED -> "↩";
-            case GRANTED -> "↑";
-            case TIMED_OUT -> "T";
-            case DROPPED -> "⊘";
-            case NOT_SEEN -> "?";
+    String name(Lane lane) {
+        return switch (lane.kind()) {
+            case ADDRESS -> lookup.client(lane.name());
+            case OWNER -> texts.text("owner", lane.name());
+            case KEY -> lookup.key(Key.of(lane.name()));
+            case PREFIX -> lane.name().isEmpty() ? texts.text("lane.others") : KeyText.escaped(lane.name()) + "*";
         };
     }
 
-    /** Describes a bar (a hold or a wait) in full, with exact times. */
-    String exact(LockSpan span, TimelineViewModel model) {
-        long end = Lanes.end(span, model.nowNanos());
-        String owner = texts.text("owner", Formats.unsigned(span.owner()));
-        return String.join(
-                "  ",
-                texts.text("kind." + span.kind()),
-                span.keys().stream().map(lookup::key).collect(Collectors.joining(" + ")),
-                span.fencingToken() == 0
-                        ? owner
-                        : String.join("  ", texts.text("token", Formats.unsigned(span.fencingToken())), owner),
-                lookup.client(span.address()),
-                texts.text(
-                        span.beginSeen() ? "times" : "times.unseen",
-                        Formats.timeOfDay(model.wallAt(span.fromNanos())),
-                        Formats.timeOfDay(model.wallAt(end)),
-                        Formats.duration(end - span.fromNanos())),
-                outcome(span));
+    /** Returns the possible labels of a bar in a lane, longest first. */
+    List<String> labels(LockSpan bar, Lane lane, long nowNanos) {
+        String duration = Formats.duration(Bars.end(bar, nowNanos) - bar.fromNanos());
+        String what = texts.text("bar." + bar.kind(), duration);
+        String more = lane.kind() == Lane.Kind.PREFIX ? keys(bar) : remark(bar, nowNanos);
+        return List.of(joined(what, more), what, duration);
+    }
+
+    private String remark(LockSpan bar, long nowNanos) {
+        if (Bars.isExpired(bar, nowNanos)) {
+            return texts.text("bar.expired");
+        }
+        if (Bars.isOpen(bar) && bar.leaseEndsNanos().isPresent()) {
+            return texts.text("bar.lease", Formats.seconds(bar.leaseEndsNanos().getAsLong() - nowNanos));
+        }
+        return "";
+    }
+
+    /** Returns the possible labels of a hold in the line of all holders, longest first. */
+    List<String> holderLabels(LockSpan hold) {
+        String client = client(hold);
+        String host = KeyText.escaped(Subject.hostOf(hold.address()).host());
+        return List.of(
+                joined(client, token(hold)),
+                client,
+                lookup.clientName(hold.address()).orElse(host));
+    }
+
+    /** Returns the possible labels of work past a lease, longest first. */
+    List<String> overrunLabels(LockSpan hold) {
+        return List.of(texts.text("bar.overrun", overrun(hold)), "+" + overrun(hold));
+    }
+
+    private static String overrun(LockSpan hold) {
+        return Formats.duration(hold.lateReleaseNanos().orElseThrow() - Bars.startOfOverrun(hold));
+    }
+
+    String shortHolds(int count) {
+        return texts.text("bar.short", count);
+    }
+
+    /** Describes a hold or a wait in full, with exact times. */
+    Details details(LockSpan bar, TimelineViewModel model) {
+        long end = Bars.end(bar, model.nowNanos());
+        String key = model.isSubjectAKey() && bar.keys().size() == 1 ? "" : keys(bar);
+        String summary = texts.text("details." + bar.kind(), client(bar), Formats.duration(end - bar.fromNanos()));
+        String times = texts.text(
+                bar.beginSeen() ? "times" : "times.unseen",
+                Formats.timeOfDay(model.wallAt(bar.fromNanos())),
+                Formats.timeOfDay(model.wallAt(end)));
+        String lease = bar.leaseEndsNanos().isPresent()
+                ? texts.text(
+                        "lease",
+                        Formats.timeOfDay(model.wallAt(bar.leaseEndsNanos().getAsLong())))
+                : "";
+        return new Details(
+                joined(summary, outcome(bar), key),
+                joined(times, lease, token(bar), texts.text("owner", Formats.unsigned(bar.owner()))));
+    }
+
+    private String client(LockSpan bar) {
+        return bar.address().isEmpty()
+                ? texts.text("owner", Formats.unsigned(bar.owner()))
+                : lookup.client(bar.address());
+    }
+
+    private String token(LockSpan bar) {
+        return bar.fencingToken() == 0 ? "" : texts.text("token", Formats.unsigned(bar.fencingToken()));
+    }
+
+    private String keys(LockSpan bar) {
+        return bar.keys().stream().map(lookup::key).collect(Collectors.joining(" + "));
+    }
+
+    private static String joined(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(SEPARATOR));
     }
 
     /** Formats a bar as a tab-separated line for the clipboard. */
     String line(LockSpan span, TimelineViewModel model) {
-        long end = Lanes.end(span, model.nowNanos());
+        long end = Bars.end(span, model.nowNanos());
         return String.join(
                         "\t",
                         texts.text("kind." + span.kind()),
@@ -101,8 +140,7 @@ final class TimelineFormatter {
 
     private String outcome(LockSpan span) {
         return span.lateReleaseNanos().isPresent()
-                ? texts.text(
-                        "outcome.late", Formats.duration(span.lateReleaseNanos().getAsLong() - span.toNanos()))
+                ? texts.text("outcome.late", overrun(span))
                 : texts.text("outcome." + span.outcome());
     }
 
@@ -110,18 +148,57 @@ final class TimelineFormatter {
         return SubjectNames.name(subject, lookup);
     }
 
-    String depth(int highest) {
-        return highest == 0 ? texts.text("depth.none") : texts.text("depth", Formats.count(highest));
+    String holdersTitle() {
+        return texts.text("holders");
+    }
+
+    String waitersTitle(boolean isOfKey) {
+        return isOfKey ? texts.text("waiters") : texts.text("waiters.own");
+    }
+
+    String lanesTitle(boolean isOfKey) {
+        return isOfKey ? texts.text("lanes.clients") : texts.text("lanes.keys");
+    }
+
+    /** Returns which rows are in sight, or an empty string if all are. */
+    String rowsShown(int skipped, int shown, int all) {
+        if (all == 0) {
+            return texts.text("rows.none");
+        }
+        return shown == all ? "" : texts.text("rows", skipped + 1, skipped + shown, all);
+    }
+
+    String legend(Mark mark) {
+        return texts.text("legend." + mark);
+    }
+
+    String peak(int highest) {
+        return highest == 0 ? texts.text("peak.none") : texts.text("peak", highest);
     }
 
     /** Describes the number of waiters at the given time. */
-    String depthAt(long nanos, TimelineViewModel model) {
+    Details waitersAt(long nanos, TimelineViewModel model) {
         return nanos < model.line().fromNanos()
-                ? unseen()
-                : texts.text(
-                        "depth.at",
-                        Formats.timeOfDay(model.wallAt(nanos)),
-                        Formats.count(model.depth().at(nanos)));
+                ? new Details(
+                        unseen(),
+                        model.line().leftOut() == 0
+                                ? texts.text("unseen.why")
+                                : texts.text("unseen.evicted", model.line().leftOut()))
+                : new Details(
+                        texts.text("waiters.at", model.depth().at(nanos), Formats.timeOfDay(model.wallAt(nanos))), "");
+    }
+
+    /** Explains how to use the timeline. */
+    Details hint() {
+        return new Details(texts.text("hint"), texts.text("hint.keys"));
+    }
+
+    String loading() {
+        return texts.text("loading");
+    }
+
+    String now() {
+        return texts.text("now");
     }
 
     String forced() {
@@ -133,32 +210,22 @@ final class TimelineFormatter {
     }
 
     String gap(Gap gap) {
-        return gap.missed() == 0 ? texts.text("gap.outage") : texts.text("gap", Formats.count(gap.missed()));
+        return gap.missed() == 0 ? texts.text("gap.outage") : texts.text("gap", gap.missed());
     }
 
-    /** Returns the explanation to show when the pointer is over a period that was not observed. */
-    String gapExplained(Gap gap) {
-        return gap.missed() == 0 ? texts.text("gap.outage.why") : texts.text("gap.why", gap.missed());
+    Details details(Gap gap) {
+        return new Details(gap(gap), gap.missed() == 0 ? texts.text("gap.outage.why") : texts.text("gap.why"));
     }
 
     String length(Span span) {
         return texts.text("span", Formats.duration(span.lengthNanos()));
     }
 
-    /**
-     * Describes what is not drawn and which times are affected by a clock change. Returns an empty string if neither
-     * applies.
-     */
-    String leftOut(TimelineSnapshot line, Lanes lanes, Span span) {
-        String older = line.leftOut() == 0 ? "" : texts.text("leftout.older", Formats.count(line.leftOut()));
-        String lower = lanes.leftOut() == 0 ? "" : texts.text("leftout.lanes", Formats.count(lanes.leftOut()));
-        String clock = line.clockJump()
+    /** Returns a warning if the time range contains times that a clock change affects, and otherwise an empty string. */
+    String clockWarning(TimelineSnapshot line, Span span) {
+        return line.clockJump()
                 .filter(jump -> jump.atNanos() - span.beginNanos() > 0)
                 .map(set -> clockSet(set, line))
-                .orElse("");
-        return Stream.of(clock, older, lower)
-                .filter(part -> !part.isEmpty())
-                .reduce((first, second) -> texts.text("both", first, second))
                 .orElse("");
     }
 

@@ -32,7 +32,8 @@ public final class TimelinePicture {
             for (int look = 0; look < MAX_POLLS; look++) {
                 model.tick(now.nowNanos());
                 if (model.isReady()) {
-                    model.zoom(spanNanos / (double) model.span().lengthNanos(), 1);
+                    model.zoom(
+                            spanNanos / (double) (now.nowNanos() - model.span().beginNanos()), 1);
                     return Optional.of(
                             of(model, new TimelineFormatter(Texts.forPackageOf(TimelinePicture.class), lookup)));
                 }
@@ -54,9 +55,9 @@ public final class TimelinePicture {
         return Charts.over(
                 texts.text("title.of", model.subject().map(formatter::name).orElse("")),
                 model.wallAt(span.beginNanos()),
-                model.wallAt(span.endNanos()),
+                model.wallAt(Math.min(span.endNanos(), model.nowNanos())),
                 Charts.WIDTH,
-                fresh.fullHeight(Charts.EM),
+                fresh.fullHeight(Charts.WIDTH, Charts.EM),
                 fresh::draw);
     }
 }

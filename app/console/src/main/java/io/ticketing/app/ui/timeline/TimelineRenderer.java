@@ -3,357 +3,296 @@ package io.ticketing.app.ui.timeline;
 import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.drawing.Ticks;
-import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.locks.LockSpan;
 import io.ticketing.app.insight.series.Gap;
 import io.ticketing.app.words.Formats;
-import io.ticketing.protocol.Key;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Draws a timeline. From top to bottom it shows the axis, the holders of a key, the queue depth and the scrolling
- * lanes. After drawing, it can map coordinates to what was drawn there.
+ * Draws a timeline with the parts that {@link TimelineLayout} lists. After drawing, it can map coordinates to what was
+ * drawn there.
  */
 final class TimelineRenderer {
-    /** These sizes are in ems of the drawing's text. */
-    private static final double AXIS_EMS = 2;
+    /** The maximum number of rows in an exported picture. A larger picture could not be painted. */
+    private static final int MAX_EXPORTED_ROWS = 200;
 
-    private static final double HOLDER_EMS = 2.6;
-    private static final double DEPTH_EMS = 9;
-    private static final double LANE_EMS = 1.7;
+    private static final double TICK_EMS = 9;
 
-    /** The maximum number of lanes in an exported picture. A larger picture could not be painted. */
-    private static final int MAX_EXPORTED_LANES = 200;
-
-    private static final double OVERRUN_EMS = 0.55;
-    private static final double TICK_EMS = 10;
-    private static final double NAME_EMS = 13.6;
+    /** The pointer may miss a bar by this many pixels, and a gap is at least this wide. */
+    private static final double TOLERANCE = 3;
 
     private final TimelineViewModel model;
     private final TimelineFormatter formatter;
-    private DrawingBuilder builder = new DrawingBuilder(1, 1, 11);
-    private int scrolledLanes;
-    private double left;
+    private DrawingBuilder builder = new DrawingBuilder(0, 0, 1);
+    private TimelineLayout layout;
+    private int scrolledRows;
 
     TimelineRenderer(TimelineViewModel model, TimelineFormatter formatter) {
         this.model = model;
         this.formatter = formatter;
+        this.layout = layout(0, 0, 1);
     }
 
-    /** Returns the height in pixels at which the lanes need no scrolling. */
-    double fullHeight(double em) {
-        return (AXIS_EMS
-                                + fixedLanes() * HOLDER_EMS
-                                + DEPTH_EMS
-                                + LANE_EMS * Math.min(MAX_EXPORTED_LANES, scrollingLanes()))
-                        * em
-                + 1;
+    private TimelineLayout layout(double width, double bottom, double em) {
+        return new TimelineLayout(width, bottom, em, model.span(), model.isSubjectAKey());
     }
 
-    /**
-     * Returns the number of lanes that do not scroll. The lane with a key's holders always stays above the chart of the
-     * queue.
-     */
-    private int fixedLanes() {
-        return model.isSubjectAKey() ? 1 : 0;
+    /** Returns the layout of the last drawing. */
+    TimelineLayout layout() {
+        return layout;
     }
 
-    private int scrollingLanes() {
-        return model.lanes().count() - fixedLanes();
+    /** Returns the height in pixels for an exported picture, in which the rows cannot scroll. */
+    double fullHeight(double width, double em) {
+        TimelineLayout unlimited = layout(width, 0, em);
+        return unlimited.rowsTop()
+                + unlimited.rowHeight()
+                        * Math.min(MAX_EXPORTED_ROWS, model.rows().size())
+                + new Legend(formatter, width, em).height();
     }
 
-    /** Returns how many of the scrolling lanes fitted when the timeline was last drawn. */
-    int lanesInSight() {
-        return Math.max(1, (int) ((builder.height() - lanesTop()) / (LANE_EMS * builder.em())));
+    int rowsOutOfSight() {
+        return Math.max(0, model.rows().size() - layout.rowCapacity());
     }
 
-    int lanesOutOfSight() {
-        return Math.max(0, scrollingLanes() - lanesInSight());
+    void scrollTo(int rows) {
+        scrolledRows = rows;
     }
 
-    void scrollTo(int lanes) {
-        scrolledLanes = lanes;
-    }
-
-    private boolean isInSight(int lane) {
-        int place = lane - fixedLanes() - scrolledLanes;
-        return lane < fixedLanes() || (place >= 0 && place < lanesInSight());
+    private List<Row> rowsInSight() {
+        int first = Math.min(scrolledRows, rowsOutOfSight());
+        return model.rows().subList(first, Math.min(model.rows().size(), first + layout.rowCapacity()));
     }
 
     void draw(DrawingBuilder empty) {
         builder = empty;
-        if (!model.isReady()) {
-            return;
-        }
-        Lanes lanes = model.lanes();
-        left = model.isSubjectAKey() ? 0 : NAME_EMS * builder.em();
-
+        Legend legend = new Legend(formatter, builder.width(), builder.em());
+        layout = layout(builder.width(), Math.floor(builder.height() - legend.height()), builder.em());
+        drawBackground();
         drawAxis();
-        drawUnseen();
-        drawDepth();
-        drawNames(lanes);
-        drawBars(lanes);
-        lanes.bars().forEach(this::drawOverrun);
-        drawHandovers(lanes);
-        model.gaps().forEach(this::drawGap);
+        drawWaiters();
+        Set<Mark> used = EnumSet.noneOf(Mark.class);
+        used.addAll(drawBars());
+        if (drawGaps()) {
+            used.add(Mark.GAP);
+        }
+        drawHeading();
         drawForcedReleases();
+        drawNow();
+        builder.put(legend.draw(used), 0, layout.bottom());
     }
 
-    private double axis() {
-        return AXIS_EMS * builder.em();
+    private void rule(double y, ThemeColour colour) {
+        builder.box(0, y, layout.width(), 1, colour);
     }
 
-    private double x(long nanos) {
-        return left + (builder.width() - left) * model.span().share(nanos);
+    private double plotHeight() {
+        return layout.bottom() - layout.holdersTop();
     }
 
-    private double y(int lane) {
-        return lane < fixedLanes() ? axis() : lanesTop() + (lane - fixedLanes() - scrolledLanes) * height(lane);
+    /** Shades the time before the first observed event, for which the data is incomplete. */
+    private void drawBackground() {
+        double unseen = layout.x(model.line().fromNanos()) - layout.left();
+        if (unseen > 0) {
+            builder.box(layout.left(), layout.holdersTop(), unseen, plotHeight(), ThemeColour.TRACK, 0.4);
+            caption(layout.left(), unseen, formatter.unseen());
+        }
+        builder.box(layout.left() - 1, 0, 1, layout.bottom(), ThemeColour.LINE);
+        rule(0, ThemeColour.LINE);
+        rule(layout.holdersTop() - 1, ThemeColour.LINE);
+        rule(layout.waitersTop() - 1, ThemeColour.LINE);
+        rule(layout.bottom(), ThemeColour.LINE);
     }
 
-    private double height(int lane) {
-        return (lane < fixedLanes() ? HOLDER_EMS : LANE_EMS) * builder.em();
+    /** Names a period at the top of the chart of waiters, if the period is wide enough. */
+    private void caption(double x, double width, String text) {
+        double needed = builder.widthOf(text) + builder.em();
+        if (needed <= width) {
+            builder.text(x + builder.em() / 2, layout.waitersTop() + builder.em(), text, ThemeColour.TEXT);
+        }
     }
 
-    private double depthTop() {
-        return axis() + fixedLanes() * HOLDER_EMS * builder.em();
+    private void drawAxis() {
+        Span span = model.span();
+        int max = (int) (layout.plotWidth() / (TICK_EMS * builder.em()));
+        for (Ticks.Tick tick :
+                Ticks.of(TimeUnit.NANOSECONDS.toMillis(span.lengthNanos()), model.wallAt(span.endNanos()), max)) {
+            double x = layout.x(span.at(tick.share()));
+            builder.box(x, builder.em() / 2, 1, layout.bottom() - builder.em() / 2, ThemeColour.TRACK, 0.7);
+            String label = tick.isFine() ? Formats.timeOfDay(tick.wallMillis()) : Formats.clockTime(tick.wallMillis());
+            if (x + builder.widthOf(label) < layout.width()) {
+                builder.text(x + 4, layout.holdersTop() / 2, label, ThemeColour.MUTED);
+            }
+        }
     }
 
-    private double lanesTop() {
-        return model.isSubjectAKey() && !model.singleWaitsProperty().get()
-                ? builder.height()
-                : depthTop() + DEPTH_EMS * builder.em();
+    /** Draws the number of waiters as an area chart, with its maximum beside it. */
+    private void drawWaiters() {
+        int[] peaks = model.depth().peaks(model.span(), (int) layout.plotWidth());
+        int columns = (int) Math.min(peaks.length, layout.x(model.nowNanos()) - layout.left());
+        int highest = Arrays.stream(peaks, 0, columns).max().orElse(0);
+        double base = layout.headingTop();
+        double fullHeight = base - layout.waitersTop() - builder.em();
+        int from = 0;
+        for (int x = 1; x <= columns; x++) {
+            if (x < columns && peaks[x] == peaks[from]) {
+                continue;
+            }
+            if (peaks[from] > 0) {
+                // A queue of one or two does not fill the chart, so that it does not look alarming.
+                double height = Math.ceil(fullHeight * peaks[from] / Math.max(3, highest));
+                builder.box(layout.left() + from, base - height, x - from, height, ThemeColour.WAITING, 0.2);
+                builder.box(layout.left() + from, base - height, x - from, 1, ThemeColour.WAITING);
+            }
+            from = x;
+        }
+        double middle = (layout.waitersTop() + base) / 2;
+        label(middle - 0.7 * builder.em(), formatter.waitersTitle(model.isSubjectAKey()), ThemeColour.TEXT);
+        label(middle + 0.7 * builder.em(), model.isReady() ? formatter.peak(highest) : "", ThemeColour.MUTED);
     }
 
-    private void drawDepth() {
-        DrawingBuilder area = new DrawingBuilder(builder.width() - left, lanesTop() - depthTop(), builder.em());
-        model.depth().draw(area, model.span(), formatter);
-        builder.put(area.build(), Math.floor(left), Math.floor(depthTop()));
+    private Set<Mark> drawBars() {
+        BarRenderer bars = new BarRenderer(builder, layout, formatter, model.nowNanos());
+        Optional<LockSpan> highlighted = model.highlighted();
+        if (layout.hasHolders()) {
+            label((layout.holdersTop() + layout.waitersTop()) / 2, formatter.holdersTitle(), ThemeColour.TEXT);
+            bars.drawHolders(model.holds(), highlighted);
+        }
+        List<Row> rows = rowsInSight();
+        for (int i = 0; i < rows.size(); i++) {
+            Row row = rows.get(i);
+            double top = layout.rowsTop() + i * layout.rowHeight();
+            if (i == 0 || !row.lane().equals(rows.get(i - 1).lane())) {
+                label(top + layout.rowHeight() / 2, formatter.name(row.lane()), ThemeColour.TEXT);
+            }
+            if (i + 1 == rows.size() || !row.lane().equals(rows.get(i + 1).lane())) {
+                builder.box(0, top + layout.rowHeight() - 1, layout.width(), 1, ThemeColour.TRACK, 0.7);
+            }
+            bars.drawRow(row, top, highlighted);
+        }
+        return bars.used();
     }
 
-    /** Draws each forced release as a line across the whole chart, because the queue often shrinks at that point. */
+    private void label(double y, String text, ThemeColour colour) {
+        builder.textCutInMiddle(layout.padding(), y, text, colour, layout.left() - layout.padding() - 4);
+    }
+
+    private void drawHeading() {
+        builder.box(0, layout.headingTop(), layout.width(), layout.rowHeight(), ThemeColour.SURFACE);
+        builder.box(0, layout.headingTop(), layout.width(), layout.rowHeight(), ThemeColour.TRACK, 0.5);
+        rule(layout.headingTop(), ThemeColour.LINE);
+        double middle = layout.headingTop() + layout.rowHeight() / 2;
+        label(middle, formatter.lanesTitle(model.isSubjectAKey()), ThemeColour.MUTED);
+        int first = Math.min(scrolledRows, rowsOutOfSight());
+        String rows = model.isLoading()
+                ? formatter.loading()
+                : formatter.rowsShown(first, rowsInSight().size(), model.rows().size());
+        builder.text(layout.left() + builder.em() / 2, middle, rows, ThemeColour.MUTED);
+    }
+
+    /** Draws each force release as a line across the whole chart, because the queue often shrinks at that point. */
     private void drawForcedReleases() {
-        double freeFrom = left;
-        for (LockSpan span : model.bars()) {
-            double x = x(span.toNanos());
-            if (span.outcome() == LockSpan.SpanOutcome.FORCED && x >= left && x <= builder.width()) {
-                builder.line(x, axis(), x, builder.height(), ThemeColour.ALARM, 2);
+        double freeFrom = layout.left();
+        for (LockSpan bar : model.holds()) {
+            if (bar.outcome() == LockSpan.SpanOutcome.FORCED
+                    && bar.toNanos() <= model.span().endNanos()) {
+                double x = layout.x(bar.toNanos());
+                builder.box(x, layout.waitersTop(), 1, layout.bottom() - layout.waitersTop(), ThemeColour.ALARM);
                 double labelX = x - builder.widthOf(formatter.forced());
                 if (labelX >= freeFrom) {
-                    builder.text(labelX, depthTop() + builder.em() / 2, formatter.forced(), ThemeColour.ALARM);
+                    builder.text(labelX, layout.waitersTop() + builder.em(), formatter.forced(), ThemeColour.ALARM);
                 }
                 freeFrom = x;
             }
         }
     }
 
-    private double within(double x) {
-        return Math.clamp(x, left, Math.max(left, builder.width()));
-    }
-
-    /** Shades the time before the first observed event, for which the data is incomplete. */
-    private void drawUnseen() {
-        double width = within(x(model.line().fromNanos())) - left;
-        if (width > 0) {
-            builder.box(left, axis(), width, builder.height() - axis(), ThemeColour.TRACK, 0.5);
-        }
-        if (width > builder.widthOf(formatter.unseen()) + 16) {
-            builder.text(left + 8, builder.height() - 1.5 * builder.em(), formatter.unseen(), ThemeColour.MUTED);
-        }
-    }
-
-    private void drawAxis() {
-        int max = (int) ((builder.width() - left) / (TICK_EMS * builder.em()));
-        for (Ticks.Tick tick : Ticks.of(
-                TimeUnit.NANOSECONDS.toMillis(model.span().lengthNanos()),
-                model.wallAt(model.span().endNanos()),
-                max)) {
-            double x = left + (builder.width() - left) * tick.share();
-            builder.line(x, axis() - 6, x, builder.height(), ThemeColour.TRACK);
-            String time = Formats.timeOfDay(tick.wallMillis());
-            String label = tick.isFine() ? time : Formats.clockTime(tick.wallMillis());
-            if (x + builder.widthOf(label) < builder.width()) {
-                builder.text(x + 3, axis() / 2, label, ThemeColour.MUTED);
+    private void drawNow() {
+        if (model.nowNanos() <= model.span().endNanos()) {
+            double x = layout.x(model.nowNanos());
+            builder.box(x, layout.holdersTop(), 1, plotHeight(), ThemeColour.ACCENT);
+            if (x + 4 + builder.widthOf(formatter.now()) <= layout.width()) {
+                builder.text(x + 4, layout.headingTop() + layout.rowHeight() / 2, formatter.now(), ThemeColour.ACCENT);
             }
         }
     }
 
-    private void drawNames(Lanes lanes) {
-        for (int lane = 0; lane < lanes.keys().size(); lane++) {
-            Optional<Key> key = lanes.keys().get(lane);
-            if (key.isPresent() && isInSight(lane)) {
-                builder.text(
-                        8,
-                        y(lane) + height(lane) / 2,
-                        formatter.name(new Subject.OfKey(key.get())),
-                        ThemeColour.TEXT,
-                        left - 16);
+    private List<Gap> gapsInSight() {
+        return model.gaps().stream()
+                .filter(gap -> gap.toNanos() >= model.span().beginNanos()
+                        && gap.fromNanos() <= model.span().endNanos())
+                .toList();
+    }
+
+    private double endOf(Gap gap) {
+        return Math.max(layout.x(gap.toNanos()), layout.x(gap.fromNanos()) + TOLERANCE);
+    }
+
+    /** Draws the periods that were not observed, and returns whether there are any. */
+    private boolean drawGaps() {
+        List<Gap> gaps = gapsInSight().stream()
+                .sorted(Comparator.comparingLong(Gap::fromNanos))
+                .toList();
+        double drawnTo = 0;
+        for (Gap gap : gaps) {
+            double from = Math.max(drawnTo, layout.x(gap.fromNanos()));
+            if (endOf(gap) > from) {
+                drawnTo = endOf(gap);
+                Mark.GAP.draw(builder, from, layout.holdersTop(), drawnTo - from, plotHeight());
+                caption(from, drawnTo - from, formatter.gap(gap));
             }
         }
-    }
-
-    /** Draws the bars. Of several bars that fall on the same pixel column, only one is drawn. */
-    private void drawBars(Lanes lanes) {
-        Map<Integer, Double> drawnTo = new HashMap<>();
-        for (PlacedBar placed : lanes.bars()) {
-            double from = within(x(placed.span().fromNanos()));
-            double to = within(x(Lanes.end(placed.span(), model.nowNanos())));
-            boolean isNew = to - drawnTo.getOrDefault(placed.lane(), -1.0) >= 0.5;
-            if (isNew && to > left && isInSight(placed.lane())) {
-                drawnTo.put(placed.lane(), Math.max(to, from + 1));
-                drawBar(placed, from, Math.max(1, to - from));
-            }
-        }
-    }
-
-    private void drawBar(PlacedBar placed, double x, double width) {
-        LockSpan span = placed.span();
-        double gap = 2;
-        double y = y(placed.lane()) + gap;
-        double height = height(placed.lane()) - 2 * gap;
-        ThemeColour colour = ink(span);
-        builder.box(x, y, width, height, colour, span.kind() == LockSpan.Kind.HOLD ? 0.85 : 0.25);
-        builder.outline(x, y, width, height, colour, !span.beginSeen());
-        write(span, x, y + height / 2, width);
-    }
-
-    /**
-     * Draws the time from the end of a lease until the holder's late release, as a strip along the bottom of the lane.
-     * The next holder's bar stays visible behind the strip.
-     */
-    private void drawOverrun(PlacedBar placed) {
-        OptionalLong releasedNanos = placed.span().lateReleaseNanos();
-        double from = within(x(placed.span().toNanos()));
-        if (releasedNanos.isEmpty() || from >= builder.width() || !isInSight(placed.lane())) {
-            return;
-        }
-        double width = Math.max(2, within(x(releasedNanos.getAsLong())) - from);
-        double top = overrunTop(placed.lane());
-        builder.box(from, top - 1, width, OVERRUN_EMS * builder.em() + 1, ThemeColour.SURFACE);
-        builder.box(from, top, width, OVERRUN_EMS * builder.em(), ThemeColour.ALARM);
-    }
-
-    private double overrunTop(int lane) {
-        return y(lane) + height(lane) - 1 - OVERRUN_EMS * builder.em();
-    }
-
-    private void write(LockSpan span, double x, double y, double width) {
-        boolean hasSign = width > 14 && span.outcome() != LockSpan.SpanOutcome.LASTS;
-        double room = width - (hasSign ? 18 : 6);
-        ThemeColour colour = span.kind() == LockSpan.Kind.HOLD ? ThemeColour.SURFACE : ThemeColour.TEXT;
-        formatter.labels(span).stream()
-                .filter(label -> room > builder.widthOf(label))
-                .findFirst()
-                .ifPresent(label -> builder.text(x + 4, y, label, colour));
-        if (hasSign) {
-            builder.text(x + width - 12, y, formatter.sign(span.outcome()), colour);
-        }
-    }
-
-    private static ThemeColour ink(LockSpan span) {
-        return switch (span.outcome()) {
-            case EXPIRED -> ThemeColour.EXPIRED;
-            case TIMED_OUT, DROPPED, RETURNED -> ThemeColour.ALARM;
-            case NOT_SEEN -> ThemeColour.MUTED;
-            case LASTS, RELEASED, FORCED, RELEASED_ELSEWHERE, GRANTED ->
-                span.kind() == LockSpan.Kind.HOLD ? ThemeColour.HELD : ThemeColour.WAITING;
-        };
-    }
-
-    /** Draws an arrow from each granted wait to the resulting hold. */
-    private void drawHandovers(Lanes lanes) {
-        Map<Long, Integer> holds = new HashMap<>();
-        lanes.bars().stream()
-                .filter(placed -> placed.span().kind() == LockSpan.Kind.HOLD)
-                .forEach(placed -> holds.put(placed.span().fencingToken(), placed.lane()));
-        double lastX = -10;
-        for (PlacedBar placed : lanes.bars()) {
-            int to = holds.getOrDefault(placed.span().fencingToken(), Integer.MAX_VALUE);
-            double x = x(placed.span().toNanos());
-            boolean isLink = placed.span().outcome() == LockSpan.SpanOutcome.GRANTED
-                    && to < placed.lane()
-                    && isInSight(to)
-                    && isInSight(placed.lane());
-            if (isLink && x >= left && Math.abs(x - lastX) >= 2 * builder.em()) {
-                lastX = x;
-                drawLink(x, y(placed.lane()) + height(placed.lane()) / 2, y(to) + height(to));
-            }
-        }
-    }
-
-    private void drawLink(double x, double fromY, double toY) {
-        builder.line(x, fromY, x, toY, ThemeColour.MUTED);
-        builder.line(x, toY, x - 3, toY + 4, ThemeColour.MUTED);
-        builder.line(x, toY, x + 3, toY + 4, ThemeColour.MUTED);
-    }
-
-    private void drawGap(Gap gap) {
-        double from = within(x(gap.fromNanos()));
-        double to = within(x(gap.toNanos()));
-        boolean isOutside = x(gap.toNanos()) < left || x(gap.fromNanos()) > builder.width();
-        if (isOutside) {
-            return;
-        }
-        double width = Math.max(3, to - from);
-        double height = builder.height() - axis();
-        builder.box(from, axis(), width, height, ThemeColour.SURFACE);
-        builder.hatch(from, axis(), width, height, ThemeColour.WAITING);
-        builder.text(
-                Math.min(from + 4, builder.width() - 130),
-                builder.height() - 10,
-                formatter.gap(gap),
-                ThemeColour.WAITING);
+        return !gaps.isEmpty();
     }
 
     /** Returns the unobserved period that is drawn at the given x coordinate. */
     Optional<Gap> gapAt(double x) {
-        return model.gaps().stream()
-                .filter(gap -> x >= Math.max(left, x(gap.fromNanos()))
-                        && x <= Math.max(x(gap.toNanos()), x(gap.fromNanos()) + 3))
+        return gapsInSight().stream()
+                .filter(gap -> x >= layout.x(gap.fromNanos()) && x <= endOf(gap))
                 .findFirst();
     }
 
-    /**
-     * Returns the bar (a hold or a wait) that is drawn at the given point. The strip that marks a late release maps to
-     * the hold whose lease expired.
-     */
+    /** Returns the hold or wait that is drawn at the given point. Work past a lease belongs to its hold. */
     Optional<LockSpan> at(double x, double y) {
-        return overrunAt(x, y).or(() -> barAt(x, y));
+        if (x < layout.left()) {
+            return Optional.empty();
+        }
+        if (y >= layout.holdersTop() && y < layout.waitersTop()) {
+            boolean isOnStrip = y >= layout.waitersTop() - 0.75 * builder.em();
+            List<LockSpan> late = model.holds().stream()
+                    .filter(hold -> isOnStrip && hold.lateReleaseNanos().isPresent())
+                    .toList();
+            return nearest(late, x, true).or(() -> nearest(model.holds(), x, false));
+        }
+        int row = (int) Math.floor((y - layout.rowsTop()) / layout.rowHeight());
+        List<Row> rows = rowsInSight();
+        return row >= 0 && row < rows.size() ? nearest(rows.get(row).bars(), x, true) : Optional.empty();
     }
 
-    private Optional<LockSpan> overrunAt(double x, double y) {
-        return model.lanes().bars().stream()
-                .filter(placed -> isInSight(placed.lane())
-                        && y >= overrunTop(placed.lane())
-                        && y < y(placed.lane()) + height(placed.lane()))
-                .map(PlacedBar::span)
-                .filter(span -> span.lateReleaseNanos().isPresent()
-                        && x >= x(span.toNanos())
-                        && x <= x(span.lateReleaseNanos().getAsLong()))
-                .findFirst();
+    private Optional<LockSpan> nearest(List<LockSpan> bars, double x, boolean includesOverrun) {
+        LockSpan nearest = null;
+        double least = TOLERANCE;
+        for (LockSpan bar : bars) {
+            long end = includesOverrun ? Bars.endOfWork(bar, model.nowNanos()) : Bars.end(bar, model.nowNanos());
+            double distance = Math.max(0, Math.max(layout.x(bar.fromNanos()) - x, x - layout.x(end)));
+            if (distance <= least) {
+                least = distance;
+                nearest = bar;
+            }
+        }
+        return Optional.ofNullable(nearest);
     }
 
-    private Optional<LockSpan> barAt(double x, double y) {
-        return model.lanes().bars().stream()
-                .filter(placed -> isInSight(placed.lane())
-                        && y >= y(placed.lane())
-                        && y < y(placed.lane()) + height(placed.lane()))
-                .map(PlacedBar::span)
-                .filter(span -> x >= x(span.fromNanos()) - 1 && x <= x(Lanes.end(span, model.nowNanos())) + 1)
-                .findFirst();
-    }
-
-    /** Returns whether the point lies in the chart of the queue depth. */
-    boolean isDepthAt(double x, double y) {
-        return x >= left && y >= depthTop() && y < lanesTop();
-    }
-
-    /** Converts an x coordinate to a relative position in the displayed time range: 0 at the start and 1 at the end. */
-    double shareAt(double x) {
-        return (x - left) / Math.max(1, builder.width() - left);
+    /** Returns the time at the given point if the point is in the chart of waiters. */
+    Optional<Long> waitersTimeAt(double x, double y) {
+        long nanos = model.span().at(layout.shareAt(x));
+        boolean isInside = x >= layout.left() && y >= layout.waitersTop() && y < layout.headingTop();
+        return isInside && nanos <= model.nowNanos() ? Optional.of(nanos) : Optional.empty();
     }
 }

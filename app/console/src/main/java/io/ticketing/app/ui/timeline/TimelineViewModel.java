@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -32,15 +34,25 @@ public final class TimelineViewModel {
 
     private static final long FIRST_LENGTH_NANOS = 60 * SECOND;
 
+    /** Up to this share of the time range lies in the future, so that the end of a running lease can be seen coming. */
+    private static final double FUTURE_SHARE = 0.1;
+
+    /** Matches an IPv4 address, or an IPv6 address in brackets, with an optional port. */
+    private static final Pattern ADDRESS = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3}|\\[[^\\]\\s]+])(?::\\d+)?");
+
     private final InsightSource source;
     private final Supplier<ClockMapping> moment;
-    private final BooleanProperty singleWaits = new SimpleBooleanProperty();
     private final BooleanProperty following = new SimpleBooleanProperty(true);
     private Optional<Subject> subject = Optional.empty();
     private InsightSnapshot newest = InsightSnapshot.NONE;
     private Span span = new Span(0, FIRST_LENGTH_NANOS);
     private Lanes lanes = Lanes.NONE;
+    private List<Row> rows = List.of();
+    private List<LockSpan> sorted = List.of();
     private List<LockSpan> bars = List.of();
+    private List<LockSpan> holds = List.of();
+    private Optional<LockSpan> highlighted = Optional.empty();
+    private boolean keepsRows;
     private QueueDepth depth = QueueDepth.NONE;
     private long nowNanos;
 
@@ -51,15 +63,13 @@ public final class TimelineViewModel {
     public TimelineViewModel(InsightSource source, Supplier<ClockMapping> moment) {
         this.source = source;
         this.moment = moment;
-        singleWaits.addListener((_, _, _) -> layOut());
     }
 
     /** Switches to the timeline of the given key or client, and follows the present. */
     public void show(Subject next) {
         subject = Optional.of(next);
         following.set(true);
-        // Show individual waits for a client, because it may have no holds at all.
-        singleWaits.set(!isSubjectAKey());
+        forgetData();
         source.query(query -> query.withFocus(next));
     }
 
@@ -70,16 +80,35 @@ public final class TimelineViewModel {
                 .map(blocker -> new Subject.OfKey(blocker.keys().getFirst().key()));
     }
 
+    /** Returns the keys to suggest while the timeline is empty. */
+    List<ContendedKey> suggestions() {
+        return ContendedKey.mostContended(newest);
+    }
+
     void clear() {
         subject = Optional.empty();
+        forgetData();
+    }
+
+    private void forgetData() {
+        newest = InsightSnapshot.NONE;
+        lanes = Lanes.NONE;
+        rows = List.of();
+        highlighted = Optional.empty();
+        takeData();
+        select(false);
     }
 
     /**
-     * Shows the timeline of the typed key or, if {@code isOwner} is set, of the typed owner (the id that a client sends
-     * with its acquires). Returns the error if the text is invalid.
+     * Shows the timeline of the typed key or client, or no timeline if the text is blank. A client is given by its
+     * address or by an owner id that it sends with its acquires. Returns the error if the text is invalid.
      */
-    Optional<InputError> showTyped(String text, boolean isOwner) {
-        return isOwner ? showOwner(text.strip()) : showKey(KeyText.ofField(text));
+    Optional<InputError> showTyped(String text, boolean isClient) {
+        if (text.isBlank()) {
+            clear();
+            return Optional.empty();
+        }
+        return isClient ? showClient(text.strip()) : showKey(KeyText.ofField(text));
     }
 
     private Optional<InputError> showKey(String text) {
@@ -90,16 +119,18 @@ public final class TimelineViewModel {
         return Optional.empty();
     }
 
-    private Optional<InputError> showOwner(String text) {
-        Optional<Subject> owner = SubjectNames.owner(text);
-        owner.ifPresent(this::show);
-        return owner.isPresent() ? Optional.empty() : Optional.of(InputError.NO_OWNER);
+    private Optional<InputError> showClient(String text) {
+        Matcher address = ADDRESS.matcher(text);
+        Optional<Subject> client =
+                address.matches() ? Optional.of(new Subject.OfAddress(address.group(1))) : SubjectNames.owner(text);
+        client.ifPresent(this::show);
+        return client.isPresent() ? Optional.empty() : Optional.of(InputError.NO_CLIENT);
     }
 
     /** The ways in which the typed text can be invalid. */
     enum InputError {
         NO_KEY,
-        NO_OWNER
+        NO_CLIENT
     }
 
     /** Returns the key or client whose timeline is shown. */
@@ -112,18 +143,18 @@ public final class TimelineViewModel {
         return following;
     }
 
-    /** Returns whether each wait gets its own bar, in addition to counting toward the queue depth. */
-    BooleanProperty singleWaitsProperty() {
-        return singleWaits;
-    }
-
     boolean isSubjectAKey() {
         return subject.filter(Subject.OfKey.class::isInstance).isPresent();
     }
 
-    /** Returns all holds and waits in the displayed time range, whether or not they are drawn individually. */
+    /** Returns all holds and waits in the displayed time range, sorted by start time. */
     List<LockSpan> bars() {
         return bars;
+    }
+
+    /** Returns the holds among {@link #bars}. */
+    List<LockSpan> holds() {
+        return holds;
     }
 
     QueueDepth depth() {
@@ -134,8 +165,36 @@ public final class TimelineViewModel {
         return span;
     }
 
-    Lanes lanes() {
-        return lanes;
+    /** Returns the rows of all lanes that have holds or waits in the displayed time range. */
+    List<Row> rows() {
+        return rows;
+    }
+
+    /** Sets whether rows keep their positions while time passes, as they must while the pointer is over them. */
+    void setKeepsRows(boolean keeps) {
+        keepsRows = keeps;
+    }
+
+    /** Returns the hold or wait whose details are shown. */
+    Optional<LockSpan> highlighted() {
+        return highlighted;
+    }
+
+    void highlight(Optional<LockSpan> bar) {
+        highlighted = bar;
+    }
+
+    /** Highlights the next (1) or previous (-1) hold or wait in the displayed time range, starting with the newest. */
+    void highlightNeighbor(int direction) {
+        if (!bars.isEmpty()) {
+            int index = highlighted.map(bar -> bars.indexOf(bar) + direction).orElse(bars.size());
+            highlighted = Optional.of(bars.get(Math.clamp(index, 0, bars.size() - 1)));
+        }
+    }
+
+    /** Returns whether nothing at all is known of the chosen key or client, in any time range. */
+    boolean hasNoActivity() {
+        return isReady() && line().spans().isEmpty() && line().unseen().isEmpty();
     }
 
     long nowNanos() {
@@ -165,6 +224,11 @@ public final class TimelineViewModel {
         return subject.isPresent() && subject.equals(newest.timeline().subject());
     }
 
+    /** Returns whether a key or client is chosen and its data has not arrived yet. */
+    boolean isLoading() {
+        return subject.isPresent() && !isReady();
+    }
+
     /** Converts a monotonic time to the server's wall clock, using the current offset between the two. */
     long wallAt(long nanos) {
         return wallAt().applyAsLong(nanos);
@@ -180,50 +244,60 @@ public final class TimelineViewModel {
         return now::wallMillisAt;
     }
 
-    /** Advances the time, and returns whether a redraw is needed. */
+    /** Advances the time, and takes the newest data. */
     @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
-    boolean tick(long now) {
+    void tick(long now) {
         InsightSnapshot next = source.newest();
-        boolean isNews = next != newest;
         nowNanos = now;
-        newest = next;
-        boolean hasJumped = following.get() && Math.abs(now - span.endNanos()) > SECOND / 4;
+        if (next != newest) {
+            newest = next;
+            takeData();
+        }
         if (following.get()) {
-            span = span.endingAt(now);
+            span = latest(span);
         }
-        if (isNews || hasJumped || !isReady()) {
-            layOut();
-        }
-        return isNews || following.get();
+        select(keepsRows);
     }
 
-    private void layOut() {
-        bars = isReady() ? Lanes.within(line().spans(), span, nowNanos) : List.of();
-        depth = isReady() ? new QueueDepth(bars, line().unseen()) : QueueDepth.NONE;
-        List<LockSpan> drawn = bars.stream()
-                .filter(bar -> singleWaits.get() || bar.kind() == LockSpan.Kind.HOLD)
-                .toList();
-        lanes = subject.map(whose -> Lanes.of(whose, drawn, nowNanos)).orElse(Lanes.NONE);
+    private void takeData() {
+        TimelineSnapshot data = isReady() ? line() : TimelineSnapshot.NONE;
+        sorted = data.spans().stream().sorted(Bars.BY_START).toList();
+        depth = new QueueDepth(sorted, data.unseen());
+        lanes = lanes.updated(data);
+    }
+
+    /** Selects what lies in the displayed time range. */
+    private void select(boolean keepsPositions) {
+        bars = Bars.within(sorted, span, nowNanos);
+        holds = bars.stream().filter(Bars::isHold).toList();
+        rows = lanes.within(span, nowNanos, keepsPositions ? rows : List.of());
+        highlighted = highlighted.flatMap(
+                before -> bars.stream().filter(bar -> Bars.isSame(bar, before)).findFirst());
     }
 
     /**
-     * Scales the displayed time range; a factor above 1 makes it longer. While the timeline follows the present, the
-     * present stays at the end.
+     * Scales the displayed time range; a factor above 1 makes it longer. The time at {@code share} of the range stays in
+     * place, or the present does while the timeline follows it.
      */
     void zoom(double factor, double share) {
-        span = notAfterNow(span.zoomed(factor, following.get() ? 1 : share));
-        layOut();
+        Span zoomed = span.zoomed(factor, share);
+        span = following.get() ? latest(zoomed) : limited(zoomed);
+        select(false);
     }
 
     /** Moves the displayed time range by the given fraction of its length, and stops following the present. */
     void move(double share) {
         following.set(false);
-        long end = span.endNanos() + Math.round(share * span.lengthNanos());
-        span = notAfterNow(span.endingAt(end));
-        layOut();
+        span = limited(span.endingAt(span.endNanos() + Math.round(share * span.lengthNanos())));
+        select(keepsRows);
     }
 
-    private Span notAfterNow(Span next) {
-        return nowNanos - next.endNanos() < 0 ? next.endingAt(nowNanos) : next;
+    /** Returns the latest time range of the same length that can be displayed. */
+    private Span latest(Span next) {
+        return next.endingAt(nowNanos + Math.round(FUTURE_SHARE * next.lengthNanos()));
+    }
+
+    private Span limited(Span next) {
+        return next.endNanos() > latest(next).endNanos() ? latest(next) : next;
     }
 }

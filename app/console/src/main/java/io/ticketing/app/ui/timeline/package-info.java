@@ -1,4 +1,4 @@
-/** The timeline, which shows the holds and waits of one key, or of all keys of one client, as bars over time. */
+/** The timeline, which shows the holds and waits of one key, or of all keys of one client, as bars in lanes. */
 @NullMarked
 package io.ticketing.app.ui.timeline;
 

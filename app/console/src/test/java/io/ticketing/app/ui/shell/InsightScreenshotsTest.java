@@ -1,11 +1,15 @@
 package io.ticketing.app.ui.shell;
 
+import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.ui.shell.UiRobot.isShown;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.insight.client.Grouping;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.settings.Settings;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.MatrixRow;
 import java.nio.file.Path;
 import java.util.Locale;
 import javafx.geometry.Pos;
@@ -14,6 +18,7 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +85,43 @@ class InsightScreenshotsTest {
                 .clickOn("#timeline-zoom-out")
                 .clickOn("#timeline-zoom-out");
         take("timeline-overrun");
+        robot.clickOn("#timeline-client")
+                .clickOn("#timeline-subject")
+                .push(KeyCode.CONTROL, KeyCode.A)
+                .write("10.0.3.4\n");
+        take("timeline-many-keys");
+    }
+
+    @Test
+    void shortHoldsTimeoutsAndMissedEventsAreDrawnOnTheTimeline() throws Exception {
+        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1280, 800));
+        console.connectAndAwaitKeys();
+        EventScript script = new EventScript(System.nanoTime() - 45 * SECOND);
+        for (int token = 1; token <= 3_000; token++) {
+            int client = 1 + token % 3;
+            script.queued(client, "counter")
+                    .after(SECOND / 500)
+                    .handed(MatrixRow.R1, client, token, token - 1, 2, "counter");
+            script.after(SECOND / 250).released(MatrixRow.R1, client, token, 4, "counter");
+        }
+        console.network.send(new Signal.Events(script.take(), 0));
+        script.after(8 * SECOND)
+                .granted(4, 4_000, "counter")
+                .after(SECOND)
+                .queued(1, "counter")
+                .queued(2, "counter");
+        script.after(5 * SECOND).timedOut(1, 5_000, "counter").after(4 * SECOND).from("10.9.9.9:1");
+        script.released(MatrixRow.R1, 4, 4_000, 10_000, "counter")
+                .handed(MatrixRow.R1, 2, 4_001, 4_000, 9_000, "counter");
+        console.network.send(new Signal.Events(script.take(), 2_417));
+        open("timeline");
+        robot.clickOn("#timeline-subject").push(KeyCode.CONTROL, KeyCode.A).write("counter\n");
+        robot.clickOn("#timeline-canvas");
+        await().until(() -> {
+            robot.push(KeyCode.SHIFT, KeyCode.RIGHT);
+            return robot.lookup("#timeline-facts").queryLabeled().getText().contains("Token 4001");
+        });
+        take("timeline-dense");
     }
 
     private void showTimelines() throws Exception {
@@ -88,18 +130,22 @@ class InsightScreenshotsTest {
                 .clickOn("#timeline-zoom-out")
                 .clickOn("#timeline-zoom-out");
         take("timeline");
-        robot.clickOn("#timeline-waits");
         await().until(() -> robot.lookup("#timeline-lanes").query().isVisible());
-        robot.moveTo(robot.point("#timeline-canvas").atPosition(Pos.TOP_RIGHT).atOffset(-40, 33));
+        robot.moveTo(robot.point("#timeline-canvas").atPosition(Pos.TOP_RIGHT).atOffset(-130, 36));
         await().until(() ->
-                robot.lookup("#timeline-exact").queryLabeled().getText().contains("token "));
+                robot.lookup("#timeline-facts").queryLabeled().getText().contains("Token "));
         take("timeline-waits");
-        robot.clickOn("#timeline-owner")
+        robot.clickOn("#timeline-client")
                 .clickOn("#timeline-subject")
                 .push(KeyCode.CONTROL, KeyCode.A)
                 .write("3\n");
         await().until(() -> !robot.lookup("#timeline-lanes").query().isVisible());
         take("timeline-owner");
+        robot.push(KeyCode.CONTROL, KeyCode.A).write("99\n");
+        await().until(() -> isShown(robot, "No holds or waits"));
+        take("timeline-empty");
+        robot.clickOn("#timeline-suggestion-0");
+        await().until(() -> robot.lookup("#timeline-lanes").query().isVisible());
     }
 
     private void showOtherParts() throws Exception {

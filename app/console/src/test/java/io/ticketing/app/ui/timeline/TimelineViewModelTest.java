@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
+import io.ticketing.app.ScriptedLocks;
+import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.DrawingElement;
 import io.ticketing.app.drawing.ThemeColour;
@@ -21,20 +23,24 @@ import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class TimelineViewModelTest {
     private static final long START = 10_000 * SECOND;
+    private static final long MILLI = 1_000_000L;
 
     private final FakeInsights insights = new FakeInsights();
     private final TimelineViewModel model =
             new TimelineViewModel(insights, () -> new ClockMapping(START, 1_700_000_000_000L));
+    private final TimelineFormatter formatter =
+            new TimelineFormatter(Texts.forPackageOf(TimelineView.class), NameTable.EMPTY);
+    private final TimelineRenderer renderer = new TimelineRenderer(model, formatter);
     private final InsightFixture scene = new InsightFixture();
     private final EventScript script = new EventScript(START);
 
@@ -44,39 +50,90 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void aKeyHasItsHoldsInTheFirstLaneAndWaitsBelow() {
+    void eachClientOfAKeyHasALaneWithItsWaitsAndHolds() {
         scriptHandover();
-        assertThat(model.showTyped("k", false)).isEmpty();
-        show();
-        assertThat(model.lanes().count()).as("until single waits are asked for").isOne();
-        model.singleWaitsProperty().set(true);
-        assertThat(model.lanes().bars())
-                .extracting(placed -> placed.span().kind() + " " + placed.span().owner() + " in " + placed.lane())
-                .containsExactlyInAnyOrder("HOLD 1 in 0", "WAIT 2 in 1", "WAIT 3 in 2", "HOLD 2 in 0");
+        showKey();
+        assertThat(rows())
+                .containsExactly("10.0.3.1:4000 [HOLD]", "10.0.3.2:4000 [WAIT, HOLD]", "10.0.3.3:4000 [WAIT]");
+        assertThat(texts(draw())).contains("Holder", "Waiters", "Peak: 2", "10.0.3.2:4000", "End of lease");
     }
 
     @Test
-    void workPastTheLeaseIsDrawnOverTheNextHolderAndLeadsToTheExpiredHold() {
-        script.granted(1, 5, "k").after(30 * SECOND).expired(1, 5, 30_000, "k").granted(2, 6, "k");
-        script.after(45 * SECOND).notCurrent(1, 5, "k").after(30 * SECOND);
-        model.showTyped("k", false);
+    void concurrentRequestsOfOneClientGetRowsAndAHoldContinuesItsWait() {
+        script.granted(71, 5, "k").after(SECOND).queued(72, "k").after(SECOND);
+        script.released(MatrixRow.R1, 71, 5, 2_000, "k").handed(MatrixRow.R1, 72, 6, 5, 1_000, "k");
+        showKey();
+        assertThat(rows()).containsExactly("10.0.3.7:4000 [HOLD]", "10.0.3.7:4000 [WAIT, HOLD]");
+        assertThat(texts(draw())).containsOnlyOnce("10.0.3.7:4000");
+    }
+
+    @Test
+    void rowsKeepTheirPositionsWhileThePointerIsOverThem() {
+        scriptHandover();
+        showKey();
+        model.setKeepsRows(true);
+        script.after(100 * SECOND).queued(4, "k");
         show();
-        TimelineRenderer renderer = new TimelineRenderer(
-                model, new TimelineFormatter(Texts.forPackageOf(TimelineView.class), NameTable.EMPTY));
-        DrawingBuilder builder = new DrawingBuilder(600, 300, 10);
+        assertThat(rows()).hasSize(4).startsWith("10.0.3.1:4000 []");
+        model.setKeepsRows(false);
+        show();
+        assertThat(rows()).hasSize(3).startsWith("10.0.3.2:4000 [HOLD]");
+    }
 
-        renderer.draw(builder);
+    @Test
+    void theEndOfALeaseIsMarkedEvenIfTheKeyWasReleasedEarlier() {
+        script.granted(1, 5, "k")
+                .after(SECOND)
+                .released(MatrixRow.R2, 1, 5, 1_000, "k")
+                .after(40 * SECOND);
+        showKey();
+        assertThat(boxes(draw(), ThemeColour.TEXT))
+                .extracting(box -> box.x() + 1)
+                .containsExactly(renderer.layout().x(START + 30 * SECOND));
+    }
 
-        // Only the last minute is shown, so the expired hold's own bar is out of view.
-        DrawingElement.Box strip = builder.build().elements().stream()
-                .filter(DrawingElement.Box.class::isInstance)
-                .map(DrawingElement.Box.class::cast)
-                .filter(box -> box.colour() == ThemeColour.ALARM)
-                .findFirst()
-                .orElseThrow();
-        assertThat(List.of(strip.x(), strip.width())).containsExactly(0.0, 300.0);
-        assertThat(renderer.at(100, strip.y() + 1).map(LockSpan::fencingToken)).contains(5L);
-        assertThat(renderer.at(100, strip.y() - 5).map(LockSpan::fencingToken)).contains(6L);
+    @Test
+    void workPastTheLeaseIsRedOnlyOnceALateReleaseProvesIt() {
+        script.granted(1, 5, "k").after(30 * SECOND).expired(1, 5, 30_000, "k").granted(2, 6, "k");
+        script.after(10 * SECOND);
+        showKey();
+        assertThat(boxes(draw(), ThemeColour.ALARM)).isEmpty();
+
+        script.notCurrent(1, 5, "k").after(SECOND);
+        show();
+        List<DrawingElement.Box> red = boxes(draw(), ThemeColour.ALARM);
+        TimelineLayout layout = renderer.layout();
+        assertThat(red)
+                .as("in the line of holders and in the client's lane")
+                .hasSize(2)
+                .allSatisfy(box -> {
+                    assertThat(box.x()).isEqualTo(layout.x(START + 30 * SECOND));
+                    assertThat(box.x() + box.width()).isEqualTo(layout.x(START + 40 * SECOND));
+                    assertThat(renderer.at(box.x() + 50, box.y() + 2).map(LockSpan::fencingToken))
+                            .contains(5L);
+                });
+        assertThat(renderer.at(red.getFirst().x() + 50, layout.holdersTop() + 8).map(LockSpan::fencingToken))
+                .contains(6L);
+        assertThat(texts(draw())).contains("10 s past the lease");
+    }
+
+    @Test
+    void workPastTheLeaseIsDrawnEvenIfItsHoldIsOutOfView() {
+        script.granted(1, 5, "k").after(30 * SECOND).expired(1, 5, 30_000, "k");
+        script.after(45 * SECOND).notCurrent(1, 5, "k").after(30 * SECOND);
+        showKey();
+        assertThat(boxes(draw(), ThemeColour.ALARM))
+                .hasSize(2)
+                .allMatch(box -> box.x() == renderer.layout().left());
+        assertThat(boxes(draw(), ThemeColour.EXPIRED)).isEmpty();
+    }
+
+    @Test
+    void aTimeoutIsACrossAndNotRed() {
+        script.queued(2, "k").after(5 * SECOND).timedOut(2, 5_000, "k").after(SECOND);
+        showKey();
+        assertThat(texts(draw())).contains("Timeout or disconnect");
+        assertThat(boxes(draw(), ThemeColour.ALARM)).isEmpty();
     }
 
     @Test
@@ -84,13 +141,106 @@ class TimelineViewModelTest {
         script.granted(2, 5, "a").after(SECOND).granted(2, 6, "b").after(SECOND);
         assertThat(model.showTyped("2", true)).isEmpty();
         show();
-        assertThat(model.lanes().keys()).containsExactly(Optional.of(Key.of("a")), Optional.of(Key.of("b")));
+        assertThat(rows()).containsExactly("a [HOLD]", "b [HOLD]");
+    }
+
+    @Test
+    void manyKeysOfAClientShareTheLaneOfTheirPrefix() {
+        script.granted(2, 1, "job:nightly");
+        for (int i = 2; i < 100; i++) {
+            script.after(MILLI).granted(2, i, "order:" + i).after(MILLI).released(MatrixRow.R2, 2, i, 1, "order:" + i);
+        }
+        assertThat(model.showTyped("10.0.3.2:4000", true)).isEmpty();
+        show();
+        assertThat(model.rows())
+                .extracting(row -> formatter.name(row.lane()))
+                .containsExactly("job:nightly", "order:*");
+    }
+
+    @Test
+    void veryManyClientsShareTheLaneOfTheirHost() {
+        script.addresses = connection -> "10.0.3." + connection % 2 + ":" + connection;
+        for (int i = 1; i <= 600; i++) {
+            script.after(MILLI).granted(10L * i, i, "k").after(MILLI).released(MatrixRow.R2, 10L * i, i, 1, "k");
+        }
+        showKey();
+        assertThat(model.rows()).extracting(row -> formatter.name(row.lane())).containsExactly("10.0.3.1", "10.0.3.0");
+    }
+
+    @Test
+    void thousandsOfShortHoldsAreAFewShapesAndAnExpiryAmongThemStaysVisible() {
+        for (int i = 1; i <= 5_000; i++) {
+            script.after(MILLI).granted(1, i, "k").after(5 * MILLI);
+            if (i == 2_500) {
+                script.expired(1, i, 5, "k");
+            } else {
+                script.released(MatrixRow.R2, 1, i, 5, "k");
+            }
+        }
+        showKey();
+        Drawing drawing = draw();
+        assertThat(drawing.elements()).hasSizeLessThan(100);
+        assertThat(texts(drawing)).contains("4,999 short holds");
+        assertThat(boxes(drawing, ThemeColour.EXPIRED)).hasSize(2);
+    }
+
+    @Test
+    void missedEventsAreAGapThatExplainsItself() {
+        script.granted(1, 5, "k");
+        showKey();
+        scene.see(17, script.after(20 * SECOND).queued(2, "k"));
+        show();
+        assertThat(texts(draw())).contains("17 events missed", "Missing events");
+        assertThat(renderer.gapAt(renderer.layout().x(START + 10 * SECOND))).isPresent();
+        assertThat(renderer.gapAt(renderer.layout().x(START - 10 * SECOND))).isEmpty();
+    }
+
+    @Test
+    void theKeyboardStepsThroughTheBarsFromTheNewest() {
+        scriptHandover();
+        showKey();
+        model.highlightNeighbor(-1);
+        assertThat(model.highlighted().map(LockSpan::fencingToken)).contains(6L);
+        model.highlightNeighbor(-1);
+        script.after(SECOND);
+        show();
+        assertThat(model.highlighted().map(LockSpan::owner)).contains(3L);
+    }
+
+    @Test
+    void anEmptyTimelineSuggestsKeysWithWaitersAndThenKeysThatHadSome() {
+        ScriptedLocks locks = new ScriptedLocks(START);
+        locks.hold(1, "earlier")
+                .queue(2, "earlier")
+                .hold(3, "calm")
+                .hold(4, "busy")
+                .queue(5, "busy")
+                .queue(6, "busy");
+        locks.after(20).release("earlier").after(5);
+        model.showTyped("unknown", false);
+        insights.setSnapshot(scene.of(locks, insights.query()));
+        model.tick(locks.script.now);
+        assertThat(model.hasNoActivity()).isTrue();
+        assertThat(model.suggestions())
+                .containsExactly(new ContendedKey(Key.of("busy"), 2), new ContendedKey(Key.of("earlier"), 0));
+    }
+
+    @Test
+    void aPausedTimelineOfThePastIsTheSameDrawingWhileTimePasses() {
+        scriptHandover();
+        script.released(MatrixRow.R1, 2, 6, 1_000, "k").timedOut(3, 2_000, "k").after(10 * SECOND);
+        showKey();
+        model.move(-0.2);
+        Drawing before = draw();
+        script.after(5 * SECOND);
+        show();
+        assertThat(draw()).isEqualTo(before);
     }
 
     @Test
     void anInvalidKeyOrOwnerIsReported() {
         assertThat(model.showTyped("a b", false)).contains(TimelineViewModel.InputError.NO_KEY);
-        assertThat(model.showTyped("-1", true)).contains(TimelineViewModel.InputError.NO_OWNER);
+        assertThat(model.showTyped("-1", true)).contains(TimelineViewModel.InputError.NO_CLIENT);
         assertThat(model.subject()).isEmpty();
         assertThat(model.showTyped("18446744073709551615", true)).isEmpty();
         assertThat(model.subject()).contains(new Subject.OfOwner(-1));
@@ -101,15 +251,15 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void whileFollowingThePresentStaysAtTheEndEvenWhenZooming() {
+    void whileFollowingThePresentStaysNearTheEndEvenWhenZooming() {
         scriptHandover();
         model.showTyped("k", false);
         show();
         model.zoom(0.5, 0.2);
-        assertThat(model.span()).isEqualTo(new Span(script.now, 30 * SECOND));
+        assertThat(model.span()).isEqualTo(new Span(script.now + 3 * SECOND, 30 * SECOND));
         script.after(SECOND);
         show();
-        assertThat(model.span().endNanos()).isEqualTo(script.now);
+        assertThat(model.span().at(0.9)).isEqualTo(script.now);
     }
 
     @Test
@@ -129,14 +279,14 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void theTimelineNeverMovesIntoTheFutureNorZoomsBeyondMillisecondsAndHours() {
+    void theTimelineNeverMovesFarIntoTheFutureNorZoomsBeyondMillisecondsAndHours() {
         scriptHandover();
         model.showTyped("k", false);
         show();
         model.move(3);
-        assertThat(model.span().endNanos()).isEqualTo(script.now);
+        assertThat(model.span().at(0.9)).isEqualTo(script.now);
         model.zoom(2, 0.5);
-        assertThat(model.span().endNanos()).isEqualTo(script.now);
+        assertThat(model.span().at(0.9)).isEqualTo(script.now);
         for (int i = 0; i < 100; i++) {
             model.zoom(0.1, 0.5);
         }
@@ -154,23 +304,17 @@ class TimelineViewModelTest {
         show();
         model.show(new Subject.OfKey(Key.of("other")));
         model.tick(script.now);
-        assertThat(model.lanes().bars()).isEmpty();
+        assertThat(model.rows()).isEmpty();
     }
 
     @Test
-    void moreThanAThousandWaitersAreDrawnAsFarAsThereAreLanesAndTheOthersCounted() {
-        script.granted(1, 5, "k");
+    void anExportedPictureSaysWhichRowsItLeavesOut() {
         for (int i = 0; i < 1_080; i++) {
-            script.queued(100 + i, "k");
+            script.queued(100 + 10 * i, "k");
         }
         script.after(SECOND);
-        model.showTyped("k", false);
-        show();
-        model.singleWaitsProperty().set(true);
-        assertThat(model.lanes().count()).isEqualTo(1_000);
-        assertThat(model.lanes().leftOut()).isEqualTo(81);
-        TimelineFormatter formatter = new TimelineFormatter(Texts.forPackageOf(TimelineView.class), NameTable.EMPTY);
-        assertThat(formatter.leftOut(model.line(), model.lanes(), model.span())).isEqualTo("81 waits not drawn");
+        showKey();
+        assertThat(texts(TimelinePicture.of(model, formatter))).contains("Timeline of k", "Rows 1–200 of 1,080");
     }
 
     @Test
@@ -180,13 +324,12 @@ class TimelineViewModelTest {
         show();
         script.setClock(-3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
         show();
-        TimelineFormatter formatter = new TimelineFormatter(Texts.forPackageOf(TimelineView.class), NameTable.EMPTY);
-        assertThat(formatter.leftOut(model.line(), model.lanes(), model.span()))
-                .startsWith("times before ")
-                .contains("60 min 00 s early");
+        assertThat(formatter.clockWarning(model.line(), model.span()))
+                .startsWith("Times before ")
+                .contains("60 min 00 s too early");
         script.after(120 * SECOND);
         show();
-        assertThat(formatter.leftOut(model.line(), model.lanes(), model.span())).isEmpty();
+        assertThat(formatter.clockWarning(model.line(), model.span())).isEmpty();
     }
 
     @Test
@@ -194,37 +337,15 @@ class TimelineViewModelTest {
         scriptHandover();
         model.showTyped("k", false);
         show();
-        TimelineFormatter formatter = new TimelineFormatter(Texts.forPackageOf(TimelineView.class), NameTable.EMPTY);
-        LockSpan first = model.lanes().bars().getFirst().span();
-        assertThat(formatter.exact(first, model))
-                .startsWith("held  k  token 5  owner 1  10.0.3.1:4000  ")
-                .endsWith(" (3.0 s)  released");
-        assertThat(formatter.labels(first)).startsWith("5  10.0.3.1:4000 #0001", "5 #0001", "5");
+        TimelineFormatter.Details details = formatter.details(model.bars().getFirst(), model);
+        assertThat(details.summary()).isEqualTo("10.0.3.1:4000 held the key for 3.0 s  ·  released");
+        assertThat(details.facts()).contains("Lease until ").endsWith("Token 5  ·  Owner 1");
     }
 
     @Test
-    void aBarTooShortForItsTokenShowsTheLastDigits() {
-        script.granted(1, 30_931_200_005_012L, "k").after(SECOND);
-        model.showTyped("k", false);
-        show();
-        TimelineFormatter formatter = new TimelineFormatter(Texts.forPackageOf(TimelineView.class), NameTable.EMPTY);
-        assertThat(formatter.labels(model.lanes().bars().getFirst().span()))
-                .endsWith("30931200005012 #0001", "30931200005012", "…5012");
-    }
-
-    @Test
-    void holdsAreDrawnAndExportedWithTheWaits() {
+    void holdsAndWaitsAreExportedAsATable() {
         scriptHandover();
-        model.showTyped("k", false);
-        show();
-        TimelineRenderer renderer = new TimelineRenderer(
-                model, new TimelineFormatter(Texts.forPackageOf(TimelineView.class), NameTable.EMPTY));
-        DrawingBuilder builder = new DrawingBuilder(1_000, renderer.fullHeight(12), 12);
-        renderer.draw(builder);
-        assertThat(builder.build().elements())
-                .filteredOn(DrawingElement.Outline.class::isInstance)
-                .hasSize(model.lanes().bars().size());
-
+        showKey();
         List<LockSpan> bars = model.bars();
         assertThat(ExportedText.csv(
                         new BarColumns(model.nowNanos(), model.wallAt(), NameTable.EMPTY).sheet(RowSource.of(bars))))
@@ -247,7 +368,7 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void twoHundredWaitersAreOneAreaAndOnDemandEachCanBeRead() {
+    void twoHundredWaitersScrollBelowTheirHolder() {
         script.granted(1, 5, "k");
         for (int i = 1; i <= 200; i++) {
             script.after(SECOND / 10).queued(10L * i, "k");
@@ -256,25 +377,26 @@ class TimelineViewModelTest {
         model.showTyped("k", false);
         show();
         assertThat(model.depth().at(START + 5 * SECOND)).isEqualTo(50);
-        assertThat(drawnTexts(0)).contains("up to 200 waiting").noneMatch(text -> text.startsWith("10.0.3."));
-
-        model.singleWaitsProperty().set(true);
-        assertThat(IntStream.range(0, 20)
-                        .boxed()
-                        .flatMap(page -> drawnTexts(10 * page).stream())
-                        .distinct())
-                .filteredOn(text -> text.startsWith("10.0.3."))
+        Set<String> labels = new HashSet<>();
+        for (int row = 0; row < 200; row += 10) {
+            renderer.scrollTo(row);
+            List<String> texts = texts(draw());
+            assertThat(texts).contains("Peak: 200", "10.0.3.1:4000  ·  Token 5");
+            labels.addAll(texts);
+        }
+        assertThat(labels)
+                .filteredOn(text -> text.matches("10\\.0\\.3\\.\\d+:4000"))
                 .hasSize(200);
     }
 
     @Test
     void aShortPeakOfTheQueueIsNotLost() {
         script.queued(2, "k")
-                .after(25 * SECOND)
+                .after(35 * SECOND)
                 .queued(3, "k")
                 .after(1_000_000)
                 .timedOut(3, 1, "k")
-                .after(34 * SECOND);
+                .after(24 * SECOND);
         model.showTyped("k", false);
         show();
         assertThat(model.depth().peaks(model.span(), 3)).containsExactly(1, 2, 1);
@@ -303,23 +425,44 @@ class TimelineViewModelTest {
         scriptHandover();
         model.showTyped("k", false);
         show();
-        assertThat(drawnTexts(0)).doesNotContain("R*");
+        assertThat(texts(draw())).doesNotContain("Released by someone else");
         script.from("10.9.9.9:1").released(MatrixRow.R1, 2, 6, 1_000, "k").after(SECOND);
         show();
-        assertThat(drawnTexts(0)).contains("R*").doesNotContain("forced release");
+        assertThat(texts(draw())).contains("Released by someone else").doesNotContain("Force release");
     }
 
-    private List<String> drawnTexts(int scrolledLanes) {
-        TimelineRenderer renderer = new TimelineRenderer(
-                model, new TimelineFormatter(Texts.forPackageOf(TimelineView.class), NameTable.EMPTY));
-        DrawingBuilder builder = new DrawingBuilder(1_000, 500, 12);
-        renderer.scrollTo(scrolledLanes);
-        renderer.draw(builder);
-        return builder.build().elements().stream()
-                .flatMap(element -> element instanceof DrawingElement.Text text && text.y() < 500
-                        ? Stream.of(text.text())
-                        : Stream.empty())
+    private List<String> rows() {
+        return model.rows().stream()
+                .map(row -> formatter.name(row.lane()) + " "
+                        + row.bars().stream().map(LockSpan::kind).toList())
                 .toList();
+    }
+
+    private Drawing draw() {
+        DrawingBuilder builder = new DrawingBuilder(1_200, 500, 11);
+        renderer.draw(builder);
+        return builder.build();
+    }
+
+    private static List<String> texts(Drawing drawing) {
+        return drawing.elements().stream()
+                .flatMap(element ->
+                        element instanceof DrawingElement.Text text ? Stream.of(text.text()) : Stream.empty())
+                .toList();
+    }
+
+    /** Returns the filled rectangles of this color, without those of the legend. */
+    private List<DrawingElement.Box> boxes(Drawing drawing, ThemeColour colour) {
+        return drawing.elements().stream()
+                .flatMap(element -> element instanceof DrawingElement.Box box ? Stream.of(box) : Stream.empty())
+                .filter(box ->
+                        box.colour() == colour && box.y() < renderer.layout().bottom())
+                .toList();
+    }
+
+    private void showKey() {
+        assertThat(model.showTyped("k", false)).isEmpty();
+        show();
     }
 
     private void scriptHandover() {

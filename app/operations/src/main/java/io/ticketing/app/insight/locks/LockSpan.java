@@ -8,6 +8,7 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A hold or a wait from its start to its end, shown as one bar in a timeline. Times are from the local monotonic clock.
@@ -20,7 +21,8 @@ import java.util.OptionalLong;
  * @param previousToken the previous holder's token if the hold began with a handover, and otherwise 0
  * @param beginSeen true if the start was observed, false if it was inferred
  * @param toNanos the end, or the time of the snapshot if the hold or wait is still in progress
- * @param lateReleaseNanos when the holder of an expired hold sent its release, if that release was seen
+ * @param leaseEndsNanos when the lease of a hold ends, or would have ended without the release, if that is known
+ * @param lateReleaseNanos when the holder sent its release, if that release was seen and came after the end of the lease
  */
 public record LockSpan(
         Kind kind,
@@ -35,6 +37,7 @@ public record LockSpan(
         long fromNanos,
         long toNanos,
         SpanOutcome outcome,
+        OptionalLong leaseEndsNanos,
         OptionalLong lateReleaseNanos) {
     public enum Kind {
         HOLD,
@@ -82,6 +85,9 @@ public record LockSpan(
                 begin.atNanos(),
                 toNanos,
                 outcome,
+                isHold && begin.leaseSeconds() > 0
+                        ? OptionalLong.of(begin.atNanos() + TimeUnit.SECONDS.toNanos(begin.leaseSeconds()))
+                        : OptionalLong.empty(),
                 OptionalLong.empty());
     }
 
@@ -103,6 +109,7 @@ public record LockSpan(
                 end.atNanos() - lastedNanos,
                 end.atNanos(),
                 outcome,
+                OptionalLong.empty(),
                 OptionalLong.empty());
     }
 
@@ -124,11 +131,21 @@ public record LockSpan(
                 holder.grantedNanos(),
                 nowNanos,
                 SpanOutcome.LASTS,
+                OptionalLong.of(holder.leaseEndsNanos()),
                 OptionalLong.empty());
     }
 
-    /** Returns a copy of this expired hold with the time at which its holder sent the release. */
+    /** Returns a copy of this hold with the time at which its holder sent the release, after the end of the lease. */
     public LockSpan releasedLateAt(long nanos) {
+        return with(leaseEndsNanos, OptionalLong.of(nanos));
+    }
+
+    /** Returns a copy of this hold with another end of its lease, which is empty if it is unknown. */
+    public LockSpan withLeaseEnd(OptionalLong nanos) {
+        return nanos.equals(leaseEndsNanos) ? this : with(nanos, lateReleaseNanos);
+    }
+
+    private LockSpan with(OptionalLong leaseEnd, OptionalLong lateRelease) {
         return new LockSpan(
                 kind,
                 sequence,
@@ -142,7 +159,8 @@ public record LockSpan(
                 fromNanos,
                 toNanos,
                 outcome,
-                OptionalLong.of(nanos));
+                leaseEnd,
+                lateRelease);
     }
 
     /** Returns whether this hold or wait involves the given key, owner id, connection or host. */

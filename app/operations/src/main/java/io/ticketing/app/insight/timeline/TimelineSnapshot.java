@@ -12,6 +12,7 @@ import java.util.Optional;
  *
  * @param subject the key, owner id, connection or host; empty until one is selected
  * @param spans the holds and waits in order of their end, followed by those still in progress
+ * @param clients the same holds and waits, grouped by client
  * @param unseen the waiters of the key that have no bar because their request was not seen
  * @param gaps the periods whose events were missed, in order; they are the same for every timeline
  * @param leftOut how many older holds and waits were evicted, on any timeline
@@ -23,6 +24,7 @@ import java.util.Optional;
 public record TimelineSnapshot(
         Optional<Subject> subject,
         List<LockSpan> spans,
+        List<ClientSpans> clients,
         List<WaiterGroup> unseen,
         List<Gap> gaps,
         long leftOut,
@@ -30,6 +32,6 @@ public record TimelineSnapshot(
         long toNanos,
         long wallMillis,
         Optional<WallClockJump> clockJump) {
-    public static final TimelineSnapshot NONE =
-            new TimelineSnapshot(Optional.empty(), List.of(), List.of(), List.of(), 0, 0, 0, 0, Optional.empty());
+    public static final TimelineSnapshot NONE = new TimelineSnapshot(
+            Optional.empty(), List.of(), List.of(), List.of(), List.of(), 0, 0, 0, 0, Optional.empty());
 }
