@@ -114,6 +114,7 @@ final class TimelineRenderer {
     private void caption(double x, double width, String text) {
         double needed = builder.widthOf(text) + builder.em();
         if (needed <= width) {
+            builder.box(x + 2, layout.waitersTop() + 2, needed - 4, 2 * builder.em() - 4, ThemeColour.SURFACE);
             builder.text(x + builder.em() / 2, layout.waitersTop() + builder.em(), text, ThemeColour.TEXT);
         }
     }

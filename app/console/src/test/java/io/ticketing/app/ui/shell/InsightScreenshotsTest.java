@@ -5,8 +5,8 @@ import static io.ticketing.app.ui.shell.UiRobot.isShown;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.insight.client.Grouping;
 import io.ticketing.app.EventScript;
+import io.ticketing.app.insight.client.Grouping;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.MatrixRow;

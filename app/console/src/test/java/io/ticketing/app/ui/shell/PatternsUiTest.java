@@ -50,7 +50,8 @@ class PatternsUiTest {
         robot.clickOn("#rail-patterns");
 
         await().untilAsserted(() -> assertThat(text("#pattern-reasons"))
-                .contains("a lease of 30 s", "5 releases came after the end of the lease", "at least 57 s"));
+                .contains("a lease of 30 s", "5 releases arrived after the lease had ended"));
+        assertThat(text("#pattern-advice")).contains("at least 57 s");
         assertThat(text("#pattern-name")).isEqualTo("billing:run");
         assertThat(robot.lookup("#patterns-table .scroll-bar").queryAllAs(ScrollBar.class))
                 .isNotEmpty()
@@ -58,7 +59,7 @@ class PatternsUiTest {
 
         robot.clickOn("order:*");
         await().until(() -> text("#pattern-name").equals("order:*"));
-        assertThat(text("#pattern-answer")).startsWith("Too few holds");
+        assertThat(text("#pattern-answer")).startsWith("There are too few releases");
         robot.clickOn("#pattern-keys");
 
         await().until(() -> isShown(robot, "order:18") && !isShown(robot, "tenant:acme"));
