@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.diagnosis.Diagnosis;
 import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingFormatter;
 import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.history.Backfill;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.insight.activity.Activity;
@@ -61,6 +63,11 @@ class DemoHistoryTest {
                 .allSatisfy(client -> assertThat(DemoService.names().ofAddress(client.host()))
                         .map(Service::name)
                         .contains("checkout"));
+        FindingFormatter formatter = new FindingFormatter(DemoService.names(), new ClockMapping(System.nanoTime(), 0));
+        assertThat(diagnosis.ended())
+                .extracting(formatter::summary)
+                .as("the waiting that the hanging holder caused is still counted in its last moment")
+                .anyMatch(summary -> summary.matches("billing .* have waited \\d min .*"));
         assertThat(diagnosis.scope().unobservedNanos()).isZero();
         Activity activity = insights.newest().activity();
         assertThat(activity.markers()).isEmpty();

@@ -171,6 +171,9 @@ final class CheckRound {
             return Optional.empty();
         }
         Blockage blockage = observations.blockages().of(key.key()).orElse(null);
+        if (blockage != null && blockage.hasGrantAfter(holder)) {
+            return Optional.empty();
+        }
         long firstNanos = Math.min(
                 blockage == null ? Long.MAX_VALUE : blockage.firstWantedNanos(),
                 key.waiters() > 0 ? key.oldestWaiterSinceNanos() : Long.MAX_VALUE);

@@ -52,24 +52,26 @@ public final class AlarmFormatter {
     public String meaning(Threshold threshold) {
         return switch (threshold) {
             case Threshold.Waiters waiters -> texts.text("meaning.waiters", Formats.count(waiters.limit()));
-            case Threshold.WaitTime wait -> texts.text("meaning.wait", Formats.seconds(wait.limitNanos()));
+            case Threshold.WaitTime wait -> texts.text("meaning.wait", limit(wait.limitNanos()));
             case Threshold.Share share ->
-                texts.text(
-                        "meaning.share." + share.refusal(),
-                        decimal(share.percent()),
-                        Formats.seconds(share.windowNanos()));
+                texts.text("meaning.share." + share.refusal(), limit(share.percent()), limit(share.windowNanos()));
             case Threshold.Rate rate ->
-                texts.text(
-                        "meaning.rate." + rate.refusal(),
-                        decimal(rate.perSecond()),
-                        Formats.seconds(rate.windowNanos()));
+                texts.text("meaning.rate." + rate.refusal(), limit(rate.perSecond()), limit(rate.windowNanos()));
             case Threshold.Expiries expiries ->
-                texts.text(
-                        "meaning.expiries", Formats.count(expiries.limit()), Formats.seconds(expiries.windowNanos()));
+                texts.text("meaning.expiries", Formats.count(expiries.limit()), limit(expiries.windowNanos()));
             case Threshold.LeaderChanges changes ->
-                texts.text("meaning.changes", Formats.count(changes.limit()), Formats.seconds(changes.windowNanos()));
-            case Threshold.NodeDown _ -> texts.text("meaning.down", Formats.seconds(Threshold.NodeDown.GRACE_NANOS));
+                texts.text("meaning.changes", Formats.count(changes.limit()), limit(changes.windowNanos()));
+            case Threshold.NodeDown _ -> texts.text("meaning.down", limit(Threshold.NodeDown.GRACE_NANOS));
         };
+    }
+
+    /** Formats a duration that the user has typed, without the zeros that a measurement would have. */
+    private static String limit(long nanos) {
+        return Formats.seconds(nanos).replaceFirst("[.,]0+ (m?s)$", " $1").replaceFirst(" 00 (s|min)$", "");
+    }
+
+    private static String limit(double number) {
+        return decimal(number).replaceFirst("[.,]0{1,2}$", "");
     }
 
     /** Describes where a threshold has a syntax error and what was expected there. */

@@ -31,6 +31,14 @@ class NameLookupTest {
     }
 
     @Test
+    void builtInNamesApplyOnlyWhileTheUserHasNone() {
+        names.useBuiltIn(new NameTable(List.of(row("", "127.0.1.0/24", "demo"))));
+        assertThat(names.clientName("127.0.1.5:1")).contains("demo");
+        names.use(new NameTable(List.of(row("pay", "", "own"))));
+        assertThat(names.clientName("127.0.1.5:1")).isEmpty();
+    }
+
+    @Test
     void theLongestPrefixAndTheNarrowestRangeWin() {
         names.use(new NameTable(List.of(row("pay", "10.0.0.0/8", "wide"), row("pay:eu", "10.0.3.0/24", "narrow"))));
         assertThat(Stream.of("pay:eu:1", "pay:us", "pa").map(Key::of).map(names::key))

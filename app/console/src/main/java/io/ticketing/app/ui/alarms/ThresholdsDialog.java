@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * JavaFX thread.
  */
 public final class ThresholdsDialog {
-    private static final double WIDTH = 520;
+    private static final double WIDTH = 560;
 
     private ThresholdsDialog() {}
 

@@ -12,7 +12,6 @@ import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -20,21 +19,22 @@ import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** Shows each threshold as a button that removes it, and a field for another threshold. */
+/** Lists each threshold as a button that removes it, next to its meaning, and has a field for another threshold. */
 final class ThresholdsEditor extends VBox {
     private static final PseudoClass PROBLEM = PseudoClass.getPseudoClass("problem");
 
     private final Texts texts = Texts.forPackageOf(ThresholdsEditor.class);
     private final AlarmFormatter formatter = new AlarmFormatter();
     private final ThresholdsForm form;
-    private final FlowPane line = new FlowPane(8, 8);
+    private final GridPane list = new GridPane(12, 8);
     private final ObjectProperty<ThresholdsForm.Scope> scope = new SimpleObjectProperty<>();
     private final TextField field = new TextField();
     private final Button add = new Button(texts.text("add"));
@@ -50,7 +50,9 @@ final class ThresholdsEditor extends VBox {
         // Server-specific thresholds can only be edited while a server is shown.
         scopes.setDisable(form.target().isEmpty());
         getStyleClass().add("thresholds");
-        line.setAlignment(Pos.CENTER_LEFT);
+        ColumnConstraints meanings = new ColumnConstraints();
+        meanings.setHgrow(Priority.ALWAYS);
+        list.getColumnConstraints().addAll(new ColumnConstraints(), meanings);
         feedback.setId("threshold-said");
         prepareField();
         notifyBox.setId("alarms-tell");
@@ -64,7 +66,7 @@ final class ThresholdsEditor extends VBox {
                 .addAll(
                         Labels.paragraph(texts.text("intro")),
                         scopes,
-                        line,
+                        list,
                         Panes.row(8, field, add),
                         feedback,
                         notifyBox);
@@ -112,7 +114,11 @@ final class ThresholdsEditor extends VBox {
     }
 
     private void showChips() {
-        line.getChildren().setAll(form.thresholdTexts().stream().map(this::chip).toList());
+        list.getChildren().clear();
+        int row = 0;
+        for (String written : form.thresholdTexts()) {
+            list.addRow(row++, chip(written), meaning(written));
+        }
         validate();
     }
 
@@ -120,11 +126,9 @@ final class ThresholdsEditor extends VBox {
         Button chip = new Button(written, Icons.of(MaterialDesignC.CLOSE));
         chip.setContentDisplay(ContentDisplay.RIGHT);
         chip.getStyleClass().add("threshold");
-        Optional<String> problem = ThresholdParser.read(written) instanceof Reading.Unreadable unreadable
-                ? Optional.of(formatter.problem(unreadable))
-                : Optional.empty();
-        chip.pseudoClassStateChanged(PROBLEM, problem.isPresent());
-        chip.setTooltip(new Tooltip(problem.orElseGet(() -> meaning(written))));
+        chip.setMinWidth(USE_PREF_SIZE);
+        chip.pseudoClassStateChanged(PROBLEM, ThresholdParser.read(written) instanceof Reading.Unreadable);
+        chip.setTooltip(new Tooltip(texts.text("takeback.hint")));
         chip.setAccessibleText(texts.text("takeback", written));
         chip.setOnAction(_ -> {
             form.removeForEditing(written);
@@ -134,10 +138,11 @@ final class ThresholdsEditor extends VBox {
         return chip;
     }
 
-    private String meaning(String written) {
-        return ThresholdParser.read(written) instanceof Reading.Valid readable
-                ? texts.text("takeback.hint", formatter.meaning(readable.threshold()))
-                : "";
+    private Label meaning(String written) {
+        return switch (ThresholdParser.read(written)) {
+            case Reading.Valid readable -> Labels.paragraph(formatter.meaning(readable.threshold()), "hint");
+            case Reading.Unreadable unreadable -> Labels.paragraph(formatter.problem(unreadable), "problem");
+        };
     }
 
     private void validate() {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -70,7 +71,12 @@ class AlarmsUiTest {
             Screenshots.take("alarms-badge-" + suffix, console.window);
 
             robot.clickOn("#alarm-badge");
-            await().until(() -> !alarms(robot).getItems().isEmpty());
+            robot.interact(() ->
+                    robot.lookup("#overview-alarms").queryAs(Hyperlink.class).fire());
+            TableView<?> alarms = alarms(robot);
+            await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(alarms)))
+                    .as("an active alarm has a state and no end")
+                    .contains("order:1", "Aktiv", "–"));
             Screenshots.take("alarms-" + suffix, console.window);
             await().until(() -> robot.lookup("#finding-thresholds").query().isVisible());
             robot.interact(

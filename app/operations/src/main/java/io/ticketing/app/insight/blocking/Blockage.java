@@ -9,6 +9,7 @@ import io.ticketing.app.insight.series.RateCounter;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -51,6 +52,7 @@ public final class Blockage {
     private Turnover turnover = new Turnover(0, 0, 0);
     private long freeSinceNanos = Long.MAX_VALUE;
     private long lastBusyNanos = Long.MIN_VALUE;
+    private long lastToken;
     private final Set<Client> winners = new HashSet<>();
     private final Map<Object, FailedAttempts> failed = new BoundedMap<>(MAX_CLIENTS, false);
     private @Nullable RateCounter refusals;
@@ -152,6 +154,7 @@ public final class Blockage {
     void granted(Hold hold) {
         long atNanos = hold.grant().atNanos();
         grantWaits = new GrantWaits(atNanos);
+        lastToken = hold.grant().fencingToken();
         turnover = new Turnover(
                 turnover.grants() + 1,
                 turnover.handovers() + (hold.grant().row() == MatrixRow.A4 ? 1 : 0),
@@ -178,6 +181,15 @@ public final class Blockage {
 
     public Key key() {
         return key;
+    }
+
+    /**
+     * Returns whether events show that the key was granted again after this holder got it. The key's reported state can
+     * lag behind the events, and the waits that are tracked here then belong to the next holder.
+     */
+    public boolean hasGrantAfter(ObservedHolder holder) {
+        return Long.compareUnsigned(lastToken, holder.fencingToken()) > 0
+                && grantWaits.grantedNanos > holder.grantedNanos();
     }
 
     /** Returns when the current episode (an unbroken period of contention for the key) began. */
