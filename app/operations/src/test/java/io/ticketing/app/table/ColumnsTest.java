@@ -39,7 +39,7 @@ class ColumnsTest {
         assertThat(KeyColumns.ALL.onScreen())
                 .extracting(Column::id)
                 .containsExactly(
-                        "KEY WAITERS ADDRESS SINCE STATE REMAINING TOKEN LONGEST_WAIT OWNER CONNECTION LEASE CHANGED"
+                        "KEY ADDRESS TOKEN REMAINING WAITERS LONGEST_WAIT SINCE STATE LEASE CHANGED OWNER CONNECTION"
                                 .split(" "));
     }
 

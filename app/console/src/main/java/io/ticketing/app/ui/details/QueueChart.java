@@ -47,7 +47,8 @@ final class QueueChart extends VBox {
         if (!wanted.equals(drawn)) {
             drawn = wanted;
             // A single sample makes no line.
-            canvas.setVisible(queue.highest() > 0 && queue.samples(now).size() > 1);
+            canvas.setVisible(queue.highest() > 0
+                    && queue.values().stream().filter(value -> !value.isNaN()).count() > 1);
             canvas.draw();
         }
     }

@@ -30,7 +30,7 @@ final class ColumnWidths {
      * @param content the width that shows the longest text of a cell
      * @param preferred the width that the column gets if there is room
      * @param dragged the width that the user chose, or 0. The column does not grow beyond it unless its text must not
-     *     be cut. It gets the width only as far as the other columns that are not optional can spare it, because the
+     *     be cut. It gets the width only as far as the essential columns can spare it, because the
      *     user may have chosen it in a larger window.
      */
     record Demand(Priority priority, boolean mayBeCut, double title, double content, double preferred, double dragged) {
@@ -63,6 +63,11 @@ final class ColumnWidths {
             return isEssential() ? wanted() : shortened();
         }
 
+        /** Returns the width that comes before the columns of normal priority. */
+        private double claimed() {
+            return isEssential() ? Math.max(wanted(), dragged) : shortened();
+        }
+
         /** Returns the width that comes before optional columns. Widening an optional column never hides one. */
         private double comfortable() {
             double own = isEssential() ? limited(Math.min(content, LONG_TEXT_FACTOR * preferred)) : wanted();
@@ -89,8 +94,9 @@ final class ColumnWidths {
 
     private double[] share() {
         hideUntilFitting(Priority.OPTIONAL, Demand::comfortable);
-        hideUntilFitting(Priority.NORMAL, Demand::readable);
+        hideUntilFitting(Priority.NORMAL, Demand::claimed);
         hideUntilFitting(Priority.ESSENTIAL, Demand::usable);
+        restoreEssentialsThatFit();
         growTowards(Demand::minimum);
         growTowards(Demand::usable);
         growTowards(Demand::shortened);
@@ -109,6 +115,16 @@ final class ColumnWidths {
     private void hideUntilFitting(Priority priority, ToDoubleFunction<Demand> need) {
         for (int index = demands.size() - 1; index > 0 && sum(need) > available; index--) {
             isHidden[index] |= demands.get(index).priority() == priority;
+        }
+    }
+
+    /** A wide column that had to be hidden may leave room for narrow ones to its right. */
+    private void restoreEssentialsThatFit() {
+        for (int index = 0; index < demands.size(); index++) {
+            Demand column = demands.get(index);
+            if (isHidden[index] && column.isEssential() && sum(Demand::usable) + column.usable() <= available) {
+                isHidden[index] = false;
+            }
         }
     }
 

@@ -39,6 +39,13 @@ class ColumnWidthsTest {
     }
 
     @Test
+    void aNarrowEssentialColumnTakesTheRoomOfAHiddenWideOne() {
+        Demand waiters = new Demand(ESSENTIAL, false, 50, 20, 50, 0);
+
+        assertThat(ColumnWidths.share(List.of(KEY, TOKEN, waiters), 150)).containsExactly(100, 0, 50);
+    }
+
+    @Test
     void aFewMissingPixelsCutOnlyTheLaterColumn() {
         Demand holder = new Demand(ESSENTIAL, true, 40, 150, 150, 0);
 
@@ -46,10 +53,10 @@ class ColumnWidthsTest {
     }
 
     @Test
-    void aWidthFromALargerWindowDoesNotCutOtherColumns() {
+    void aWidthFromALargerWindowCutsNoEssentialColumn() {
         Demand wideToken = new Demand(ESSENTIAL, false, 50, 120, 80, 900);
 
-        assertThat(ColumnWidths.share(List.of(KEY, STATE, wideToken), 400)).containsExactly(200, 70, 130);
+        assertThat(ColumnWidths.share(List.of(KEY, STATE, wideToken), 400)).containsExactly(200, 0, 200);
     }
 
     @Test

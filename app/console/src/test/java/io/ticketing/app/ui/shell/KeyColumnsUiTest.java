@@ -9,6 +9,7 @@ import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.ui.keys.KeyRow;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -277,8 +278,23 @@ class KeyColumnsUiTest {
                 now - 20 * SECOND,
                 now - 20 * SECOND,
                 MatrixRow.A4,
-                List.of(),
+                IntStream.range(0, Math.min(waiters, 2))
+                        .mapToObj(position -> waiter(position, now))
+                        .toList(),
                 List.of());
+    }
+
+    private static ObservedWaiter waiter(int position, long now) {
+        String address = position == 0 ? "10.0.5.2:5000" : IPV6;
+        return new ObservedWaiter(
+                position + 1L,
+                position + 8L,
+                address,
+                now - 20 * SECOND,
+                now + 200 * SECOND,
+                10_000,
+                List.of(),
+                WireVersion.V0_3);
     }
 
     private void show(ReportedKey... keys) {

@@ -130,6 +130,7 @@ class TextSizeUiTest {
         fill();
         TableView<?> table = robot.lookup(".keys-table").query();
         TableColumn<?, ?> token = table.getColumns().get(2);
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
         UiRobot.settle();
         double before = onFx(token::getWidth);
         resize(robot, 200);
