@@ -16,12 +16,12 @@ import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.MissingLetters;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
-import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -205,7 +205,8 @@ public final class TimelineView extends BorderPane implements View {
     public void show(Subject next) {
         model.show(next);
         kind.set(next instanceof Subject.OfKey ? SubjectKind.KEY : SubjectKind.CLIENT);
-        subject.setText(next instanceof Subject.OfKey ofKey ? KeyText.forField(ofKey.key()) : SubjectNames.name(next));
+        subject.setText(
+                next instanceof Subject.OfKey ofKey ? MissingLetters.forField(ofKey.key()) : SubjectNames.name(next));
         problem.setText("");
         scrollBar.setValue(0);
         isRefreshDue = true;
