@@ -25,9 +25,9 @@ public final class HelpDialog {
             case "overview" -> "finding severity holder lease refusal alarm";
             case "keys" -> "key holder lease token queue owner gone force";
             case "patterns" -> "pattern lease percentile late";
-            case "blocking" -> "holder convoy behind caused cycle gone heat";
-            case "timeline" -> "holder queue lease force signs overrun";
-            case "events" -> "grant refusal row token owner";
+            case "blocking" -> "blocker behind caused convoy cycle heat";
+            case "timeline" -> "lane queue lease overrun elsewhere";
+            case "events" -> "grant durations token raw row";
             case "cluster" -> "node leader term away outage drill";
             case "actions" -> "wait lease token force audit";
             case "learn" -> "key holder lease token queue resource row";

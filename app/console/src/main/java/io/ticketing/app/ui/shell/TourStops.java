@@ -25,6 +25,7 @@ record TourStops(
                 stopAt(Views.OVERVIEW),
                 new TourStep("keys", keysPage.keys(), this::showKeys),
                 new TourStep("details", keysPage.details(), this::showBusiestKey),
+                stopAt("patterns"),
                 stopAt("blocking"),
                 new TourStep("timeline", navigation.timeline(), this::showTimeline),
                 stopAt("events"),

@@ -31,7 +31,7 @@ import org.testfx.framework.junit5.Start;
 /** Tests a new user's first minutes: what an empty console offers, and the guided tour by keyboard. */
 @ExtendWith(UiRobot.class)
 class TourUiTest {
-    private static final int STEPS = 12;
+    private static final int STEPS = 13;
 
     @TempDir
     private Path folder;
@@ -74,7 +74,7 @@ class TourUiTest {
                 return ShownTexts.of(words);
             }));
         }
-        assertThat(explained).hasSize(13).anySatisfy(words -> assertThat(words).contains("Lease", "Broken link"));
+        assertThat(explained).hasSize(13).anySatisfy(words -> assertThat(words).contains("Lease", "Holder gone"));
     }
 
     @Test
@@ -89,7 +89,7 @@ class TourUiTest {
     @Tag("pictures")
     void theTourVisitsTheRealViewsAndEndsAtTheConnection(FxRobot robot) throws Exception {
         robot.clickOn("#start-tour");
-        assertThat(title(robot)).startsWith("Tour, 1 of 12");
+        assertThat(title(robot)).startsWith("Tour, 1 of 13");
         robot.type(KeyCode.SPACE);
         await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
@@ -99,7 +99,7 @@ class TourUiTest {
         await().until(() -> onFx(() -> console.window.keys().busiest().isPresent()));
         for (int step = 3; step <= STEPS; step++) {
             robot.type(KeyCode.SPACE);
-            assertThat(title(robot)).startsWith("Tour, " + step + " of 12");
+            assertThat(title(robot)).startsWith("Tour, " + step + " of 13");
             await().until(() -> robot.lookup(".tour-frame").query().isVisible());
             Screenshots.take("tour-" + step, console.window);
         }
@@ -115,7 +115,7 @@ class TourUiTest {
     @Test
     void theTourCanGoBackBeLeftAndBeReopenedFromThePalette(FxRobot robot) throws Exception {
         robot.clickOn("#start-tour").clickOn("#tour-next").clickOn("#tour-back");
-        assertThat(title(robot)).startsWith("Tour, 1 of 12");
+        assertThat(title(robot)).startsWith("Tour, 1 of 13");
         robot.type(KeyCode.ESCAPE);
         await().until(() -> !robot.lookup("#tour").query().isVisible());
 
@@ -132,7 +132,7 @@ class TourUiTest {
             console.window.switchLanguage(Language.GERMAN);
             return null;
         });
-        assertThat(title(robot)).isEqualTo("Rundgang, 1 von 12: In drei Minuten durch die Konsole");
+        assertThat(title(robot)).isEqualTo("Rundgang, 1 von 13: Die Konsole in drei Minuten");
     }
 
     private static String title(FxRobot robot) throws Exception {
