@@ -51,7 +51,7 @@ public final class ConnectViewModel {
 
         /**
          * Returns whether this prompt only reports that access tokens could not be stored or deleted. That blocks no
-         * connection, so a brief pop-up is enough.
+         * connection, so a brief notice is enough.
          */
         default boolean isNotice() {
             return this instanceof TokensNotStored || this instanceof TokensNotDeleted;

@@ -98,7 +98,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
     private void release(ForceReleaseRequest request) {
         context.intents().accept(new Intent.ForceRelease(request));
         if (request.locks().size() == 1) {
-            // The console reports the outcome of a single request in a pop-up notice.
+            // The console reports the outcome of a single request in a notice.
             confirmation.close();
             return;
         }

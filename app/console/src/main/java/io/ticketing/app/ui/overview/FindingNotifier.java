@@ -16,7 +16,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * Reports findings (diagnosed problems) that are warnings or critical, with a badge and with pop-up notices, whichever
+ * Reports findings (diagnosed problems) that are warnings or critical, with a badge and with notices, whichever
  * view is open. Use it only on the JavaFX thread.
  */
 public final class FindingNotifier {
@@ -32,8 +32,8 @@ public final class FindingNotifier {
     /**
      * Creates a notifier for the model's findings (diagnosed problems).
      *
-     * @param isQuiet returns whether pop-up notices are turned off
-     * @param showNotice shows a pop-up notice
+     * @param isQuiet returns whether notices are turned off
+     * @param showNotice shows a notice
      * @param open opens the view of the findings
      */
     public FindingNotifier(

@@ -18,7 +18,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Holds the snapshot of the server's condition that the overview, the full-screen wall display, the pop-up notices and
+ * Holds the snapshot of the server's condition that the overview, the full-screen wall display, the notices and
  * the incident report share. Use it only on the JavaFX thread.
  */
 public final class OverviewViewModel {

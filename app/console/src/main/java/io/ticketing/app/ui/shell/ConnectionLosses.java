@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides which connection losses deserve a pop-up notice. A loss is reported once it has lasted for a second, and only
+ * Decides which connection losses deserve a notice. A loss is reported once it has lasted for a second, and only
  * once, however often reconnecting fails. Losing all nodes counts as one loss, so a machine that slept or changed its
  * network causes few notices or none.
  */

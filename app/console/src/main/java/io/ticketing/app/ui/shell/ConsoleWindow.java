@@ -248,7 +248,11 @@ public final class ConsoleWindow extends BorderPane {
 
     /** Shows a notice about an unexpected error, with a button that copies the details. The console keeps running. */
     public void showError(String line, String details) {
-        noticeLog.addError(texts.text("notice.error", line), details);
+        notices.showError(texts.text("notice.error", line), details);
+    }
+
+    NoticeLog noticeLog() {
+        return noticeLog;
     }
 
     /** Switches the language, and keeps selections, typed text and filters. Call it on the JavaFX thread. */
@@ -275,7 +279,7 @@ public final class ConsoleWindow extends BorderPane {
                 layout -> WindowBounds.save(stage, layout), layout -> WindowBounds.restore(stage, layout)));
     }
 
-    /** Sets the window whose focus decides whether a finding becomes a desktop notification. Call it once that window is shown. */
+    /** Sets the stage, once it is shown. A finding becomes a desktop notification while that stage has no focus. Call it once that window is shown. */
     public void shownIn(Window window) {
         notices.owner(window);
     }

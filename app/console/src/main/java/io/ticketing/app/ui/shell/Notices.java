@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -129,7 +130,20 @@ final class Notices {
     }
 
     void show(String text) {
-        log.add(text);
+        logs().forEach(each -> each.add(text));
+    }
+
+    /** Shows a notice about an unexpected error, with details that the user can copy. */
+    void showError(String text, String details) {
+        logs().forEach(each -> each.addError(text, details));
+    }
+
+    /** Returns this window's log, and that of the earlier moment which has taken its place on the stage, if any. */
+    private Stream<NoticeLog> logs() {
+        Stream<NoticeLog> onStage = owner != null && owner.getScene().getRoot() instanceof ConsoleWindow shown
+                ? Stream.of(shown.noticeLog())
+                : Stream.empty();
+        return Stream.concat(Stream.of(log), onStage).distinct();
     }
 
     /** Shows a notice in the window if it has the focus, and otherwise as a desktop notification. */

@@ -120,6 +120,18 @@ class GoingBackUiTest {
     }
 
     @Test
+    void aNoticeAboutThePresentAlsoAppearsWhileAnEarlierMomentIsShown(FxRobot robot) {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+        robot.interact(() -> console.history.goTo(whileHeld, Optional.empty()));
+        awaitKey(KEY);
+
+        robot.interact(() -> console.window.showNotice("n2 is the new leader."));
+
+        assertThat(UiRobot.onFx(() -> ShownTexts.of(shown().getBottom()))).contains("n2 is the new leader.");
+    }
+
+    @Test
     void aLinkOpensItsKeyAtItsMomentAndIsCopiedFromThere(FxRobot robot) throws Exception {
         String link = ProfileLink.write(target, Optional.of(KEY), whileHeld);
         robot.interact(
