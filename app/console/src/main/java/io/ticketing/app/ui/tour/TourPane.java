@@ -24,7 +24,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /**
- * The guided tour. It shows a strip with an explanation and the buttons Back, Next and Leave, and a frame around the
+ * The guided tour. It shows a strip with an explanation and the buttons Back, Next and End tour, and a frame around the
  * part of the window that is being explained. The window stays usable during the tour, and the strip takes no space
  * otherwise. Use it only on the JavaFX thread.
  */
@@ -52,6 +52,7 @@ public final class TourPane extends HBox {
         frame.setMouseTransparent(true);
         frame.setVisible(false);
         getChildren().addAll(textPane(), back, next, leave);
+        next.getStyleClass().add("accent");
         back.disableProperty().bind(at.lessThanOrEqualTo(0));
         next.textProperty().bind(text(() -> texts.text(at.get() == this.steps.size() - 1 ? "finish" : "next")));
         visibleProperty().bind(at.isNotEqualTo(NOWHERE));
