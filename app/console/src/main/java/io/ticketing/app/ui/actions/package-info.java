@@ -1,4 +1,4 @@
-/** The "Our actions" view, which combines the requests that operators send from this console and their audit trail. */
+/** The Actions view, which combines the requests that operators send from this console and their audit trail. */
 @NullMarked
 package io.ticketing.app.ui.actions;
 
