@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The columns that compare two recordings key by key over their full length. Each statistic of the displayed recording
@@ -30,6 +31,7 @@ final class ComparisonColumns extends Columns<ComparisonRow> {
         pair("wait99", Totals::waitP99Millis, ComparisonColumns::seconds);
         pair("hold50", Totals::holdP50Millis, ComparisonColumns::seconds);
         pair("hold99", Totals::holdP99Millis, ComparisonColumns::seconds);
+        Stream.of("wait50.a", "wait50.b", "hold50.a", "hold50.b").map(this::get).forEach(Column::optional);
     }
 
     private static String seconds(long millis) {

@@ -21,7 +21,7 @@ final class KeyPairColumns extends Columns<KeyPair> {
                 .cutInMiddle();
         side("shown", ".a", KeyPair::first);
         side("other", ".b", KeyPair::second);
-        shown("differs", 140, (pair, _) -> differences(pair)).cutAtEnd();
+        shown("differs", 140, (pair, _) -> differences(pair)).essential();
     }
 
     /** Adds the columns of one recording. The suffix keeps their ids apart from those of the other recording. */
