@@ -26,13 +26,14 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /** Lets the user choose a saved server or type an address, and shows the status of the connection. */
 public final class ConnectView extends BorderPane implements View {
+    private static final double MAX_LIST_SHARE = 0.4;
+
     private final Texts texts = Texts.forPackageOf(ConnectView.class);
     private final LinkFormatter formatter = new LinkFormatter();
     private final ConnectViewModel model;
@@ -66,6 +67,8 @@ public final class ConnectView extends BorderPane implements View {
         setTop(new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
                 Buttons.of("connect-new", texts.text("new"), MaterialDesignP.PLUS, this::showNewServer)));
+        // With large text, the list would otherwise take half of the window.
+        saved.maxWidthProperty().bind(widthProperty().multiply(MAX_LIST_SHARE));
         setLeft(saved);
         setCenter(form());
         model.promptProperty().addListener((_, _, now) -> {
@@ -92,20 +95,20 @@ public final class ConnectView extends BorderPane implements View {
         intents.accept(intent);
     }
 
-    /** Creates the form. The address and the buttons stay in place while the rest scrolls. */
     private Node form() {
-        VBox rest = Panes.column("connect-column", 8, new ConnectionTestPane(texts, model.connectionTest()));
-        rest.getChildren().addAll(fields.sections());
-        rest.getChildren().add(connection);
-        ScrollPane scroll = Panes.scrolling(rest);
-        VBox.setVgrow(scroll, Priority.ALWAYS);
-        VBox head = Panes.column("connect-column", 8, new PromptPane(texts, model), addressCard());
-        head.getStyleClass().add("connect-head");
-        head.setMinHeight(USE_PREF_SIZE);
-        VBox form = new VBox(head, scroll);
-        form.setMinSize(0, 0);
+        VBox form = Panes.column(
+                "connect-column",
+                8,
+                new PromptPane(texts, model),
+                addressCard(),
+                new ConnectionTestPane(texts, model.connectionTest()));
+        form.getChildren().addAll(fields.sections());
+        form.getChildren().add(connection);
         Focus.whenShown(form, this::focusFirstField);
-        return form;
+        ScrollPane scroll = Panes.scrolling(form);
+        // Prompts appear at the top of the form.
+        model.promptProperty().addListener((_, _, _) -> scroll.setVvalue(0));
+        return scroll;
     }
 
     private Node addressCard() {

@@ -215,10 +215,10 @@ class TextSizeUiTest {
 
     private static Set<String> cut(Node root) {
         Set<String> cut = new TreeSet<>();
-        ShownTexts.nodes(root)
+        LayoutFaults.visibleNodes(root)
                 .filter(ButtonBase.class::isInstance)
                 .map(ButtonBase.class::cast)
-                .filter(button -> button.isVisible() && button.isTextTruncated())
+                .filter(ButtonBase::isTextTruncated)
                 .forEach(button -> cut.add(button.getId() + " " + button.getText()));
         return cut;
     }
