@@ -15,7 +15,7 @@ public final class ServerMarks {
     public List<Label> labelsOf(ProfileMarks marks) {
         List<Label> labels = new ArrayList<>();
         if (marks.production()) {
-            labels.add(Labels.uncut(texts.text("production"), "server-mark", "production"));
+            labels.add(Labels.uncut(texts.text("production"), "server-mark", "production-server"));
         }
         if (marks.readOnly()) {
             labels.add(Labels.uncut(texts.text("readonly"), "server-mark"));

@@ -83,7 +83,7 @@ class ProfilesUiTest {
         Screenshots.take("servers", robot.lookup("#saved-servers").query());
         assertThat(robot.lookup("#connect-client-token").<TextField>query().getText())
                 .isEmpty();
-        robot.clickOn("mine").clickOn("#saved-connect");
+        robot.clickOn("db7:6000").clickOn("#saved-connect");
         connectedTo(2);
 
         assertThat(console.network.targets).allSatisfy(target -> {
@@ -104,12 +104,12 @@ class ProfilesUiTest {
 
         robot.clickOn("#server-menu")
                 .clickOn("#server-connect")
-                .clickOn("orders")
+                .clickOn("orders.example:5225")
                 .type(KeyCode.DELETE);
         Screenshots.take("forget", robot.lookup("#saved-servers").query());
         robot.type(KeyCode.ENTER);
         assertThat(saved()).containsExactlyInAnyOrder("orders", "stock");
-        robot.clickOn("orders").type(KeyCode.DELETE).clickOn("#connect-forget");
+        robot.clickOn("orders.example:5225").type(KeyCode.DELETE).clickOn("#connect-forget");
         await().untilAsserted(() -> assertThat(saved()).containsExactly("stock"));
     }
 
