@@ -68,8 +68,18 @@ record ConsoleHarness(ConsoleWindow window, String client, String observer) {
         }));
     }
 
-    /** Presses Connect, and returns when the table of keys has rows. */
+    /** Presses Connect, and returns when the table has all keys. */
     void connect() throws Exception {
+        connectUntilFirstRows();
+        awaitWholeTable();
+    }
+
+    void awaitWholeTable() throws Exception {
+        await(() -> onFx(() -> !window.keys().isPartial()));
+    }
+
+    /** Presses Connect, and returns when the table of keys has rows. */
+    void connectUntilFirstRows() throws Exception {
         FxBridge.later(() -> press("#connect-button"));
         await(() -> onFx(() -> {
             window.open("keys");

@@ -48,7 +48,8 @@ final class WatchingBenchmark {
             await(WatchingBenchmark::isReadingHistory);
             return null;
         });
-        step("first table", ConsoleHarness::connect);
+        step("first rows", ConsoleHarness::connectUntilFirstRows);
+        step("whole table", ConsoleHarness::awaitWholeTable);
         step("history", _ -> {
             reading.get();
             await(() -> !isReadingHistory());

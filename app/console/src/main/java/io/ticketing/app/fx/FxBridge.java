@@ -12,7 +12,7 @@ import javafx.application.Platform;
 
 /**
  * The only path from the thread that updates the console's state to the JavaFX thread. The changes are collected, and
- * delivered as one frame with the next tick of the window's {@link Ticker}, so that a busy server causes no more pulses
+ * delivered as one frame with a tick of the window's {@link Ticker}, so that a busy server causes no more pulses
  * than a silent one. Changes that the user waits for, such as a new connection, speed up the ticks.
  */
 public final class FxBridge implements AutoCloseable {
@@ -35,8 +35,7 @@ public final class FxBridge implements AutoCloseable {
         this.previous = store.state();
         this.subscription = store.listen(this::onStep);
         collector.add(store.state(), Changes.NONE);
-        ticker.onTick(_ -> deliver());
-        ticker.onHiddenTick(_ -> deliver());
+        ticker.onDataDue(this::deliver);
     }
 
     /**

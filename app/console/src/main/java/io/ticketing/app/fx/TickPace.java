@@ -2,8 +2,11 @@ package io.ticketing.app.fx;
 
 /** Decides how often a window is refreshed. See {@code docs/adr/0026-the-window-is-refreshed-at-three-rates.md}. */
 final class TickPace {
-    /** The interval while something moves. The bar of a 30-second lease moves by less than a pixel in this time. */
+    /** The interval during an animation and after input. */
     static final long SMOOTH_NANOS = 50_000_000L;
+
+    /** The interval while a countdown is on the screen. Countdowns show tenths of a second. */
+    static final long COUNTDOWN_NANOS = 100_000_000L;
 
     /** The interval while the window only shows values that change about once per second. */
     static final long CALM_NANOS = 250_000_000L;
@@ -14,15 +17,17 @@ final class TickPace {
     /** How long the highest rate lasts after input, so that results from other threads appear without delay. */
     static final long AFTER_INPUT_NANOS = 1_500_000_000L;
 
-    /** How long the highest rate lasts after a movement. It bridges a few ticks in which nothing moved. */
+    /** How long a higher rate lasts after a movement. It bridges a few ticks in which nothing moved. */
     static final long AFTER_MOVEMENT_NANOS = 300_000_000L;
 
     private boolean isOnScreen = true;
 
     private long hurryEndNanos;
+    private long countdownEndNanos;
 
     TickPace(long nowNanos) {
         hurryEndNanos = nowNanos;
+        countdownEndNanos = nowNanos;
     }
 
     void setOnScreen(boolean next) {
@@ -41,7 +46,18 @@ final class TickPace {
         }
     }
 
+    void countDownUntil(long endNanos) {
+        countdownEndNanos = endNanos;
+    }
+
+    /** Returns the time between two ticks. */
     long intervalNanos(long nowNanos) {
+        long forData = dataIntervalNanos(nowNanos);
+        return isOnScreen && countdownEndNanos - nowNanos > 0 ? Math.min(forData, COUNTDOWN_NANOS) : forData;
+    }
+
+    /** Returns the least time between two updates of the data. A countdown needs no new data to move. */
+    long dataIntervalNanos(long nowNanos) {
         if (!isOnScreen) {
             return HIDDEN_NANOS;
         }

@@ -2,6 +2,7 @@ package io.ticketing.app.fx;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -22,8 +23,11 @@ public final class Ticker {
     private final List<LongConsumer> whileHidden = new ArrayList<>();
     private final List<LongConsumer> whileOnScreen = new ArrayList<>();
 
+    private final List<Runnable> dataListeners = new ArrayList<>();
+
     private boolean isRunning;
     private long tickedNanos = System.nanoTime() - TickPace.HIDDEN_NANOS;
+    private long dataNanos = tickedNanos;
     private long dueNanos;
 
     /** Identifies the newest scheduled tick. Earlier ones do nothing when their time comes. */
@@ -39,14 +43,24 @@ public final class Ticker {
     }
 
     /**
-     * Asks for the highest rate of ticks for a moment, because the node shows something that moves, such as a
-     * countdown. Call it in every tick for as long as the movement lasts. It does nothing for a node outside a scene.
+     * Asks for the highest rate of ticks for a moment, because the node shows an animation. Call it in every
+     * tick for as long as the animation lasts. It does nothing for a node outside a scene.
      */
     public static void keepSmooth(Node moving) {
-        Scene scene = moving.getScene();
-        if (scene != null && scene.getProperties().get(Ticker.class) instanceof Ticker ticker) {
-            ticker.hurry(TickPace.AFTER_MOVEMENT_NANOS);
-        }
+        of(moving).ifPresent(ticker -> ticker.hurry(TickPace.AFTER_MOVEMENT_NANOS));
+    }
+
+    /** Like {@link #keepSmooth}, but asks only for the rate that a countdown needs. */
+    public static void keepCounting(Node countdown) {
+        of(countdown).ifPresent(ticker -> {
+            ticker.pace.countDownUntil(System.nanoTime() + TickPace.AFTER_MOVEMENT_NANOS);
+            ticker.scheduleIfSooner();
+        });
+    }
+
+    private static Optional<Ticker> of(Node node) {
+        return Optional.ofNullable(node.getScene())
+                .map(scene -> (Ticker) scene.getProperties().get(Ticker.class));
     }
 
     /** Adapts the rate to the scene: to whether it is on the screen, to its moving parts and to the user's input. */
@@ -66,7 +80,7 @@ public final class Ticker {
                 });
     }
 
-    /** Adds a listener that is called while the scene is on the screen, after the listeners added before it. */
+    /** Adds a listener that is called while the scene is on the screen. */
     public void onTick(LongConsumer listener) {
         whileOnScreen.add(listener);
     }
@@ -74,6 +88,11 @@ public final class Ticker {
     /** Adds a listener that is called while the scene is off the screen, as in a minimised window. */
     public void onHiddenTick(LongConsumer listener) {
         whileHidden.add(listener);
+    }
+
+    /** Adds a listener that fetches new data before the other listeners run, on the screen or off it. */
+    void onDataDue(Runnable listener) {
+        dataListeners.add(listener);
     }
 
     public void start() {
@@ -88,9 +107,12 @@ public final class Ticker {
 
     /** Runs at the highest rate for the given time, unless the scene is off the screen. */
     void hurry(long forNanos) {
-        long now = System.nanoTime();
-        pace.hurryUntil(now + forNanos);
-        if (isRunning && tickedNanos + pace.intervalNanos(now) - dueNanos < 0) {
+        pace.hurryUntil(System.nanoTime() + forNanos);
+        scheduleIfSooner();
+    }
+
+    private void scheduleIfSooner() {
+        if (isRunning && tickedNanos + pace.intervalNanos(System.nanoTime()) - dueNanos < 0) {
             schedule();
         }
     }
@@ -110,6 +132,10 @@ public final class Ticker {
     private void tick() {
         tickedNanos = System.nanoTime();
         try {
+            if (tickedNanos - dataNanos >= pace.dataIntervalNanos(tickedNanos)) {
+                dataNanos = tickedNanos;
+                dataListeners.forEach(Runnable::run);
+            }
             (pace.isOnScreen() ? whileOnScreen : whileHidden)
                     .forEach(listener -> listener.accept(shownNanos.getAsLong()));
         } finally {

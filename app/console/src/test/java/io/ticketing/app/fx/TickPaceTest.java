@@ -19,8 +19,18 @@ class TickPaceTest {
     }
 
     @Test
+    void aCountdownRaisesTheRateOfTicksButNotThatOfData() {
+        pace.countDownUntil(50);
+
+        assertThat(pace.intervalNanos(0)).isEqualTo(TickPace.COUNTDOWN_NANOS);
+        assertThat(pace.dataIntervalNanos(0)).isEqualTo(TickPace.CALM_NANOS);
+        assertThat(pace.intervalNanos(50)).isEqualTo(TickPace.CALM_NANOS);
+    }
+
+    @Test
     void aMinimisedWindowStaysSlowWhateverMovesInIt() {
         pace.setOnScreen(false);
+        pace.countDownUntil(50);
         pace.hurryUntil(50);
 
         assertThat(pace.intervalNanos(0)).isEqualTo(TickPace.HIDDEN_NANOS);

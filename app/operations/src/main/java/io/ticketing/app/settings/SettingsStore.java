@@ -2,7 +2,9 @@ package io.ticketing.app.settings;
 
 import io.ticketing.app.state.Target;
 import io.ticketing.problem.Problem;
+import java.io.File;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -31,6 +33,13 @@ public final class SettingsStore implements AutoCloseable {
     private Settings written;
 
     private @Nullable ScheduledFuture<?> write;
+
+    /** The result of the last poll, and the version of the file that it was read from. Only polls use them. */
+    private Optional<Settings> polled = Optional.empty();
+
+    private FileVersion polledVersion = new FileVersion(0, 0);
+
+    private record FileVersion(long modifiedMillis, long bytes) {}
 
     /**
      * Creates an instance with these initial settings.
@@ -105,9 +114,20 @@ public final class SettingsStore implements AutoCloseable {
                 () -> poll(owner, taken), POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
+    /** Returns the settings in the file. They are parsed again only if the file has changed, which is rare. */
+    private Optional<Settings> readIfChanged() {
+        File onDisk = file.path().toFile();
+        FileVersion version = new FileVersion(onDisk.lastModified(), onDisk.length());
+        if (!version.equals(polledVersion) || polled.isEmpty()) {
+            polledVersion = version;
+            polled = version.bytes() == 0 ? Optional.empty() : file.tryRead();
+        }
+        return polled;
+    }
+
     void poll(Executor owner, Runnable taken) {
         Settings known = written();
-        file.tryRead()
+        readIfChanged()
                 .map(theirs -> known.with(theirs.profiles()).withAlarms(theirs.alarms()))
                 .filter(next -> !next.equals(known))
                 .ifPresent(next -> owner.execute(() -> applyExternalChange(known, next, taken)));

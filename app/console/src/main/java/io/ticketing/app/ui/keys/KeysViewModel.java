@@ -424,7 +424,9 @@ public final class KeysViewModel {
 
     private void orderWhenDue(boolean isOnScreen) {
         long since = clocks.paceNanos() - orderedNanos;
-        boolean structureDue = structureChanged && since >= STRUCTURE_EVERY_NANOS;
+        // A hidden table is still sorted now and then, because exports and the palette read its order.
+        boolean isAwaited = isOnScreen || ordersFromScratch || shown.isEmpty();
+        boolean structureDue = structureChanged && since >= (isAwaited ? STRUCTURE_EVERY_NANOS : RESORT_EVERY_NANOS);
         boolean valuesDue = isOnScreen && valuesChanged && since >= RESORT_EVERY_NANOS;
         boolean hasRested = ordersFromScratch || since >= total.get() * PAUSE_NANOS_PER_ROW;
         if ((structureDue || valuesDue) && hasRested) {

@@ -30,7 +30,7 @@ public final class LeaseBar extends Region {
     public void setShare(double next) {
         double clamped = Math.clamp(next, 0, 1);
         if (clamped != share) {
-            Ticker.keepSmooth(this);
+            Ticker.keepCounting(this);
         }
         share = clamped;
         pseudoClassStateChanged(LOW, share < LOW_SHARE);

@@ -39,6 +39,8 @@ public final class Panes {
         ScrollPane scroll = new ScrollPane(content);
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        // JavaFX caches the viewport as an image, and renders all of it again whenever one label in it changes.
+        scroll.skinProperty().subscribe(() -> scroll.getChildrenUnmodifiable().forEach(part -> part.setCache(false)));
         return scroll;
     }
 

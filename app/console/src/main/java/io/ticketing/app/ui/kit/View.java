@@ -16,7 +16,8 @@ public interface View {
 
     /**
      * Updates times and picks up new data. It is called only while the view is shown, and before an export from the
-     * view. The calls come four times per second, and twenty times after input or {@code Ticker.keepSmooth}.
+     * view. The calls come four times per second, and more often after input or while the view asks the
+     * {@code Ticker} for more.
      */
     default void tick(long nowNanos) {}
 
