@@ -22,6 +22,8 @@ import javafx.scene.control.TextField;
  * Run it with {@code ./bench watching}.
  */
 final class WatchingBenchmark {
+    private static final long SETTLE_MILLIS = 1_000;
+
     private final FxThreadMeter meter = new FxThreadMeter();
     private final ConsoleHarness console;
     private final KeysViewModel keys;
@@ -35,15 +37,24 @@ final class WatchingBenchmark {
         List<String> options = List.of(arguments);
         ConsoleHarness.launch(
                 (int) option(options, "--keys", 1_000_000), (int) option(options, "--events", 800), console -> {
-                    console.fillForm();
-                    Thread.sleep(Math.round(1_000 * option(options, "--after", 4)));
-                    new WatchingBenchmark(console).measure(Math.round(1_000 * option(options, "--seconds", 8)));
+                    new WatchingBenchmark(console)
+                            .measure(
+                                    Math.round(1_000 * option(options, "--after", 4)),
+                                    Math.round(1_000 * option(options, "--seconds", 8)));
                 });
     }
 
-    private void measure(long watchMillis) throws Exception {
+    private void measure(long afterMillis, long watchMillis) throws Exception {
+        Thread.sleep(afterMillis);
         FxBridge.later(meter::start);
         System.out.println("step            took    busy  longest cpu    longest  peak resident");
+        // The first opening of a view takes the same time for any table, so it is a step of its own.
+        step("open Keys", _ -> {
+            FxBridge.later(() -> console.window().open("keys"));
+            Thread.sleep(SETTLE_MILLIS);
+        });
+        console.fillForm();
+        Thread.sleep(SETTLE_MILLIS);
         Future<?> reading = Executors.newVirtualThreadPerTaskExecutor().submit(() -> {
             await(WatchingBenchmark::isReadingHistory);
             return null;

@@ -54,7 +54,7 @@ public final class FxBridge implements AutoCloseable {
             later(this::deliver);
         }
         if (changes.replaceAll() || isAwaited(previous, state)) {
-            later(() -> ticker.hurry(TickPace.AFTER_INPUT_NANOS));
+            later(() -> ticker.hurry(TickPace.AFTER_MOVEMENT_NANOS));
         }
         previous = state;
     }
@@ -62,7 +62,9 @@ public final class FxBridge implements AutoCloseable {
     private static boolean isAwaited(ConsoleState before, ConsoleState after) {
         return !before.target().equals(after.target())
                 || !before.requests().equals(after.requests())
-                || !before.nodes().arriving().equals(after.nodes().arriving());
+                || before.link().isLive() != after.link().isLive()
+                || before.nodes().arriving().isPresent()
+                        != after.nodes().arriving().isPresent();
     }
 
     /** Runs a task on the JavaFX thread, typically to deliver a worker's result. Any thread may call it. */

@@ -17,7 +17,7 @@ final class TickPace {
     /** How long the highest rate lasts after input, so that results from other threads appear without delay. */
     static final long AFTER_INPUT_NANOS = 1_500_000_000L;
 
-    /** How long a higher rate lasts after a movement. It bridges a few ticks in which nothing moved. */
+    /** How long a higher rate lasts after a movement or an awaited change. It bridges a few ticks in which nothing moved. */
     static final long AFTER_MOVEMENT_NANOS = 300_000_000L;
 
     private boolean isOnScreen = true;

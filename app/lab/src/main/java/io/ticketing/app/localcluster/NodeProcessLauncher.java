@@ -36,6 +36,8 @@ final class NodeProcessLauncher {
             "-XX:-AOTReplayTraining",
             "-XX:CompilationMode=",
             "-XX:InitialRAMPercentage=",
+            "-XX:MaxNewSize=",
+            "-XX:TrimNativeHeapInterval=",
             "-XX:MinHeapFreeRatio=",
             "-XX:MaxHeapFreeRatio=",
             "-XX:G1PeriodicGCInterval=",
