@@ -1,6 +1,6 @@
 package io.ticketing.app.fx;
 
-/** Decides how often a window is refreshed. See {@code docs/adr/0026-the-window-is-refreshed-at-three-rates.md}. */
+/** Decides how often a window is refreshed. See {@code docs/adr/0026-the-window-is-refreshed-only-as-needed.md}. */
 final class TickPace {
     /** The interval during an animation and after input. */
     static final long SMOOTH_NANOS = 50_000_000L;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -149,7 +150,7 @@ final class Notices {
     /** Shows a notice in the window if it has the focus, and otherwise as a desktop notification. */
     void showInWindowOrOnDesktop(String text) {
         Window over = owner;
-        if (over == null || over.isFocused()) {
+        if (over == null || (over.isFocused() && !(over instanceof Stage stage && stage.isIconified()))) {
             show(text);
         } else {
             String title = before.target().map(Target::name).orElseGet(() -> texts.text("notice.title"));
