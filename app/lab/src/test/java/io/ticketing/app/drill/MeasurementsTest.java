@@ -187,7 +187,7 @@ final class MeasurementsTest {
         assertThat(DrillReportFormatter.ENGLISH.lines(resultOfAFaultAt(1_000)))
                 .filteredOn(line -> line.id().equals("after"))
                 .singleElement()
-                .satisfies(line -> assertThat(line.value()).startsWith("not known"));
+                .satisfies(line -> assertThat(line.value()).startsWith("unknown"));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -33,6 +34,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
  * leader's.
  */
 final class ReplicaPane extends StackPane {
+    private static final PseudoClass COMPARING = PseudoClass.getPseudoClass("comparing");
+
     private final Texts texts = Texts.forPackageOf(ReplicaPane.class);
     private final ReplicaFormatter formatter;
     private final NodeFormatter nodeFormatter;
@@ -61,7 +64,10 @@ final class ReplicaPane extends StackPane {
         pane.setCenter(table());
         pane.setBottom(leftOut);
         pane.setVisible(false);
-        pane.managedProperty().bind(pane.visibleProperty());
+        // The head's height depends on how its texts wrap, so the style sheet sets the minimum and the table gives way.
+        pane.setMinHeight(0);
+        table.setMinHeight(0);
+        getStyleClass().add("replica-pane");
         leftOut.managedProperty().bind(leftOut.textProperty().isNotEmpty());
         getChildren().addAll(nothing, pane);
     }
@@ -97,6 +103,7 @@ final class ReplicaPane extends StackPane {
         nothing.setVisible(line.isEmpty());
         pane.setVisible(line.isPresent());
         line.ifPresent(selected -> show(selected.value(), nowNanos));
+        pseudoClassStateChanged(COMPARING, line.isPresent() && table.isVisible());
     }
 
     private void show(NodeRow row, long nowNanos) {
