@@ -27,9 +27,11 @@ final class MarkerRowSkin extends TableRowSkin<EventRow> {
         EventRow item = getSkinnable().getItem();
         if (item == null || !item.isMarker()) {
             getChildren().remove(sentence);
+            getSkinnable().setAccessibleText(null);
             return;
         }
         sentence.setText(formatter.line(item.line(), NameTable.EMPTY));
+        getSkinnable().setAccessibleText(sentence.getText());
         // The base class replaces all children when the columns change.
         if (sentence.getParent() == null) {
             getChildren().add(sentence);
