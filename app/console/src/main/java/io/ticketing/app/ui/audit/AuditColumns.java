@@ -59,7 +59,7 @@ public final class AuditColumns extends Columns<AuditRow> {
                 .shown("detail", 220, (row, _) -> Texts.localized(row.last().detailAsProblem()))
                 .optional()
                 .cutAtEnd();
-        screenOrder("time", "operator", "action", "key", "outcome", "seen", "reason", "profile", "after", "detail");
+        screenOrder("time", "operator", "action", "key", "outcome", "seen", "after", "reason", "profile", "detail");
     }
 
     private String outcome(AuditRow row) {

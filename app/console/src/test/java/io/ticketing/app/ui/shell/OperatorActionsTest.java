@@ -127,7 +127,7 @@ class OperatorActionsTest {
         await().until(() -> !console.network.releases.isEmpty());
         robot.clickOn("#rail-actions");
 
-        await().until(() -> isShown(robot, "token seen 12; reason: holder hangs"));
+        await().until(() -> isShown(robot, "Token 12 · Reason: holder hangs"));
     }
 
     @Test
@@ -181,6 +181,9 @@ class OperatorActionsTest {
         console.network.acquireOutcome = new AcquireOutcome.Granted(99);
         connect();
         robot.clickOn("#rail-actions").clickOn("#acquire-key").write("k").clickOn("#acquire-button");
+
+        await().until(() -> isShown(robot, "granted with token 99"));
+        robot.clickOn("Bytes");
 
         await().until(() -> isShown(robot, "00 0a") && isShown(robot, "wait 10") && isShown(robot, "token 99"));
     }

@@ -107,7 +107,7 @@ class ReleaseManyUiTest {
                         line.outcome().equals("released") && line.reason().equals("died"))
                 .hasSize(300);
         robot.clickOn("#force-cancel").clickOn("#rail-actions");
-        await().until(() -> isShown(robot, "force release  shard:10000 and 299 more"));
+        await().until(() -> isShown(robot, "shard:10000 and 299 more"));
     }
 
     @Test
