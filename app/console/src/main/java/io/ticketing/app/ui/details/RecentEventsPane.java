@@ -47,7 +47,7 @@ final class RecentEventsPane extends VBox {
     private Node eventRow(ReportedEvent event) {
         // A fact that does not fit moves to the next line as a whole.
         FlowPane facts = new FlowPane(8, 0, Labels.of(Formats.timeOfDay(event.wallMillis())));
-        facts.getStyleClass().add("event-facts");
+        facts.getStyleClass().add("recent-event-facts");
         facts.setMinWidth(0);
         if (!event.address().isEmpty()) {
             Label client = Labels.of(lookup.client(event.address()), Labels.CUT_IN_MIDDLE);
