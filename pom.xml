@@ -51,7 +51,7 @@
     <program.directory>../target</program.directory>
 
     <!-- Tests with these tags run only on request. See docs/testing.md. -->
-    <test.left.out>pictures,clusters,clients,slow,fuzz,failures</test.left.out>
+    <test.left.out>pictures,clusters,clients,slow,fuzz,failures,manual</test.left.out>
     <!-- Tests are short-lived, so using only the quick JIT compiler halves their processor time. The serial collector is faster
          when two test JVMs share two cores. VirtualScreen needs java.util opened in order to set DISPLAY. -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto --add-opens=java.base/java.util=ALL-UNNAMED</test.jvm.flags>

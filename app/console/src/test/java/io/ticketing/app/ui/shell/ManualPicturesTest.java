@@ -1,0 +1,260 @@
+package io.ticketing.app.ui.shell;
+
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.ConsoleApp;
+import io.ticketing.app.demo.Story;
+import io.ticketing.app.settings.Settings.Language;
+import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javafx.application.Application;
+import javafx.embed.swing.SwingFXUtils;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.robot.Robot;
+import javafx.stage.Stage;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxToolkit;
+
+/**
+ * Takes the manual's pictures from the real console, with real servers and the demo's clients. Nothing is faked, so the
+ * incidents take minutes. {@code docs/update-images} runs this class.
+ */
+@ExtendWith(UiRobot.class)
+@Tag("manual")
+class ManualPicturesTest {
+    private static final Path PICTURES = Path.of("target", "manual-pictures");
+    private static final Key STUCK = Key.of("payment:settle");
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final UiRobot robot = new UiRobot();
+
+    @TempDir
+    private Path folder;
+
+    private Application console;
+    private Stage stage;
+    private int animationFrames;
+
+    @AfterEach
+    void close() throws Exception {
+        robot.interact(() -> window().switchLanguage(Language.SYSTEM));
+        FxToolkit.cleanupApplication(console);
+    }
+
+    @Test
+    void theFirstStart() throws Exception {
+        launch();
+        take("start-light");
+        open("connect");
+        take("connect-light");
+        robot.interact(() -> window().switchLanguage(Language.GERMAN));
+        take("connect-de-light");
+    }
+
+    @Test
+    void anIncidentFromTheFindingToTheRelease() throws Exception {
+        launchDemo(Story.PAYMENTS);
+        nameThePaymentKeys();
+        open("overview");
+        frame();
+        awaitText(STUCK.text());
+        frame();
+        awaitText("account:alice");
+        take("overview-light");
+        frame();
+        takeTheOtherViews();
+
+        open("overview");
+        press(cardOfStuckKey().lookup("#finding-keys"));
+        robot.interact(() -> window().show(STUCK));
+        frame();
+        robot.clickOn("#action-force").clickOn("#force-reason").write("The worker hangs, see incident 4711.");
+        frame();
+        Screenshots.save("force-release-light", robot.lookup("#force-release").query());
+        robot.clickOn("#force-release");
+        await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
+        open("overview");
+        await().atMost(PATIENCE).until(() -> shows(robot.lookup("#findings-ended").query(), STUCK.text()));
+        frame();
+
+        robot.clickOn("#go-back").clickOn("#go-back-1");
+        await().until(() -> robot.lookup(".past").tryQuery().isPresent());
+        robot.interact(() -> window().show(STUCK));
+        awaitText("refund:batch");
+        take("going-back-light");
+        switchTheme();
+        take("going-back-dark");
+    }
+
+    private void nameThePaymentKeys() throws IOException {
+        open("names");
+        for (List<String> row : List.of(
+                List.of("refund:", "refunds", "Team Payments", "#payments-on-call"),
+                List.of("account:", "transfers", "Team Ledger", "#ledger-on-call"),
+                List.of("payment:", "settlement", "Team Payments", "#payments-on-call"))) {
+            Map.of("prefix", row.get(0), "service", row.get(1), "team", row.get(2), "contact", row.get(3))
+                    .forEach((field, text) -> robot.interact(() -> robot.lookup("#names-" + field)
+                            .queryTextInputControl()
+                            .setText(text)));
+            robot.clickOn("#names-add");
+        }
+        take("names-light");
+    }
+
+    private void takeTheOtherViews() throws IOException {
+        robot.interact(() -> window().show(STUCK));
+        take("keys-light");
+        robot.interact(() -> window().switchLanguage(Language.GERMAN));
+        robot.clickOn("#action-force").clickOn("#force-reason");
+        Screenshots.save("force-release-de-light", robot.lookup("#force-release").query());
+        robot.type(KeyCode.ESCAPE);
+        robot.interact(() -> window().switchLanguage(Language.ENGLISH));
+        open("blocking");
+        take("blocking-light");
+        switchTheme();
+        take("blocking-dark");
+        open("overview");
+        robot.clickOn("#overview-wall");
+        await().until(() -> shows(robot.lookup("#wall").query(), STUCK.text()));
+        Screenshots.take("wall-dark", robot.lookup("#wall").query());
+        robot.type(KeyCode.ESCAPE);
+        switchTheme();
+    }
+
+    @Test
+    void workThatOutlastsItsLease() throws Exception {
+        launchDemo(Story.LEASE_OVERRUN);
+        await().atMost(PATIENCE).until(() -> robot.lookup("#findings-standing .finding-card").tryQuery().isPresent());
+        press(robot.lookup("#findings-standing #finding-keys").query());
+        await().until(() -> !robot.lookup(".keys-table").queryTableView().getItems().isEmpty());
+        selectFirstRow(".keys-table");
+        robot.clickOn("#details-timeline");
+        take("timeline-light");
+        open("patterns");
+        awaitText("The lease is too short.");
+        take("patterns-light");
+        open("events");
+        take("events-light");
+        open("cluster");
+        take("server-light");
+    }
+
+    @Test
+    void aServerThatCannotBeReached() throws Exception {
+        launchDemo(Story.UNREACHABLE);
+        open("keys");
+        await().atMost(PATIENCE).until(() -> robot.lookup(".keys-table:stale").tryQuery().isPresent());
+        take("keys-stale-light");
+    }
+
+    @Test
+    void aDrillThatKillsTheLeader() throws Exception {
+        launch();
+        open("cluster");
+        robot.clickOn("#lab-start-3");
+        await().atMost(PATIENCE).until(() -> robot.lookup("#fault-sigkill-0").tryQuery().isPresent());
+        awaitText("3 of 3");
+        robot.clickOn("#cluster-drills").clickOn("#drill-start");
+        await().atMost(PATIENCE).until(() -> !robot.lookup("#drill-list").queryTableView().getItems().isEmpty());
+        awaitText("3 of 3");
+        take("cluster-light");
+        switchTheme();
+        take("cluster-dark");
+    }
+
+    private void launchDemo(Story story) throws Exception {
+        launch("--sandbox=load", "--story=" + story);
+        await().atMost(PATIENCE).until(() -> onFx(() -> !window().keys().shown().isEmpty()));
+    }
+
+    private void launch(String... parameters) throws Exception {
+        Files.createDirectories(PICTURES);
+        Path settings = Files.writeString(folder.resolve("console.json"), "{version: 3, theme: LIGHT}");
+        stage = FxToolkit.registerStage(Stage::new);
+        console = FxToolkit.setupApplication(
+                ConsoleApp.class,
+                Stream.concat(Stream.of("--settings=" + settings), Stream.of(parameters)).toArray(String[]::new));
+        robot.interact(() -> {
+            stage.setX(0);
+            stage.setY(0);
+        });
+    }
+
+    private ConsoleWindow window() {
+        return (ConsoleWindow) stage.getScene().getRoot();
+    }
+
+    private void open(String view) {
+        robot.interact(() -> window().open(view));
+        UiRobot.settle();
+    }
+
+    private void switchTheme() {
+        press(robot.lookup("#rail-theme").query());
+    }
+
+    private void press(Node button) {
+        robot.interact(((ButtonBase) button)::fire);
+        UiRobot.settle();
+    }
+
+    private void selectFirstRow(String table) {
+        robot.interact(() -> robot.lookup(table).queryAs(TableView.class).getSelectionModel().selectFirst());
+    }
+
+    private Node cardOfStuckKey() {
+        return robot.lookup("#findings-standing .finding-card").queryAll().stream()
+                .filter(card -> shows(card, STUCK.text()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void awaitText(String part) {
+        await(part).atMost(PATIENCE).until(() -> shows(window().getCenter(), part));
+    }
+
+    private static boolean shows(Node root, String part) {
+        return onFx(() -> ShownTexts.of(root)).stream().anyMatch(text -> text.contains(part));
+    }
+
+    /** Saves the window once its statistics, which another thread computes, have been renewed for the open view. */
+    private void take(String name) throws IOException {
+        awaitFreshStatistics();
+        Screenshots.take(name, window());
+        assertThat(onFx(() -> LayoutFaults.in(window()))).as(name).isEmpty();
+    }
+
+    /** Saves the screen, including any dialog, as the next frame of the README's animation. */
+    private void frame() throws IOException {
+        awaitFreshStatistics();
+        ImageIO.write(
+                onFx(() -> SwingFXUtils.fromFXImage(new Robot().getScreenCapture(null, 0, 0, stage.getWidth(), stage.getHeight()), null)),
+                "png",
+                PICTURES.resolve("frame-" + animationFrames++ + ".png").toFile());
+    }
+
+    private void awaitFreshStatistics() {
+        robot.interact(() -> new Robot().mouseMove(0, stage.getHeight() / 4 * 3));
+        for (int round = 0; round < 2; round++) {
+            Object before = window().insights().newest();
+            await().until(() -> window().insights().newest() != before);
+            UiRobot.settle();
+        }
+    }
+}
