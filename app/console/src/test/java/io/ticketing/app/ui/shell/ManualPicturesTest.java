@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.shell;
 
+import java.time.Instant;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -40,7 +41,7 @@ import org.testfx.api.FxToolkit;
 class ManualPicturesTest {
     private static final Path PICTURES = Path.of("target", "manual-pictures");
     private static final Key STUCK = Key.of("payment:settle");
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final UiRobot robot = new UiRobot();
 
@@ -54,6 +55,7 @@ class ManualPicturesTest {
     @AfterEach
     void close() throws Exception {
         robot.interact(() -> window().switchLanguage(Language.SYSTEM));
+        FxToolkit.cleanupStages();
         FxToolkit.cleanupApplication(console);
     }
 
@@ -79,9 +81,10 @@ class ManualPicturesTest {
         take("overview-light");
         frame();
         takeTheOtherViews();
+        Instant whileStuck = Instant.now().minusSeconds(2);
 
         open("overview");
-        press(cardOfStuckKey().lookup("#finding-keys"));
+        press(cardOf(STUCK.text()).lookup("#finding-keys"));
         robot.interact(() -> window().show(STUCK));
         frame();
         robot.clickOn("#action-force").clickOn("#force-reason").write("The worker hangs, see incident 4711.");
@@ -92,14 +95,23 @@ class ManualPicturesTest {
         open("overview");
         await().atMost(PATIENCE).until(() -> shows(robot.lookup("#findings-ended").query(), STUCK.text()));
         frame();
+        releaseFromTheOverview("refund:batch");
+        releaseFromTheOverview("account:alice");
+        frame();
 
-        robot.clickOn("#go-back").clickOn("#go-back-1");
+        robot.clickOn("#go-back").clickOn("#go-back-time").write(whileStuck + "\n");
         await().until(() -> robot.lookup(".past").tryQuery().isPresent());
         robot.interact(() -> window().show(STUCK));
         awaitText("refund:batch");
         take("going-back-light");
         switchTheme();
         take("going-back-dark");
+    }
+
+    private void releaseFromTheOverview(String key) {
+        press(cardOf(key).lookup("#finding-step"));
+        robot.clickOn("#force-reason").write("Stuck.").clickOn("#force-release");
+        await().atMost(PATIENCE).until(() -> shows(robot.lookup("#findings-ended").query(), key));
     }
 
     private void nameThePaymentKeys() throws IOException {
@@ -185,7 +197,7 @@ class ManualPicturesTest {
 
     private void launch(String... parameters) throws Exception {
         Files.createDirectories(PICTURES);
-        Path settings = Files.writeString(folder.resolve("console.json"), "{version: 3, theme: LIGHT}");
+        Path settings = folder.resolve("console.json");
         stage = FxToolkit.registerStage(Stage::new);
         console = FxToolkit.setupApplication(
                 ConsoleApp.class,
@@ -218,9 +230,9 @@ class ManualPicturesTest {
         robot.interact(() -> robot.lookup(table).queryAs(TableView.class).getSelectionModel().selectFirst());
     }
 
-    private Node cardOfStuckKey() {
+    private Node cardOf(String key) {
         return robot.lookup("#findings-standing .finding-card").queryAll().stream()
-                .filter(card -> shows(card, STUCK.text()))
+                .filter(card -> shows(card, key))
                 .findFirst()
                 .orElseThrow();
     }
