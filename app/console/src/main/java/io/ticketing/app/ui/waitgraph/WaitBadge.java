@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.waitgraph;
 
-import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.words.Texts;
@@ -8,8 +7,8 @@ import javafx.scene.control.Button;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * A badge above every view. It reports a deadlock, or that a released key was granted out of queue order since the user
- * last clicked the badge. It opens the wait graph, and is hidden while there is nothing to report.
+ * A badge in the top bar. It appears when a released key was granted out of queue order since the user last clicked the
+ * badge, and it opens the wait graph.
  */
 public final class WaitBadge {
     private final Texts texts = Texts.forPackageOf(WaitBadge.class);
@@ -32,17 +31,9 @@ public final class WaitBadge {
 
     /** Updates the badge. */
     public void tick() {
-        InsightSnapshot now = source.newest();
-        long errors = now.fairness().totalErrors();
+        long errors = source.newest().fairness().totalErrors();
         // The count starts again from zero for another server.
         seenErrors = Math.min(seenErrors, errors);
-        button.setText(badgeText(now, errors > seenErrors));
-    }
-
-    private String badgeText(InsightSnapshot now, boolean isUnfair) {
-        if (now.graph().cycles().stream().anyMatch(cycle -> Deadlocks.isDeadlock(cycle, now.diagnosis()))) {
-            return texts.text("cycle.deadlock");
-        }
-        return isUnfair ? texts.text("badge.unfair") : "";
+        button.setText(errors > seenErrors ? texts.text("badge.unfair") : "");
     }
 }

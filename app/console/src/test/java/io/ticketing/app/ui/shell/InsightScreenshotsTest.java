@@ -154,7 +154,7 @@ class InsightScreenshotsTest {
         ComboBox<Grouping> grouping = robot.lookup("#contention-grouping").query();
         robot.interact(() -> grouping.setValue(Grouping.CONNECTION));
         await().until(() -> isShown(robot, "20  checkout (10.0.3.20:4000)"));
-        robot.clickOn("#wait-badge");
+        open("waitgraph");
         await().until(() ->
                 robot.lookup("#fairness-verdict").queryLabeled().getText().startsWith("Waiters were served in order"));
         take("waitgraph");

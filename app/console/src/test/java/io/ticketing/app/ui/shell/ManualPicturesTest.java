@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.shell;
 
-import java.time.Instant;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -93,7 +93,8 @@ class ManualPicturesTest {
         robot.clickOn("#force-release");
         await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
         open("overview");
-        await().atMost(PATIENCE).until(() -> shows(robot.lookup("#findings-ended").query(), STUCK.text()));
+        await().atMost(PATIENCE)
+                .until(() -> shows(robot.lookup("#findings-ended").query(), STUCK.text()));
         frame();
         releaseFromTheOverview("refund:batch");
         releaseFromTheOverview("account:alice");
@@ -111,7 +112,8 @@ class ManualPicturesTest {
     private void releaseFromTheOverview(String key) {
         press(cardOf(key).lookup("#finding-step"));
         robot.clickOn("#force-reason").write("Stuck.").clickOn("#force-release");
-        await().atMost(PATIENCE).until(() -> shows(robot.lookup("#findings-ended").query(), key));
+        await().atMost(PATIENCE)
+                .until(() -> shows(robot.lookup("#findings-ended").query(), key));
     }
 
     private void nameThePaymentKeys() throws IOException {
@@ -134,7 +136,8 @@ class ManualPicturesTest {
         take("keys-light");
         robot.interact(() -> window().switchLanguage(Language.GERMAN));
         robot.clickOn("#action-force").clickOn("#force-reason");
-        Screenshots.save("force-release-de-light", robot.lookup("#force-release").query());
+        Screenshots.save(
+                "force-release-de-light", robot.lookup("#force-release").query());
         robot.type(KeyCode.ESCAPE);
         robot.interact(() -> window().switchLanguage(Language.ENGLISH));
         open("blocking");
@@ -152,9 +155,12 @@ class ManualPicturesTest {
     @Test
     void workThatOutlastsItsLease() throws Exception {
         launchDemo(Story.LEASE_OVERRUN);
-        await().atMost(PATIENCE).until(() -> robot.lookup("#findings-standing .finding-card").tryQuery().isPresent());
+        await().atMost(PATIENCE).until(() -> robot.lookup("#findings-standing .finding-card")
+                .tryQuery()
+                .isPresent());
         press(robot.lookup("#findings-standing #finding-keys").query());
-        await().until(() -> !robot.lookup(".keys-table").queryTableView().getItems().isEmpty());
+        await().until(() ->
+                !robot.lookup(".keys-table").queryTableView().getItems().isEmpty());
         selectFirstRow(".keys-table");
         robot.clickOn("#details-timeline");
         take("timeline-light");
@@ -171,7 +177,8 @@ class ManualPicturesTest {
     void aServerThatCannotBeReached() throws Exception {
         launchDemo(Story.UNREACHABLE);
         open("keys");
-        await().atMost(PATIENCE).until(() -> robot.lookup(".keys-table:stale").tryQuery().isPresent());
+        await().atMost(PATIENCE)
+                .until(() -> robot.lookup(".keys-table:stale").tryQuery().isPresent());
         take("keys-stale-light");
     }
 
@@ -180,10 +187,13 @@ class ManualPicturesTest {
         launch();
         open("cluster");
         robot.clickOn("#lab-start-3");
-        await().atMost(PATIENCE).until(() -> robot.lookup("#fault-sigkill-0").tryQuery().isPresent());
+        await().atMost(PATIENCE)
+                .until(() -> robot.lookup("#fault-sigkill-0").tryQuery().isPresent());
         awaitText("3 of 3");
         robot.clickOn("#cluster-drills").clickOn("#drill-start");
-        await().atMost(PATIENCE).until(() -> !robot.lookup("#drill-list").queryTableView().getItems().isEmpty());
+        await().atMost(PATIENCE)
+                .until(() ->
+                        !robot.lookup("#drill-list").queryTableView().getItems().isEmpty());
         awaitText("3 of 3");
         take("cluster-light");
         switchTheme();
@@ -201,7 +211,8 @@ class ManualPicturesTest {
         stage = FxToolkit.registerStage(Stage::new);
         console = FxToolkit.setupApplication(
                 ConsoleApp.class,
-                Stream.concat(Stream.of("--settings=" + settings), Stream.of(parameters)).toArray(String[]::new));
+                Stream.concat(Stream.of("--settings=" + settings), Stream.of(parameters))
+                        .toArray(String[]::new));
         robot.interact(() -> {
             stage.setX(0);
             stage.setY(0);
@@ -227,7 +238,8 @@ class ManualPicturesTest {
     }
 
     private void selectFirstRow(String table) {
-        robot.interact(() -> robot.lookup(table).queryAs(TableView.class).getSelectionModel().selectFirst());
+        robot.interact(() ->
+                robot.lookup(table).queryAs(TableView.class).getSelectionModel().selectFirst());
     }
 
     private Node cardOf(String key) {
@@ -256,7 +268,8 @@ class ManualPicturesTest {
     private void frame() throws IOException {
         awaitFreshStatistics();
         ImageIO.write(
-                onFx(() -> SwingFXUtils.fromFXImage(new Robot().getScreenCapture(null, 0, 0, stage.getWidth(), stage.getHeight()), null)),
+                onFx(() -> SwingFXUtils.fromFXImage(
+                        new Robot().getScreenCapture(null, 0, 0, stage.getWidth(), stage.getHeight()), null)),
                 "png",
                 PICTURES.resolve("frame-" + animationFrames++ + ".png").toFile());
     }

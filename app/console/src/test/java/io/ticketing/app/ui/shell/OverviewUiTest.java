@@ -336,7 +336,7 @@ class OverviewUiTest {
 
         assertThat(document).contains("has held payment:settle (billing &lt;EU&gt;)", "<tbody>", "Deadlock");
         assertThat(Pattern.compile("<svg ").matcher(document).results())
-                .as("three findings, five charts and the time line")
+                .as("three findings, five charts and the timeline")
                 .hasSize(9);
     }
 

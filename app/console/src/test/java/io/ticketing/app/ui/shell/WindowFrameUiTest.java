@@ -140,7 +140,7 @@ class WindowFrameUiTest {
                 .with(new ClientTls.Insecure());
         console.connectAtKeys(target);
         await().until(() -> !console.network.subscriptions.isEmpty());
-        BlockedServer.play(console);
+        new BusyServer(console.network, System.nanoTime()).play();
         await().until(() -> robot.lookup("#alarm-badge").query().isVisible()
                 && robot.lookup("#wait-badge").query().isVisible());
         console.network.send(new Signal.RoundTrip(420_000, 900_000));
