@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TableView;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -202,6 +203,7 @@ class GoingBackUiTest {
 
     private List<String> listed() {
         console.window.open("events");
+        console.window.lookupAll("#events-raw").forEach(raw -> ((ToggleButton) raw).setSelected(true));
         return console.window.lookupAll(".table-view").stream()
                 .flatMap(table -> ((TableView<?>) table).getItems().stream())
                 .flatMap(line -> line instanceof EventLine.OfEvent one ? Stream.of(one.event()) : Stream.empty())
