@@ -46,9 +46,8 @@ class AddressRaceTest {
                         within);
     }
 
-    @SuppressWarnings(
-            "UnusedVariable") // The method must match AddressRace.Connector, so it takes an address that it does not
-    // use.
+    // The method must match AddressRace.Connector, so it takes an address that it does not use.
+    @SuppressWarnings("UnusedVariable")
     private ChannelFuture connect(SocketAddress address, ChannelHandler handler) {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.pipeline().addLast(handler);

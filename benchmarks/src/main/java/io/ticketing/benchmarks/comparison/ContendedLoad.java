@@ -126,10 +126,9 @@ final class ContendedLoad implements AutoCloseable {
         return endedInTime;
     }
 
-    @SuppressWarnings(
-            "ThreadPriorityCheck") // Acquires the key, checks that its fencing token has increased, increments its
-                                   // counter and releases the key. The thread yields while it holds the key, which
-                                   // makes it more likely that a second holder is detected.
+    // Acquires the key, checks that its fencing token has increased, increments its counter and releases the key. The
+    // thread yields while it holds the key, which makes it more likely that a second holder is detected.
+    @SuppressWarnings("ThreadPriorityCheck")
     private void operate(int key) throws InterruptedException {
         long token = locks.acquire(key);
         if (Long.compareUnsigned(token, tokens[key]) <= 0) {

@@ -31,9 +31,8 @@ final class EventRound {
      *
      * @param encoded an encoded {@link EventBatch} that contains only the events that match the filter
      */
-    @SuppressWarnings(
-            "ArrayRecordComponent") // The array is never compared or changed, and a ByteString would be copied for each
-    // subscriber.
+    // The array is never compared or changed, and a ByteString would be copied for each subscriber.
+    @SuppressWarnings("ArrayRecordComponent")
     record Slice(long first, long next, byte[] encoded) {}
 
     /**

@@ -53,7 +53,7 @@ public record Finding(
         return untilNanos.isEmpty();
     }
 
-    /** Returns whether this key is affected: it is in {@code keys} or matches {@code pattern}. */
+    /** Returns whether this key is affected: it is in {@link #keys} or matches {@link #pattern}. */
     public boolean concerns(Key key) {
         return keys.contains(key) || pattern.filter(all -> all.matches(key)).isPresent();
     }

@@ -94,7 +94,8 @@ public final class MissingLetters {
     }
 
     private static void escapeIn(StringProperty property) {
-        if (!property.isBound() && property.get() instanceof String text && hasMissingLetter(text)) {
+        String text = property.get();
+        if (!property.isBound() && text != null && hasMissingLetter(text)) {
             property.set(escaped(text));
         }
     }

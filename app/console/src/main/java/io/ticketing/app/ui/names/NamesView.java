@@ -119,7 +119,7 @@ public final class NamesView extends BorderPane implements View {
 
             fields.put(field, input);
             Label name = Labels.forControl(texts.text("column." + field.id()), input, "hint");
-            inputs.addRow(field.ordinal() / FIELDS_PER_ROW, new VBox(2, name, input));
+            inputs.addRow((fields.size() - 1) / FIELDS_PER_ROW, new VBox(2, name, input));
         }
         Button add = Buttons.of("names-add", texts.text("add"), MaterialDesignP.PLUS, () -> put(null));
         Button change = Buttons.of("names-change", texts.text("change"), () -> put(selected()));

@@ -80,7 +80,7 @@ final class LeaseChart {
             builder.text(builder.width() - (VALUE_EMS - 1) * builder.em(), middle, row.value(), ThemeColour.TEXT);
         }
         if (statistics.longestLease() > 0 && statistics.releases() > 0) {
-            builder.box(Math.round(left + leaseWidth) - 1, 0, 1, rows.size() * rowHeight, ThemeColour.TEXT);
+            builder.box(Math.rint(left + leaseWidth) - 1, 0, 1, rows.size() * rowHeight, ThemeColour.TEXT);
         }
     }
 }

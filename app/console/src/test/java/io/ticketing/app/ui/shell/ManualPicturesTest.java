@@ -278,7 +278,7 @@ class ManualPicturesTest {
         robot.interact(() -> new Robot().mouseMove(0, stage.getHeight() / 4 * 3));
         for (int round = 0; round < 2; round++) {
             Object before = window().insights().newest();
-            await().until(() -> window().insights().newest() != before);
+            await().untilAsserted(() -> assertThat(window().insights().newest()).isNotSameAs(before));
             UiRobot.settle();
         }
     }
