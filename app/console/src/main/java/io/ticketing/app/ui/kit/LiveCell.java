@@ -34,6 +34,9 @@ public final class LiveCell<R> extends TableCell<R, R> {
     LiveCell(LongSupplier nanoTime, DoubleConsumer needed) {
         this.needed = needed;
         this.nanoTime = nanoTime;
+        // Rows have a fixed height and position their cells themselves. A managed cell would ask its row for a layout
+        // whenever its text changes, and JavaFX then rebuilds and repaints every row of the table.
+        setManaged(false);
     }
 
     void renderWith(Renderer<R> next) {

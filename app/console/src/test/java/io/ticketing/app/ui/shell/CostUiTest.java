@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableCell;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,6 +79,22 @@ class CostUiTest {
         console.network.snapshot(first, held("order:2", 2, System.nanoTime() + 60 * SECOND));
 
         await().until(() -> onFx(() -> console.window.keys().shown().size() == 2 && progress() == null));
+    }
+
+    @Test
+    void aChangedCellDoesNotMakeTheTableRebuildItsRows() {
+        console.network.snapshot(held("order:1", 1, System.nanoTime() + 60 * SECOND));
+        await().until(() -> onFx(() -> console.window.keys().shown().size() == 1));
+        UiRobot.settle();
+
+        assertThat(onFx(() -> {
+                    TableCell<?, ?> cell =
+                            (TableCell<?, ?>) console.window.lookup("#keys-table .table-row-cell:filled .table-cell");
+                    cell.getTableRow().layout();
+                    cell.setText("changed");
+                    return cell.getTableRow().isNeedsLayout();
+                }))
+                .isFalse();
     }
 
     @Test
