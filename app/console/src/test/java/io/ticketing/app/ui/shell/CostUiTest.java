@@ -7,7 +7,10 @@ import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.settings.AlarmSettings;
+import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.Theme;
+import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.SnapshotProgress;
 import java.nio.file.Path;
@@ -33,9 +36,14 @@ class CostUiTest {
 
     @BeforeEach
     void connect(@TempDir Path directory) {
+        Path settings = directory.resolve("s.json");
+        // The default thresholds raise only notices, which never reach the desktop.
+        AlarmSettings alarms = AlarmSettings.DEFAULT.withEverywhere(List.of("waiters>5"));
+        assertThat(new SettingsFile(settings).save(Settings.DEFAULT.withAlarms(alarms)))
+                .isEmpty();
         // The test has its own stage, because a minimised one cannot be restored without a window manager.
         stage = onFx(Stage::new);
-        console = onFx(() -> new ConsoleFixture(stage, directory.resolve("s.json"), Theme.LIGHT, 1024, 700));
+        console = onFx(() -> new ConsoleFixture(stage, settings, Theme.LIGHT, 1024, 700));
         console.connectAndAwaitKeys();
     }
 
@@ -58,7 +66,7 @@ class CostUiTest {
                 "order:1",
                 1,
                 now + 60 * SECOND,
-                IntStream.range(0, 60).mapToObj(owner -> waiter(owner + 2, now)).toList()));
+                IntStream.range(0, 6).mapToObj(owner -> waiter(owner + 2, now)).toList()));
 
         await().until(() -> !notified.isEmpty());
         assertThat(onFx(stage::isIconified)).isTrue();
