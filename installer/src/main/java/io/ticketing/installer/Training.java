@@ -6,7 +6,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -91,21 +90,31 @@ final class Training {
     }
 
     private void configureLaunchers(Path consoleOptions) throws IOException {
-        String options = "java-options=-XX:AOTCache=$APPDIR/" + CACHE + "\njava-options=" + QUIET + "\n";
         for (Path launcher : configurations()) {
-            Files.writeString(launcher, options, StandardOpenOption.APPEND);
+            List<String> options = new ArrayList<>(List.of("-XX:AOTCache=$APPDIR/" + CACHE, QUIET));
             if (launcher.endsWith(CONSOLE_LAUNCHER)) {
-                Files.write(launcher, asLauncherOptions(consoleOptions), StandardOpenOption.APPEND);
+                options.addAll(Files.readAllLines(consoleOptions).stream()
+                        .filter(line -> line.startsWith("-"))
+                        .toList());
             }
+            addOptions(launcher, options);
         }
     }
 
-    /** Converts a file with one JVM option in each line to lines of a launcher's configuration. */
-    private static List<String> asLauncherOptions(Path file) throws IOException {
-        return Files.readAllLines(file).stream()
-                .filter(line -> line.startsWith("-"))
-                .map(option -> "java-options=" + option)
-                .toList();
+    /**
+     * Adds JVM options to a launcher's configuration. The launcher ignores them outside the section for JVM options,
+     * which is not the last section if the launcher has default arguments.
+     */
+    private static void addOptions(Path launcher, List<String> options) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(launcher));
+        int header = lines.indexOf("[JavaOptions]");
+        if (header < 0) {
+            throw new IOException(launcher + " has no section for JVM options.");
+        }
+        lines.addAll(
+                header + 1,
+                options.stream().map(option -> "java-options=" + option).toList());
+        Files.write(launcher, lines);
     }
 
     /** Returns the configuration file of each launcher. */

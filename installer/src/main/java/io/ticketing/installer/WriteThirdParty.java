@@ -21,6 +21,9 @@ final class WriteThirdParty {
             which the licence texts below name. The only change to the jars concerns native libraries: those of JavaFX were moved next to
             the jars, and those for other platforms were removed.
 
+            The console also includes the fonts IBM Plex Sans and IBM Plex Mono, under the SIL Open Font License, Version 1.1 (OFL-1.1).
+            Their licence text is below, under the name of the jar ticketing-resources.
+
             """;
 
     private WriteThirdParty() {}

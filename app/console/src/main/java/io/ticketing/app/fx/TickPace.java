@@ -31,7 +31,6 @@ final class TickPace {
     }
 
     void setOnScreen(boolean next) {
-
         isOnScreen = next;
     }
 
@@ -41,7 +40,6 @@ final class TickPace {
 
     void hurryUntil(long endNanos) {
         if (endNanos - hurryEndNanos > 0) {
-
             hurryEndNanos = endNanos;
         }
     }

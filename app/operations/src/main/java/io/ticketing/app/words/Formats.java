@@ -25,11 +25,6 @@ public final class Formats {
         return Long.toUnsignedString(number);
     }
 
-    /** Returns the last four hex digits of a lock owner's id, which are enough to distinguish similar owners. */
-    public static String shortOwner(long owner) {
-        return "#" + HexFormat.of().toHexDigits((short) owner);
-    }
-
     /** Formats a duration like "0.4 s", "17 s", "2 min 05 s" or "3 h 20 min". A negative duration counts as zero. */
     public static String seconds(long nanos) {
         double seconds = Math.max(0, nanos) / (double) NANOS_PER_SECOND;

@@ -40,15 +40,6 @@ public final class SubjectNames {
     }
 
     /**
-     * Formats the full owner id, followed by its upper 32 bits in hexadecimal unless they are 0. Statistics are counted
-     * under those bits, which identify the client.
-     */
-    public static String exactOwner(long owner) {
-        Subject.OfOwner client = new Subject.OfOwner(owner);
-        return Formats.unsigned(owner) + (client.isSeries() ? "  " + series(client) : "");
-    }
-
-    /**
      * Parses an owner id, given either as an unsigned number or as "#" and its upper 32 bits in hexadecimal. Returns
      * empty if the text is neither.
      */
