@@ -32,7 +32,6 @@ public final class ThresholdsForm {
     private final ObservableList<String> thresholdTexts = FXCollections.observableArrayList();
     private final StringProperty typed = new SimpleStringProperty("");
     private final ObjectProperty<Scope> scope = new SimpleObjectProperty<>(Scope.EVERYWHERE);
-    private List<Threshold> watched = List.of();
     private Optional<Target> target = Optional.empty();
     private AlarmSettings shown = AlarmSettings.DEFAULT;
 
@@ -55,11 +54,6 @@ public final class ThresholdsForm {
     /** Returns the text of each threshold that applies. */
     public ObservableList<String> thresholdTexts() {
         return thresholdTexts;
-    }
-
-    /** Returns the thresholds that apply and can be parsed. */
-    public List<Threshold> watched() {
-        return watched;
     }
 
     /** Returns the text being typed for a new threshold. */
@@ -144,8 +138,7 @@ public final class ThresholdsForm {
         boolean here = own().filter(AlarmSettings.ServerThresholds::inUse).isPresent();
         scope.set(here ? Scope.HERE : Scope.EVERYWHERE);
         thresholdTexts.setAll(effectiveThresholds());
-        watched = SavedThresholds.read(thresholdTexts);
-        source.watch(watched);
+        source.watch(SavedThresholds.read(thresholdTexts));
     }
 
     private List<String> effectiveThresholds() {

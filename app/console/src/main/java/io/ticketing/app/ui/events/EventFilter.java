@@ -147,7 +147,15 @@ record EventFilter(
     }
 
     private static boolean hasKey(ReportedEvent event, String wanted) {
-        return wanted.isEmpty() || event.keys().stream().anyMatch(key -> within(wanted, KeyText.escaped(key)));
+        if (wanted.isEmpty() || event.keys().stream().anyMatch(key -> within(wanted, KeyText.escaped(key)))) {
+            return true;
+        }
+        if (!wanted.contains("\\u{")) {
+            return false;
+        }
+        // The table shows an escape for a letter that no font has, and the user may type what the table shows.
+        String meant = KeyText.ofField(wanted).toLowerCase(Locale.ROOT);
+        return event.keys().stream().anyMatch(key -> within(meant, key.text()));
     }
 
     /**

@@ -16,7 +16,11 @@ public final class KeySearch {
             .thenComparing(Hit::key);
 
     private final String typed;
+    private final String resolved;
     private final List<String> words;
+    /** The words with their escapes resolved, because a letter that no font has is displayed as an escape. */
+    private final List<String> resolvedWords;
+
     private final int max;
     private final PriorityQueue<Hit> worstFirst = new PriorityQueue<>(BEST_FIRST.reversed());
     private long matches;
@@ -33,7 +37,10 @@ public final class KeySearch {
 
     private KeySearch(String typed, int max) {
         this.typed = typed.strip();
+        this.resolved = KeyText.ofField(this.typed);
         this.words = List.of(folded(this.typed).split("\\s+"));
+        this.resolvedWords =
+                words.stream().map(word -> folded(KeyText.ofField(word))).toList();
         this.max = max;
     }
 
@@ -51,9 +58,12 @@ public final class KeySearch {
 
     private void offer(Key key) {
         String name = key.text();
-        int rank = rankOf(name);
+        int rank = rankOf(name, words, typed);
         if (rank == NO_MATCH && typed.indexOf('\\') >= 0) {
-            rank = rankOf(KeyText.escaped(name));
+            rank = rankOf(KeyText.escaped(name), words, typed);
+            if (rank == NO_MATCH) {
+                rank = rankOf(name, resolvedWords, resolved);
+            }
         }
         if (rank == NO_MATCH) {
             return;
@@ -69,14 +79,14 @@ public final class KeySearch {
     }
 
     /** Returns 0 for the exact name, 1 for a name that starts with the first word, and 2 for any other match. */
-    private int rankOf(String name) {
+    private static int rankOf(String name, List<String> words, String exact) {
         String text = folded(name);
         for (String word : words) {
             if (!text.contains(word)) {
                 return NO_MATCH;
             }
         }
-        if (name.equals(typed)) {
+        if (name.equals(exact)) {
             return 0;
         }
         return text.startsWith(words.getFirst()) ? 1 : 2;
