@@ -94,7 +94,7 @@ class ScenarioCatalogTest {
                                 "Who stops her\\?",
                                 "The ledger does",
                                 "<svg",
-                                "refused: 1 &lt; 2",
+                                "rejected: 1 &lt; 2",
                                 "Remember: Send the token",
                                 "&lt;script&gt;"))
                 .doesNotContain("<script>", "\"null\"");

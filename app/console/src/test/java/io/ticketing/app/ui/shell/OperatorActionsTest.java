@@ -208,7 +208,7 @@ class OperatorActionsTest {
         console.network.send(new Signal.Lost(
                 ConsoleFixture.TARGET.observer(), Problem.verbatim("Nothing listens there."), System.nanoTime()));
 
-        await().until(() -> isShown(robot, "The keys of this server cannot be seen"));
+        await().until(() -> isShown(robot, "Cannot read this server's keys"));
         assertThat(isShown(robot, "No key is held")).isFalse();
     }
 

@@ -44,7 +44,7 @@ class StageRendererTest {
 
     @Test
     void aStaleWriteIsRedWhetherItIsRefusedOrDoesHarm() {
-        assertThat(texts(endOf(8), ThemeColour.ALARM)).containsExactly("refused: 1 < 2");
+        assertThat(texts(endOf(8), ThemeColour.ALARM)).containsExactly("rejected: 1 < 2");
         assertThat(texts(endOf(8), ThemeColour.EXPIRED)).containsExactly("old token 1");
         assertThat(texts(endOf(7), ThemeColour.ALARM)).containsExactly("overwritten!");
     }

@@ -190,7 +190,7 @@ class TimelineViewModelTest {
         showKey();
         scene.see(17, script.after(20 * SECOND).queued(2, "k"));
         show();
-        assertThat(texts(draw())).contains("17 events missed", "Missing events");
+        assertThat(texts(draw())).contains("17 events missed", "Missed events");
         assertThat(renderer.gapAt(renderer.layout().x(START + 10 * SECOND))).isPresent();
         assertThat(renderer.gapAt(renderer.layout().x(START - 10 * SECOND))).isEmpty();
     }
