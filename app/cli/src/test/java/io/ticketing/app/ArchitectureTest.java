@@ -10,6 +10,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,6 +25,11 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .areAssignableTo(Platform.class);
+
+    /** A running animation timer makes JavaFX run sixty pulses a second, even in a minimised window. */
+    @ArchTest
+    static final ArchRule NO_ANIMATION_TIMER_KEEPS_THE_WINDOW_BUSY =
+            noClasses().should().dependOnClassesThat().areAssignableTo(AnimationTimer.class);
 
     @ArchTest
     static final ArchRule VIEWS_CALL_NO_SERVICE = noClasses()

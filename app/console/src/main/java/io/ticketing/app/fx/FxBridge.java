@@ -73,8 +73,8 @@ public final class FxBridge implements AutoCloseable {
     }
 
     private void deliver() {
+        waitingEvents.set(0);
         if (hasChanges.getAndSet(false)) {
-            waitingEvents.set(0);
             Frame frame = collector.take();
             views.forEach(view -> view.accept(frame));
         }

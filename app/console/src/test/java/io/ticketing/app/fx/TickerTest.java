@@ -19,7 +19,6 @@ class TickerTest {
     private final Ticker ticker = new Ticker(System::nanoTime);
     private final AtomicInteger ticks = new AtomicInteger();
     private final AtomicInteger hiddenTicks = new AtomicInteger();
-    private final AtomicInteger pulses = new AtomicInteger();
     private Stage stage;
 
     @BeforeEach
@@ -27,7 +26,6 @@ class TickerTest {
         onFx(() -> {
             stage = new Stage();
             stage.setScene(new Scene(new Pane(), 100, 100));
-            stage.getScene().addPostLayoutPulseListener(pulses::incrementAndGet);
             ticker.follow(stage.getScene());
             ticker.onTick(_ -> ticks.incrementAndGet());
             ticker.onHiddenTick(_ -> hiddenTicks.incrementAndGet());
@@ -42,17 +40,6 @@ class TickerTest {
             ticker.stop();
             stage.close();
         });
-    }
-
-    @Test
-    void ticksThatChangeNothingCauseNoPulse() {
-        await().until(() -> ticks.get() >= 5);
-        pulses.set(0);
-        ticks.set(0);
-
-        await().until(() -> ticks.get() >= 10);
-
-        assertThat(pulses).hasValueLessThan(5);
     }
 
     @Test

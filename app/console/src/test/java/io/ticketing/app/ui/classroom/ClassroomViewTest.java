@@ -64,7 +64,7 @@ class ClassroomViewTest {
     void withoutANetworkThereIsNothingToConfirm(FxRobot robot) {
         hosts.clear();
         robot.clickOn("#class-open");
-        awaitWarning(robot, "no IPv4 address");
+        awaitWarning(robot, "no IPv4 network address");
         assertThat(robot.lookup("#class-confirm").tryQuery()).isEmpty();
         robot.type(KeyCode.ESCAPE);
     }

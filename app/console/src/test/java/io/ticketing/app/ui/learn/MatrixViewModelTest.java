@@ -85,7 +85,7 @@ class MatrixViewModelTest {
     void anOutcomeWhoseRequestWasNotSeenIsMarkedAsSuch() {
         script(LearnTestEvents.event(Kind.RELEASED, MatrixRow.R1, 5));
 
-        assertThat(lastOf(MatrixRow.R1).request()).startsWith("not seen");
+        assertThat(lastOf(MatrixRow.R1).request()).startsWith("unknown; it arrived before");
         assertThat(bytes(lastOf(MatrixRow.R1), WireVersion.V0_3)).containsExactly("5200000000000000056b0a");
     }
 
@@ -136,7 +136,7 @@ class MatrixViewModelTest {
                 LearnTestEvents.event(Kind.RELEASED, MatrixRow.R1, 1),
                 LearnTestEvents.event(Kind.RELEASED, MatrixRow.R2, 3_000));
 
-        assertThat(lastOf(MatrixRow.R1).request()).startsWith("not seen");
+        assertThat(lastOf(MatrixRow.R1).request()).startsWith("unknown; it arrived before");
         assertThat(lastOf(MatrixRow.R2).request()).isEqualTo("release k with token 3000");
     }
 }

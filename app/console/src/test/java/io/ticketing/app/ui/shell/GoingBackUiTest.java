@@ -12,6 +12,7 @@ import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.events.EventRow;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.Key;
@@ -206,7 +207,9 @@ class GoingBackUiTest {
         console.window.lookupAll("#events-raw").forEach(raw -> ((ToggleButton) raw).setSelected(true));
         return console.window.lookupAll(".table-view").stream()
                 .flatMap(table -> ((TableView<?>) table).getItems().stream())
-                .flatMap(line -> line instanceof EventLine.OfEvent one ? Stream.of(one.event()) : Stream.empty())
+                .flatMap(item -> item instanceof EventRow row && row.line() instanceof EventLine.OfEvent one
+                        ? Stream.of(one.event())
+                        : Stream.empty())
                 .map(event -> event.keys().getFirst().text() + " " + event.sequence())
                 .toList();
     }

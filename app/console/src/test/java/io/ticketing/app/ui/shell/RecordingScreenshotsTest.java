@@ -74,7 +74,7 @@ class RecordingScreenshotsTest {
             });
             Node force = robot.from(past).lookup("#action-force").query();
             assertThat(force.isDisabled()).isTrue();
-            assertThat(force.getAccessibleHelp()).contains("what is over cannot be changed");
+            assertThat(force.getAccessibleHelp()).contains("recorded data, which cannot be changed");
             Screenshots.take("replay-" + suffix, past);
             compare(past, robot, suffix);
 
