@@ -132,6 +132,8 @@ public class LiveTable<R> extends TableView<R> {
         leaf.setCellValueFactory(features -> new ReadOnlyObjectWrapper<>(features.getValue()));
         leaf.setCellFactory(_ -> cell(column, value));
         fitter.add(leaf, column);
+        // The cells are unmanaged, so they do not ask their rows for a layout when a column's width changes.
+        leaf.widthProperty().subscribe(() -> rows.forEach(TableRow::requestLayout));
         leaves.add(leaf);
         return leaf;
     }

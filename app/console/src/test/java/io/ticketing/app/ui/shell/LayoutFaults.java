@@ -21,6 +21,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Slider;
+import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumnBase;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
@@ -47,7 +48,7 @@ final class LayoutFaults {
         LayoutFaults found = new LayoutFaults();
         List<Node> nodes = visibleNodes(root).toList();
         nodes.forEach(found::checkText);
-        nodes.forEach(found::checkScrolling);
+        nodes.forEach(found::checkWidths);
         List<Node> controls = nodes.stream().filter(LayoutFaults::isControl).toList();
         controls.forEach(found::checkClipping);
         found.checkOverlaps(controls.stream()
@@ -76,13 +77,18 @@ final class LayoutFaults {
                 && label.getWidth() >= READABLE_EMS * label.getFont().getSize();
     }
 
-    private void checkScrolling(Node node) {
+    private void checkWidths(Node node) {
         boolean hasBar = node instanceof ScrollBar bar && bar.getOrientation() == Orientation.HORIZONTAL;
         boolean isTooWide = node instanceof TableView<?> table
                 && table.getVisibleLeafColumns().stream()
                                 .mapToDouble(TableColumnBase::getWidth)
                                 .sum()
                         > table.getWidth() + TOLERANCE;
+        if (node instanceof TableCell<?, ?> cell
+                && !cell.isEmpty()
+                && Math.abs(cell.getWidth() - cell.getTableColumn().getWidth()) > TOLERANCE) {
+            faults.add("not as wide as its column: " + describe(node));
+        }
         if (hasBar || isTooWide) {
             faults.add("scrolls sideways: " + describe(node));
         }
