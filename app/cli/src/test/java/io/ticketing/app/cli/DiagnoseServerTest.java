@@ -72,10 +72,10 @@ class DiagnoseServerTest {
             assertThat(run(server, "keys", "--patterns").assertExitCode(0).out().lines())
                     .satisfiesExactly(
                             line -> assertThat(line).startsWith("PATTERN"),
-                            line -> assertThat(line).startsWith("job:*").contains("1–30 s", "too short: ask for"),
+                            line -> assertThat(line).startsWith("job:*").contains("1–30 s", "Too short: use"),
                             line -> assertThat(line)
                                     .startsWith("user:*:profile")
-                                    .endsWith("not judged yet"));
+                                    .endsWith("Not enough data"));
             assertThat(run(server, "keys", "--patterns", "--json", "--prefix", "job")
                             .assertExitCode(0)
                             .out())

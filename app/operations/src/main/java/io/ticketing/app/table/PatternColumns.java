@@ -74,7 +74,7 @@ public final class PatternColumns extends Columns<PatternSummary> {
                 .shown("VERDICT", 186, (row, _) -> verdict(row))
                 .sorted(Comparator.comparingInt(row -> BY_URGENCY.indexOf(row.fit())))
                 .essential()
-                .printed("THE LEASE IS", -12);
+                .printed("LEASE CHECK", -12);
         field(
                 "suggestedLeaseSeconds",
                 row -> row.suggestedLeaseSeconds() == 0 ? Cell.NOTHING : new Cell.Whole(row.suggestedLeaseSeconds()));

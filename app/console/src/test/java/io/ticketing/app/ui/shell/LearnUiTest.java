@@ -27,6 +27,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -234,9 +235,10 @@ class LearnUiTest {
                     .endsWith("29 waiting"));
             Screenshots.take("learn-class", console.window);
             enlargeInGerman(robot);
+            Region stage = robot.lookup("#stage").query();
+            double withCode = onFx(stage::getHeight);
             robot.clickOn("#class-show");
-            await().until(() ->
-                    onFx(() -> robot.lookup("#stage").query().getLayoutBounds().getHeight()) > 505);
+            await().until(() -> onFx(stage::getHeight) > withCode + 50);
             Screenshots.take("learn-class-200", console.window);
             robot.clickOn("#class-stop");
             await().until(() -> text(robot, "#class-line").isEmpty());
