@@ -325,7 +325,7 @@ final class DrillCommand extends BaseCommand {
     private void saveResult(DrillRecord result) {
         SettingsFile.ofCurrentUser().ifPresent(settings -> {
             DrillResults kept = new DrillResults();
-            kept.storeNextTo(settings.path());
+            kept.keepBeside(settings.path());
             kept.add(result);
             kept.problem().ifPresent(problem -> warn(problem.toString()));
         });

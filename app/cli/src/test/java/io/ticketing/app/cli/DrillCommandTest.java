@@ -29,7 +29,7 @@ class DrillCommandTest {
 
         assertThat(output).endsWith("exit 0\n");
         DrillResults listed = new DrillResults();
-        listed.storeNextTo(folder.resolve("home/ticketing/settings.json"));
+        listed.keepBeside(folder.resolve("home/ticketing/settings.json"));
         assertThat(listed.all()).singleElement().satisfies(kept -> {
             assertThat(kept.release()).isEqualTo(TicketingServer.version());
             assertThat(kept.setup()).isEqualTo(new DrillRecord.Setup("ticketing drill", 3, 2, 8, 0));

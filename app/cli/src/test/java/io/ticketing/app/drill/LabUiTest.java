@@ -172,7 +172,7 @@ final class LabUiTest {
     private DrillResult awaitResult(int count) {
         DrillResults kept = new DrillResults();
         await().atMost(PATIENCE).until(() -> {
-            kept.storeNextTo(folder.resolve("settings.json"));
+            kept.keepBeside(folder.resolve("settings.json"));
             return kept.all().size() == count;
         });
         return kept.all().getFirst().result();

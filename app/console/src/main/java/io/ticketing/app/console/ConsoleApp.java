@@ -152,7 +152,7 @@ public final class ConsoleApp extends Application {
         }
         drills = new DrillRunner(sandbox.lab());
         DrillResults results = drills.results();
-        reader.execute(() -> results.storeNextTo(file.path()));
+        reader.execute(() -> results.keepBeside(file.path()));
         runner = new IntentRunner(
                 store,
                 new TappedNetwork(new TcpNetwork(secrets.identity()), recorder.tap()),

@@ -31,7 +31,7 @@ public final class DrillResults {
     private volatile List<DrillRecord> all = List.of();
     private volatile Optional<Problem> problem = Optional.empty();
 
-    /** Creates an empty store, which keeps results only in memory until {@link #storeNextTo} is called. */
+    /** Creates an empty store, which keeps results only in memory until {@link #keepBeside} is called. */
     public DrillResults() {}
 
     /** Returns the results, newest first, without blocking. It returns the same list object until a result is added. */
@@ -48,7 +48,7 @@ public final class DrillResults {
      * Loads the results from the directory {@code drills} next to this settings file, and saves new results there.
      * Neither the file nor the directory has to exist yet.
      */
-    public synchronized void storeNextTo(Path settings) {
+    public synchronized void keepBeside(Path settings) {
         folder = Optional.of(settings.resolveSibling("drills"));
         refresh();
     }

@@ -25,7 +25,7 @@ final class DrillResultsTest {
 
     private DrillResults opened() {
         DrillResults results = new DrillResults();
-        results.storeNextTo(folder.resolveSibling("settings.json"));
+        results.keepBeside(folder.resolveSibling("settings.json"));
         return results;
     }
 
@@ -75,7 +75,7 @@ final class DrillResultsTest {
     @Test
     void aResultThatCannotBeWrittenIsStillListed() throws IOException {
         DrillResults results = new DrillResults();
-        results.storeNextTo(Files.createFile(folder.resolve("file")).resolve("settings.json"));
+        results.keepBeside(Files.createFile(folder.resolve("file")).resolve("settings.json"));
         results.add(DrillStories.storedRecord(1, 0, 900));
 
         assertThat(results.all()).hasSize(1);

@@ -55,7 +55,7 @@ class DrillViewModelTest {
         DrillRecord own = DrillStories.storedRecord(2, 0, 900);
         DrillRecord theirs = DrillStories.storedRecord(1, 0, 800);
         DrillResults command = new DrillResults();
-        List.of(command, drills.results()).forEach(each -> each.storeNextTo(folder.resolve("settings.json")));
+        List.of(command, drills.results()).forEach(each -> each.keepBeside(folder.resolve("settings.json")));
         drills.results().add(own);
         model.refreshResults(0);
 
