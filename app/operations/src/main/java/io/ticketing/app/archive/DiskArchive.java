@@ -73,14 +73,12 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private void onStep(ConsoleState state, Changes changes) {
         List<Outage> news = state.outages().since(outages);
         outages = state.outages();
-        // The embedded server's events are made up, and must not displace those of the user's servers.
-        boolean isArchived = limitBytes > 0 && !state.sandbox();
-        if (isArchived && !news.isEmpty()) {
+        if (limitBytes > 0 && !news.isEmpty()) {
             HostPort node = state.nodes().source().orElseGet(state.nodes().all().getFirst()::id);
             news.forEach(outage ->
                     StoredOutages.signals(node, outage).forEach(signal -> waiting.offer(new Report(node, signal))));
         }
-        if (isArchived && !changes.events().isEmpty()) {
+        if (limitBytes > 0 && !changes.events().isEmpty()) {
             Signal.Events events = new Signal.Events(changes.events(), changes.missedEvents());
             state.nodes().source().ifPresent(node -> waiting.offer(new Report(node, events)));
         }
