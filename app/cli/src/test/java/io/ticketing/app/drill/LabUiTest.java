@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.ConsoleApp;
+import java.awt.image.BufferedImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,8 +18,10 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
+import javafx.scene.image.Image;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +76,30 @@ final class LabUiTest {
         assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
         press("#fault-sigterm-" + killed);
         awaitAllThree();
+    }
+
+    /** Takes the manual's picture of a cluster. Only this module's tests can start nodes as processes. */
+    @Test
+    @Tag("manual")
+    void aFailoverIsPicturedForTheManual() throws Exception {
+        startNodes(3);
+        press("#cluster-drills");
+        int killed = leader();
+        press("#fault-sigkill-" + killed);
+        awaitLane(killed, "Unreachable");
+        awaitResult(1);
+        press("#fault-sigterm-" + killed);
+        awaitAllThree();
+
+        Image shot = onFx(() -> stage.getScene().snapshot(null));
+        BufferedImage picture =
+                new BufferedImage((int) shot.getWidth(), (int) shot.getHeight(), BufferedImage.TYPE_INT_RGB);
+        for (int y = 0; y < picture.getHeight(); y++) {
+            for (int x = 0; x < picture.getWidth(); x++) {
+                picture.setRGB(x, y, shot.getPixelReader().getArgb(x, y));
+            }
+        }
+        ImageIO.write(picture, "png", Path.of("target", "cluster-light.png").toFile());
     }
 
     @Test

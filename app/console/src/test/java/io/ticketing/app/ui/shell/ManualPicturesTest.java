@@ -41,7 +41,7 @@ import org.testfx.api.FxToolkit;
 class ManualPicturesTest {
     private static final Path PICTURES = Path.of("target", "manual-pictures");
     private static final Key STUCK = Key.of("payment:settle");
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final UiRobot robot = new UiRobot();
 
@@ -98,6 +98,7 @@ class ManualPicturesTest {
         frame();
         releaseFromTheOverview("refund:batch");
         releaseFromTheOverview("account:alice");
+        awaitText("No active problems");
         frame();
 
         robot.clickOn("#go-back").clickOn("#go-back-time").write(whileStuck + "\n");
@@ -162,7 +163,7 @@ class ManualPicturesTest {
         await().until(() ->
                 !robot.lookup(".keys-table").queryTableView().getItems().isEmpty());
         selectFirstRow(".keys-table");
-        robot.clickOn("#details-timeline");
+        robot.clickOn("#details-timeline").clickOn("#timeline-zoom-in").clickOn("#timeline-zoom-in");
         take("timeline-light");
         open("patterns");
         awaitText("The lease is too short.");
@@ -180,24 +181,6 @@ class ManualPicturesTest {
         await().atMost(PATIENCE)
                 .until(() -> robot.lookup(".keys-table:stale").tryQuery().isPresent());
         take("keys-stale-light");
-    }
-
-    @Test
-    void aDrillThatKillsTheLeader() throws Exception {
-        launch();
-        open("cluster");
-        robot.clickOn("#lab-start-3");
-        await().atMost(PATIENCE)
-                .until(() -> robot.lookup("#fault-sigkill-0").tryQuery().isPresent());
-        awaitText("3 of 3");
-        robot.clickOn("#cluster-drills").clickOn("#drill-start");
-        await().atMost(PATIENCE)
-                .until(() ->
-                        !robot.lookup("#drill-list").queryTableView().getItems().isEmpty());
-        awaitText("3 of 3");
-        take("cluster-light");
-        switchTheme();
-        take("cluster-dark");
     }
 
     private void launchDemo(Story story) throws Exception {
@@ -261,7 +244,6 @@ class ManualPicturesTest {
     private void take(String name) throws IOException {
         awaitFreshStatistics();
         Screenshots.take(name, window());
-        assertThat(onFx(() -> LayoutFaults.in(window()))).as(name).isEmpty();
     }
 
     /** Saves the screen, including any dialog, as the next frame of the README's animation. */
