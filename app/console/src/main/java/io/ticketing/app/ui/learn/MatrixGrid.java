@@ -101,7 +101,7 @@ final class MatrixGrid extends VBox {
         rows.forEach((row, button) -> {
             boolean lit = fired.contains(row);
             button.pseudoClassStateChanged(LIT, lit);
-            label(row, marks).setText(lit ? "▶" : "");
+            label(row, marks).setText(lit ? "→" : "");
         });
     }
 

@@ -30,11 +30,11 @@ final class StepList extends ScrollPane {
         model.reports().forEach(report -> addDone(report, model.scenario().isOpen()));
         model.latest()
                 .ifPresent(latest -> add(texts.text("state.now", formatter.state(latest.after())), "scenario-state"));
-        model.upcoming().ifPresent(next -> add("▷ " + formatter.step(next), "scenario-upcoming"));
+        model.upcoming().ifPresent(next -> add("→ " + formatter.step(next), "scenario-upcoming"));
     }
 
     private void addDone(StepReport report, boolean isOpen) {
-        add("▪ " + Formats.seconds(report.atNanos()) + "  " + formatter.step(report.step()), "scenario-done");
+        add("• " + Formats.seconds(report.atNanos()) + "  " + formatter.step(report.step()), "scenario-done");
         report.effects()
                 .forEach(effect -> add(formatter.outcome(effect), "scenario-outcome", styleOf(effect.outcome())));
         WriteResult written = report.written();

@@ -63,11 +63,12 @@ public final class ActivityCharts {
 
     /** The kinds of marker, in the order of the legend. */
     private enum MarkerSymbol {
-        FINDING("▲", ThemeColour.ALARM),
-        LEADER("◆", ThemeColour.ACCENT),
-        RESTART("●", ThemeColour.ALARM),
-        FORCED("■", ThemeColour.TEXT),
-        ELSEWHERE("□", ThemeColour.MUTED);
+        // The bundled font has all of these signs, so they appear on every system.
+        FINDING("↓", ThemeColour.ALARM),
+        LEADER("◊", ThemeColour.ACCENT),
+        RESTART("↑", ThemeColour.ALARM),
+        FORCED("×", ThemeColour.TEXT),
+        ELSEWHERE("•", ThemeColour.MUTED);
 
         private final String shape;
         private final ThemeColour colour;

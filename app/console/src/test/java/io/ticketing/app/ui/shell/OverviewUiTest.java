@@ -288,7 +288,7 @@ class OverviewUiTest {
         forceRelease("refund:batch", "it <b>died</b>");
         server.awaitWaiters(42);
         await().until(() ->
-                robot.lookup("#overview-legend").queryLabeled().getText().contains("■"));
+                robot.lookup("#overview-legend").queryLabeled().getText().contains("×"));
 
         Path page = saveIncident();
 
