@@ -25,6 +25,9 @@ keep-locks: on
 # Read the client token from this file instead of from TICKETING_CLIENT_TOKEN.
 #client-token-file: FILE
 
+# Accept the client tokens in this directory, one in each file and named after it. Changes take effect without a restart.
+#client-tokens-dir: DIR
+
 # Read the observer token from this file instead of from TICKETING_OBSERVER_TOKEN.
 #observer-token-file: FILE
 

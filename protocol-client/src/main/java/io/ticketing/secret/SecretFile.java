@@ -30,7 +30,8 @@ public record SecretFile(String path, String source) {
      */
     private static final Pattern UNSEEN_AT_THE_ENDS = Pattern.compile("\\A[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+\\z");
 
-    SecretLookup read() {
+    /** Reads the secret. A missing, empty or malformed file is refused. */
+    public SecretLookup read() {
         try {
             Path file = PathText.read(path);
             return reading(TextFile.read(file, MAX_BYTES), file);

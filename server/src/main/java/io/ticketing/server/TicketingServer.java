@@ -4,6 +4,8 @@ import io.ticketing.observer.proto.Limits;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.auth.AcceptedTokens;
+import io.ticketing.server.auth.TokenReloader;
 import io.ticketing.server.certificate.CertificateDates;
 import io.ticketing.server.certificate.CertificateMonitor;
 import io.ticketing.server.cluster.TokenFloor;
@@ -12,6 +14,7 @@ import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.frontend.ConnectionsByToken;
 import io.ticketing.server.frontend.FrontEnd;
 import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.history.HistoryLimits;
@@ -40,6 +43,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,11 +62,18 @@ public final class TicketingServer implements AutoCloseable {
     private final ObserverPort observerPort;
     private final Optional<MetricsPort> metricsPort;
     private final Optional<ServerTls> tls;
+    private final Optional<TokenReloader> namedTokens;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private TicketingServer(ServerConfig config, Optional<ServerTls> tls, CertificateMonitor expiry, Clocks clocks) {
+    private TicketingServer(
+            ServerConfig config,
+            Optional<ServerTls> tls,
+            Optional<TokenReloader> namedTokens,
+            CertificateMonitor expiry,
+            Clocks clocks) {
         this.config = config;
         this.tls = tls;
+        this.namedTokens = namedTokens;
         LoopThread thread = new NettyLoopThread(ports.thread());
         mode = modeOf(config, thread, clocks);
         figures = new StatisticsSource(mode.loop(), new FrontEndCounters(), new RowCounts(), mode.facts());
@@ -108,6 +119,9 @@ public final class TicketingServer implements AutoCloseable {
     private static StartOutcome start(
             ServerConfig config, Clocks clocks, SecureRandom random, Optional<Simulation> simulation) {
         try {
+            Optional<TokenReloader> namedTokens = config.tokenDirectory().isPresent()
+                    ? Optional.of(TokenReloader.open(config.tokenDirectory().get(), config.clientToken()))
+                    : Optional.empty();
             List<CertificateDates> authorities = CertificateDates.ofAuthorities(config);
             Optional<ServerTls> tls = config.tls().isPresent()
                     ? Optional.of(ServerTls.open(config.tls().get()))
@@ -119,7 +133,7 @@ public final class TicketingServer implements AutoCloseable {
             handles.shortageFor(config.limits()).ifPresent(LOG::warn);
             HeapEstimator.of(config).shortageToHold(config.limits().keys()).ifPresent(LOG::warn);
             ServerConfig fitted = config.withLimits(handles.fit(config.limits()));
-            return new TicketingServer(fitted, tls, expiry, clocks).open(clocks, random, simulation);
+            return new TicketingServer(fitted, tls, namedTokens, expiry, clocks).open(clocks, random, simulation);
         } catch (IOException unusable) {
             return new StartOutcome.Failed(
                     String.valueOf(unusable.getMessage()), unusable instanceof TransientStartException);
@@ -175,8 +189,13 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     private void openListeners(RateLimitedLog log, SecureRandom random) throws IOException {
+        AcceptedTokens unnamed = AcceptedTokens.only(config.clientToken());
+        Supplier<AcceptedTokens> tokens =
+                () -> namedTokens.map(TokenReloader::accepted).orElse(unnamed);
+        ConnectionsByToken authenticated = new ConnectionsByToken(loop());
+        namedTokens.ifPresent(reloader -> reloader.watch(authenticated));
         FrontEndContext context = new FrontEndContext(
-                loop(), config.limits(), config.clientToken(), random, figures(), ports.connections(), log);
+                loop(), config.limits(), tokens, authenticated, random, figures(), ports.connections(), log);
         for (Listener listener : config.listeners()) {
             String wire = listener.wire().label();
             FrontEnd frontEnd = new FrontEnd(context, mode.wireOf(listener), tls);
@@ -272,6 +291,7 @@ public final class TicketingServer implements AutoCloseable {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             metricsPort.ifPresent(MetricsPort::stopping);
+            namedTokens.ifPresent(TokenReloader::close);
             mode.transferLeadership();
             ports.stopAccepting();
             loop().execute(loop()::stop);

@@ -1,5 +1,6 @@
 package io.ticketing.server.check;
 
+import io.ticketing.server.auth.TokenDirectory;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.history.HistoryDirectory;
@@ -12,6 +13,8 @@ import java.util.List;
 
 /** Checks the conditions for a start that the settings alone do not reveal, such as free ports. It changes nothing. */
 public final class StartCheck {
+    private static final String CLIENT_TOKEN = "client token";
+
     private final ServerConfig config;
     private final InstantSource wall;
 
@@ -61,11 +64,24 @@ public final class StartCheck {
                         "open files", "enough for " + config.limits().connections() + " connections"));
     }
 
+    private StartFinding unnamedToken() {
+        return StartFinding.fine(
+                CLIENT_TOKEN,
+                config.clientToken().isNone() ? "none; only this machine may connect" : "given, not shown");
+    }
+
+    private StartFinding namedTokens(TokenDirectory directory) {
+        String unnamed = config.clientToken().isNone() ? "" : ", and one without a name";
+        return switch (directory.read()) {
+            case TokenDirectory.Usable usable ->
+                StartFinding.fine(CLIENT_TOKEN, "named " + String.join(", ", usable.names()) + unnamed);
+            case TokenDirectory.Unusable unusable -> StartFinding.wrong(CLIENT_TOKEN, unusable.problem());
+        };
+    }
+
     private List<StartFinding> tokens() {
         return List.of(
-                StartFinding.fine(
-                        "client token",
-                        config.clientToken().isNone() ? "none; only this machine may connect" : "given, not shown"),
+                config.tokenDirectory().map(this::namedTokens).orElseGet(this::unnamedToken),
                 StartFinding.fine(
                         "observer token",
                         config.observerToken().isNone() ? "none; only this machine may observe" : "given, not shown"));

@@ -2,6 +2,7 @@ package io.ticketing.server.cluster;
 
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.Credential;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
@@ -378,8 +379,8 @@ public final class ClusterLoop extends AbstractLockLoop {
     // ---- connections and commands
 
     @Override
-    public ConnectionInfo connect(HostPort remote, WireVersion wire, ReplySink sink) {
-        ConnectionInfo connection = super.connect(remote, wire, sink);
+    public ConnectionInfo connect(HostPort remote, WireVersion wire, Credential credential, ReplySink sink) {
+        ConnectionInfo connection = super.connect(remote, wire, credential, sink);
         if (leaderSlot != UNKNOWN_SLOT) {
             replies.leaderChanged(leaderSlot, connection);
         }

@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import static io.ticketing.server.auth.TokenDirectory.MIN_TOKEN_BYTES;
 import static io.ticketing.server.config.BindAddress.isLoopback;
 import static io.ticketing.server.config.ServerSettings.BIND;
 import static io.ticketing.server.config.ServerSettings.LISTEN;
@@ -26,9 +27,6 @@ import java.util.stream.Stream;
  * without a secret access token.
  */
 final class PortsReader {
-    /** The minimum length of the clients' shared secret on wire protocol 0.4. See {@code docs/wire.md}. */
-    private static final int MIN_TOKEN_BYTES = 16;
-
     private final ConfigCheck check;
     private final Optional<ClusterConfig> cluster;
     private final List<SourcedValue<Listener>> listeners;
@@ -99,13 +97,17 @@ final class PortsReader {
                 check.report(listener, "The address " + address + " is listed twice. Give each listener its own port.");
             }
         }
-        token.filter(ClientToken::isNone).flatMap(_ -> cluster).ifPresent(this::checkLoopback);
+        token.filter(this::asksForNoToken).flatMap(_ -> cluster).ifPresent(this::checkLoopback);
         return listeners.stream().map(SourcedValue::value).toList();
+    }
+
+    private boolean asksForNoToken(ClientToken unnamed) {
+        return unnamed.isNone() && !check.isSet(ServerSettings.CLIENT_TOKENS_DIRECTORY);
     }
 
     private void checkToken(ClientToken token, SourcedValue<Listener> stated) {
         Listener listener = stated.value();
-        if (cluster.isEmpty() && token.isNone() && !isLoopback(listener.address())) {
+        if (cluster.isEmpty() && asksForNoToken(token) && !isLoopback(listener.address())) {
             check.report(
                     stated,
                     "Without a client token only this machine may connect, but " + listener.address()

@@ -4,6 +4,7 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.TokenDirectory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Optional;
  *
  * @param listeners the client ports, at least one
  * @param observer the address of the observer port, or empty for none
- * @param clientToken the secret that clients must know, on every listener
+ * @param clientToken the unnamed secret with which clients authenticate on every listener; see also {@link #tokenDirectory}
  * @param observerToken the secret that observers must know
  * @param log the configuration of the Raft log, for a cluster node or a single server with a data directory; empty if
  *     the locks are kept only in memory
@@ -71,6 +72,12 @@ public record ServerConfig(
     /** Returns the cluster configuration, or empty for a single server. */
     public Optional<ClusterConfig> cluster() {
         return log.filter(place -> !place.isSingleServer());
+    }
+
+    /** Returns the directory of the named client tokens, or empty if the server has none. */
+    public Optional<TokenDirectory> tokenDirectory() {
+        return settings.find(ServerSettings.CLIENT_TOKENS_DIRECTORY)
+                .map(path -> new TokenDirectory(path, observerToken));
     }
 
     public ServerConfig withLimits(LockLimits otherLimits) {

@@ -9,6 +9,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.secret.SecretFile;
 import io.ticketing.secret.SecretLookup;
 import io.ticketing.secret.SecretName;
+import io.ticketing.server.auth.TokenDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,9 @@ public final class ServerConfigReader {
                 token(SecretName.CLIENT_TOKEN, ServerSettings.CLIENT_TOKEN_FILE).map(ClientToken::of);
         Optional<ObserverToken> observerToken = token(SecretName.OBSERVER_TOKEN, ServerSettings.OBSERVER_TOKEN_FILE)
                 .map(ObserverToken::of);
+        check.find(ServerSettings.CLIENT_TOKENS_DIRECTORY)
+                .ifPresent(
+                        path -> checkNamedTokens(new TokenDirectory(path, observerToken.orElse(ObserverToken.NONE))));
         PortsReader ports = new PortsReader(check, cluster);
         List<Listener> listeners = ports.listeners(clientToken);
         Optional<HostPort> observer = ports.observer(observerToken);
@@ -73,6 +77,17 @@ public final class ServerConfigReader {
                 metrics,
                 check.values());
         return new ConfigOutcome.Valid(config, List.copyOf(warnings));
+    }
+
+    private void checkNamedTokens(TokenDirectory directory) {
+        Setting<Path> setting = ServerSettings.CLIENT_TOKENS_DIRECTORY;
+        switch (directory.read()) {
+            case TokenDirectory.Unusable unusable -> check.report(setting, unusable.problem());
+            case TokenDirectory.Usable usable -> {
+                String source = check.values().texts(setting).getFirst().source();
+                usable.warnings().forEach(warning -> warnings.add(new ConfigProblem(source, warning)));
+            }
+        }
     }
 
     private Optional<ClusterConfig> logOfSingleServer() {

@@ -95,6 +95,14 @@ public final class ServerSettings {
             "Number fencing tokens 1, 2, 3 instead of starting from the current time. Tokens then repeat if the"
                     + " server loses its locks");
     public static final Setting<String> CLIENT_TOKEN_FILE = tokenFile(SecretName.CLIENT_TOKEN);
+    public static final Setting<Path> CLIENT_TOKENS_DIRECTORY = row(
+            "--client-tokens-dir",
+            "TICKETING_CLIENT_TOKENS_DIR",
+            "client-tokens-dir",
+            SettingType.DIRECTORY,
+            "",
+            "Accept the client tokens in this directory, one in each file and named after it. Changes take effect"
+                    + " without a restart");
     public static final Setting<String> OBSERVER_TOKEN_FILE = tokenFile(SecretName.OBSERVER_TOKEN);
     public static final Setting<String> LOG_FORMAT = row(
             "--log-format",

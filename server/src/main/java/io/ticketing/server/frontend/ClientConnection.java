@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.server.auth.Credential;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
@@ -43,9 +44,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
      * Creates the handler for a connection that has completed its handshake, and registers the connection so that it
      * receives the lock table's replies.
      */
-    public static ClientConnection open(FrontEndContext frontEnd, ServerWire wire, Channel channel) {
+    public static ClientConnection open(
+            FrontEndContext frontEnd, ServerWire wire, Channel channel, Credential credential) {
         ReplyWriter replies = new ReplyWriter(frontEnd.loop(), channel, wire);
-        ConnectionInfo info = frontEnd.loop().connect(Ports.remoteOf(channel), wire.version(), replies);
+        ConnectionInfo info = frontEnd.loop().connect(Ports.remoteOf(channel), wire.version(), credential, replies);
         replies.belongTo(info);
         return new ClientConnection(frontEnd, wire, channel, replies, info);
     }
@@ -53,6 +55,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** Returns the number that the server assigned to this connection, starting at 1. */
     public long number() {
         return info.number();
+    }
+
+    Credential credential() {
+        return info.credential();
     }
 
     /**
@@ -98,8 +104,19 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
      * waiting to be committed to the Raft log, and {@code lastReply} is sent after those replies.
      */
     public void end(String reason, Consumer<ByteBuf> lastReply) {
-        ended = true;
         recordProtocolError(reason);
+        close(lastReply);
+    }
+
+    /** Closes the connection because its token is no longer accepted. Its waiters are dropped and its grants stay. */
+    void revoke() {
+        if (!ended) {
+            close(_ -> {});
+        }
+    }
+
+    private void close(Consumer<ByteBuf> lastReply) {
+        ended = true;
         frontEnd.loop().flush();
         replies.flush();
         ByteBuf out = channel.alloc().buffer();

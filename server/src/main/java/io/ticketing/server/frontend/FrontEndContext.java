@@ -2,7 +2,7 @@ package io.ticketing.server.frontend;
 
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
-import io.ticketing.protocol.ClientToken;
+import io.ticketing.server.auth.AcceptedTokens;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.FrontEndCounters;
@@ -10,12 +10,15 @@ import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The state that all client ports of a server share. Use it only on the lock table's thread.
  *
+ * @param tokens supplies the client tokens that are in force, without blocking
+ * @param authenticated the open connections that have completed their handshake
  * @param random the source of handshake nonces
  * @param channels all accepted connections that are still open
  * @param log the log for events that unauthenticated peers can cause
@@ -23,7 +26,8 @@ import org.slf4j.LoggerFactory;
 public record FrontEndContext(
         AbstractLockLoop loop,
         LockLimits limits,
-        ClientToken token,
+        Supplier<AcceptedTokens> tokens,
+        ConnectionsByToken authenticated,
         SecureRandom random,
         FrontEndCounters counters,
         ChannelGroup channels,

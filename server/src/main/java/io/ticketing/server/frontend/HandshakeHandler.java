@@ -8,6 +8,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Future;
+import io.ticketing.server.auth.Credential;
 import io.ticketing.server.net.LingeringClose;
 import io.ticketing.server.net.PeerErrorText;
 import io.ticketing.server.net.Ports;
@@ -64,21 +65,24 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         if (refused) {
             return;
         }
-        if (handshake.verify(answer, frontEnd.token().bytes())) {
-            accept(context);
-        } else {
-            refuse(context, "the client token is wrong");
-        }
+        frontEnd.tokens()
+                .get()
+                .identify(token -> handshake.verify(answer, token))
+                .ifPresentOrElse(
+                        credential -> accept(context, credential), () -> refuse(context, "the client token is wrong"));
     }
 
     /**
      * Accepts the client, and replaces the pipeline's handshake handlers with the request handlers. The handshake
      * decoder is removed last, because it may have buffered requests for the new handlers.
      */
-    private void accept(ChannelHandlerContext context) {
+    private void accept(ChannelHandlerContext context, Credential credential) {
         stopLimit();
         var _ = context.write(written(context, handshake::writeAcceptance), context.voidPromise());
-        ClientConnection connection = ClientConnection.open(frontEnd, wire, context.channel());
+        ClientConnection connection = ClientConnection.open(frontEnd, wire, context.channel(), credential);
+        frontEnd.authenticated().add(connection);
+        context.channel().closeFuture().addListener(_ -> frontEnd.authenticated()
+                .remove(connection));
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addLast(wire.requestDecoder(), connection);
         context.flush();

@@ -2,6 +2,7 @@ package io.ticketing.server.loop;
 
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.Credential;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.LockState;
@@ -167,10 +168,15 @@ public abstract class AbstractLockLoop implements Executor {
     /**
      * Registers a connection that has completed its handshake. Its replies go to the sink until {@link #disconnect}.
      */
-    public ConnectionInfo connect(HostPort remote, WireVersion wire, ReplySink sink) {
-        ConnectionInfo connection = connections.open(remote, wire, sink);
+    public ConnectionInfo connect(HostPort remote, WireVersion wire, Credential credential, ReplySink sink) {
+        ConnectionInfo connection = connections.open(remote, wire, credential, sink);
         watchers.onConnectionOpened(connection, nowNanos());
         return connection;
+    }
+
+    /** Registers a simulated connection, which has no client token. */
+    public final ConnectionInfo connect(HostPort remote, WireVersion wire, ReplySink sink) {
+        return connect(remote, wire, Credential.NONE, sink);
     }
 
     /** Drops the waiters of a closed connection and keeps its grants. A second call does nothing. */

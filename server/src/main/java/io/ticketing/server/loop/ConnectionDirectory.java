@@ -3,6 +3,7 @@ package io.ticketing.server.loop;
 import io.netty.util.collection.LongObjectHashMap;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.Credential;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -35,8 +36,8 @@ public final class ConnectionDirectory {
     }
 
     /** Registers a new connection whose replies go to the sink. */
-    public ConnectionInfo open(HostPort remote, WireVersion wire, ReplySink sink) {
-        ConnectionInfo info = new ConnectionInfo(++lastNumber, remote, wire);
+    public ConnectionInfo open(HostPort remote, WireVersion wire, Credential credential, ReplySink sink) {
+        ConnectionInfo info = new ConnectionInfo(++lastNumber, remote, wire, credential);
         open.put(info.number(), new OpenConnection(info, sink));
         return info;
     }

@@ -10,10 +10,13 @@ public final class ConnectionLog implements LockWatcher {
     @Override
     public void onConnectionOpened(ConnectionInfo connection, long nowNanos) {
         LOG.debug(
-                "{}: connection {} opened, wire {}",
+                "{}: connection {} opened, wire {}{}",
                 connection.remote(),
                 connection.number(),
-                connection.wire().label());
+                connection.wire().label(),
+                connection.credential().isNamed()
+                        ? ", token of " + connection.credential().name()
+                        : "");
     }
 
     @Override

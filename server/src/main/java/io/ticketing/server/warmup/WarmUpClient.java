@@ -4,11 +4,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.ImmediateEventExecutor;
-import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.server.auth.AcceptedTokens;
+import io.ticketing.server.auth.Credential;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.frontend.ClientConnection;
+import io.ticketing.server.frontend.ConnectionsByToken;
 import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.loop.AbstractLockLoop;
@@ -31,12 +33,14 @@ final class WarmUpClient {
         FrontEndContext context = new FrontEndContext(
                 loop,
                 LockLimits.DEFAULT,
-                ClientToken.NONE,
+                () -> AcceptedTokens.OPEN,
+                new ConnectionsByToken(loop),
                 new SecureRandom(),
                 new FrontEndCounters(),
                 new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE),
                 new RateLimitedLog(NOPLogger.NOP_LOGGER, System::nanoTime));
-        channel.pipeline().addLast(wire.requestDecoder(), ClientConnection.open(context, wire, channel));
+        channel.pipeline()
+                .addLast(wire.requestDecoder(), ClientConnection.open(context, wire, channel, Credential.NONE));
     }
 
     void acquire() {

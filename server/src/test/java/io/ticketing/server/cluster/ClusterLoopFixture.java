@@ -3,13 +3,15 @@ package io.ticketing.server.cluster;
 import io.netty.channel.Channel;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.ImmediateEventExecutor;
-import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.AcceptedTokens;
+import io.ticketing.server.auth.Credential;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.frontend.ClientConnection;
+import io.ticketing.server.frontend.ConnectionsByToken;
 import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.lock.Command;
@@ -159,12 +161,13 @@ final class ClusterLoopFixture implements ReplySink {
         FrontEndContext context = new FrontEndContext(
                 loop,
                 LockLimits.DEFAULT,
-                ClientToken.NONE,
+                () -> AcceptedTokens.OPEN,
+                new ConnectionsByToken(loop),
                 new SecureRandom(),
                 new FrontEndCounters(),
                 new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE),
                 new RateLimitedLog(LoggerFactory.getLogger(ClusterLoopFixture.class), thread));
-        channel.pipeline().addLast(ClientConnection.open(context, wire, channel));
+        channel.pipeline().addLast(ClientConnection.open(context, wire, channel, Credential.NONE));
     }
 
     void acquire(String key, long waitSeconds, long leaseSeconds) {

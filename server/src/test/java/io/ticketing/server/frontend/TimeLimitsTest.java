@@ -10,10 +10,10 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.netty.util.concurrent.MockTicker;
 import io.netty.util.concurrent.Ticker;
-import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.AcceptedTokens;
 import io.ticketing.server.config.Listener.Options;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.FrontEndCounters;
@@ -61,7 +61,8 @@ class TimeLimitsTest {
     private final FrontEndContext context = new FrontEndContext(
             new InMemoryLockLoop(LockLimits.DEFAULT, 0, thread, thread),
             LockLimits.DEFAULT,
-            ClientToken.NONE,
+            () -> AcceptedTokens.OPEN,
+            new ConnectionsByToken(Runnable::run),
             new SecureRandom(),
             counters,
             channels,

@@ -13,9 +13,9 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import io.ticketing.server.auth.AcceptedTokens;
 import io.ticketing.server.config.Listener.Options;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.FrontEndCounters;
@@ -65,7 +65,8 @@ class TlsGrantsTest {
         FrontEndContext context = new FrontEndContext(
                 loop,
                 LockLimits.DEFAULT,
-                ClientToken.NONE,
+                () -> AcceptedTokens.OPEN,
+                new ConnectionsByToken(loop),
                 new SecureRandom(),
                 new FrontEndCounters(),
                 channels,

@@ -6,6 +6,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.Credential;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.LockTable;
@@ -47,7 +48,7 @@ final class OwnerSeriesTest {
         ConnectionNames names = new ConnectionNames();
         LockTable table = new LockTable(LockLimits.DEFAULT, 0, List.of(), _ -> {});
         names.onStateReplaced(table, 0);
-        names.onConnectionOpened(new ConnectionInfo(7, HostPort.DEFAULT, wire), 0);
+        names.onConnectionOpened(new ConnectionInfo(7, HostPort.DEFAULT, wire, Credential.NONE), 0);
         names.onCommand(new Command.Acquire(new Requester(7, 1), KeySet.of(Key.of("k")), OWNER + 1, 0, 1), 0);
         assertThat(names.series().connectionOf(OWNER)).isEqualTo(found);
     }

@@ -47,6 +47,7 @@ abstract class NewGenerationCommand extends BaseCommand {
                     ServerSettings.SELF,
                     ServerSettings.DATA_DIRECTORY,
                     ServerSettings.CLIENT_TOKEN_FILE,
+                    ServerSettings.CLIENT_TOKENS_DIRECTORY,
                     ServerSettings.OBSERVER_TOKEN_FILE));
         }
     }
