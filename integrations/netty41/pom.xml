@@ -61,7 +61,7 @@
             <phase>generate-test-resources</phase>
             <configuration>
               <outputDirectory>${netty41.folder}</outputDirectory>
-              <!-- These are netty-handler and its dependencies. -->
+              <!-- These are netty-handler, netty-codec-socks and their dependencies. -->
               <artifactItems>
                 <artifactItem>
                   <groupId>io.netty</groupId>
@@ -76,6 +76,11 @@
                 <artifactItem>
                   <groupId>io.netty</groupId>
                   <artifactId>netty-codec</artifactId>
+                  <version>${netty41.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-codec-socks</artifactId>
                   <version>${netty41.version}</version>
                 </artifactItem>
                 <artifactItem>

@@ -2,7 +2,8 @@ package io.ticketing.client;
 
 import io.netty.channel.EventLoopGroup;
 import io.ticketing.net.EventLoops;
-import io.ticketing.net.TcpDialer;
+import io.ticketing.net.Route;
+import io.ticketing.net.RoutedDialer;
 import io.ticketing.problem.Problem;
 import java.time.Duration;
 import java.util.Optional;
@@ -91,8 +92,13 @@ public final class NettyTicketingClient implements TicketingClient {
      * rejected.
      */
     public static NettyTicketingClient open(ClientOptions options) {
+        return open(options, Route.DIRECT);
+    }
+
+    /** Opens a client like {@link #open(ClientOptions)}, which makes all its connections along the route. */
+    public static NettyTicketingClient open(ClientOptions options, Route route) {
         EventLoopGroup group = EventLoops.single("ticketing-client");
-        ClientRuntime runtime = new ClientRuntime(group.next(), new TcpDialer()::dial, System::nanoTime);
+        ClientRuntime runtime = new ClientRuntime(group.next(), new RoutedDialer(route)::dial, System::nanoTime);
         NettyTicketingClient client = open(options, runtime, () -> shutDown(group, runtime));
         client.openStandbyConnections();
         return client;

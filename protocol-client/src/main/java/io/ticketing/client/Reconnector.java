@@ -8,6 +8,7 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.ticketing.net.ConnectFailure;
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.TlsSetup;
@@ -141,6 +142,9 @@ final class Reconnector implements SessionEvents {
     }
 
     private Problem reason(Throwable cause, long elapsedNanos) {
+        if (cause instanceof ProblemException ofRoute) {
+            return ofRoute.problem();
+        }
         if (cause instanceof UnknownHostException) {
             return Problem.of("host.unknown", target.host());
         }

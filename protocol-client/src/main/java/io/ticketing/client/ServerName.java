@@ -1,6 +1,7 @@
 package io.ticketing.client;
 
 import io.netty.channel.Channel;
+import io.ticketing.net.RoutedDialer;
 import io.ticketing.protocol.HostPort;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -12,7 +13,10 @@ final class ServerName {
     private ServerName() {}
 
     static String of(Channel channel) {
-        SocketAddress address = channel.remoteAddress();
+        return RoutedDialer.serverOf(channel).map(HostPort::toString).orElseGet(() -> of(channel.remoteAddress()));
+    }
+
+    private static String of(SocketAddress address) {
         return address instanceof InetSocketAddress server
                 ? new HostPort(server.getHostString(), server.getPort()).toString()
                 : String.valueOf(address);

@@ -2,6 +2,7 @@ package io.ticketing.lock;
 
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.net.Route;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -67,10 +68,15 @@ public final class Locks implements AutoCloseable {
      * {@code close} has returned.
      */
     public static Locks connect(ClientOptions options) {
+        return connect(options, Route.DIRECT);
+    }
+
+    /** Connects like {@link #connect(ClientOptions)}, and makes all connections along the route, such as a proxy. */
+    public static Locks connect(ClientOptions options, Route route) {
         SharedClient client = new SharedClient(
                 NettyTicketingClient.open(
-                        options.withOnConnection(new ConnectionListenerThread(options.onConnection()))),
-                () -> NettyTicketingClient.open(options.withOnConnection(ignored -> {})));
+                        options.withOnConnection(new ConnectionListenerThread(options.onConnection())), route),
+                () -> NettyTicketingClient.open(options.withOnConnection(ignored -> {}), route));
         return new Locks(new LockConnection(client, options.maxInFlight(), new SystemScheduler()));
     }
 

@@ -1,4 +1,7 @@
-/** TCP code that clients and servers share. This package is internal. */
+/**
+ * TCP code that clients and servers share. {@link io.ticketing.net.Route} and {@link io.ticketing.net.Hop} are for
+ * users of the library. The other classes are internal.
+ */
 @NullMarked
 package io.ticketing.net;
 

@@ -8,13 +8,15 @@ import io.netty.util.concurrent.Future;
 import io.ticketing.client.Backoff;
 import io.ticketing.net.ConnectFailure;
 import io.ticketing.net.EventLoops;
-import io.ticketing.net.TcpDialer;
+import io.ticketing.net.Route;
+import io.ticketing.net.RoutedDialer;
 import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.tls.TlsSetup;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -37,7 +39,7 @@ public final class ObserverClient implements ObserverSession {
     private final TlsSetup tls;
     private final EventLoopGroup group;
     private final EventLoop loop;
-    private final TcpDialer dialer = new TcpDialer();
+    private final RoutedDialer dialer;
     private final EventSequence sequence = new EventSequence();
     private final Events events = new Events();
     private ObserverSubscription subscription;
@@ -52,10 +54,12 @@ public final class ObserverClient implements ObserverSession {
 
     private ObserverClient(
             ObserverOptions options,
+            Route route,
             ObserverSubscription subscription,
             Consumer<? super Signal> signals,
             Consumer<? super SnapshotProgress> progress) {
         this.options = options;
+        this.dialer = new RoutedDialer(route);
         this.tls = TlsSetup.of(options.tls());
         this.subscription = subscription;
         this.signals = signals;
@@ -97,7 +101,22 @@ public final class ObserverClient implements ObserverSession {
             ObserverSubscription subscription,
             Consumer<? super Signal> signals,
             Consumer<? super SnapshotProgress> progress) {
-        ObserverClient client = new ObserverClient(options, subscription, signals, progress);
+        return start(options, Route.DIRECT, subscription, signals, progress);
+    }
+
+    /**
+     * Starts to watch a server that is reached along the route.
+     *
+     * @param signals the listener for the server's data and for changes of the connection
+     * @param progress the listener for the progress; both are called on the session's thread and must not block
+     */
+    public static ObserverClient start(
+            ObserverOptions options,
+            Route route,
+            ObserverSubscription subscription,
+            Consumer<? super Signal> signals,
+            Consumer<? super SnapshotProgress> progress) {
+        ObserverClient client = new ObserverClient(options, route, subscription, signals, progress);
         client.loop.execute(client::connect);
         return client;
     }
@@ -145,6 +164,9 @@ public final class ObserverClient implements ObserverSession {
     }
 
     private Problem reason(Throwable cause, long elapsedNanos) {
+        if (cause instanceof ProblemException ofRoute) {
+            return ofRoute.problem();
+        }
         if (cause instanceof UnknownHostException) {
             return Problem.of("host.unknown", options.address().host());
         }

@@ -1,5 +1,6 @@
 package io.ticketing.observer;
 
+import io.ticketing.net.Route;
 import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.Welcome;
@@ -63,9 +64,18 @@ public final class PastDownload {
      */
     public static List<Segment> read(ObserverOptions options, ReadHistory wanted, Path folder)
             throws IOException, InterruptedException {
+        return read(options, Route.DIRECT, wanted, folder);
+    }
+
+    /**
+     * Downloads the history like {@link #read(ObserverOptions, ReadHistory, Path)}, from a server that is reached along
+     * the route.
+     */
+    public static List<Segment> read(ObserverOptions options, Route route, ReadHistory wanted, Path folder)
+            throws IOException, InterruptedException {
         PastDownload download = new PastDownload(options, wanted, folder);
-        try (ObserverClient client =
-                ObserverClient.start(options, ObserverSubscription.figuresOnly(0), download::onSignal)) {
+        try (ObserverClient client = ObserverClient.start(
+                options, route, ObserverSubscription.figuresOnly(0), download::onSignal, progress -> {})) {
             if (!download.await(download.welcome).getKeepsHistory()) {
                 return List.of();
             }

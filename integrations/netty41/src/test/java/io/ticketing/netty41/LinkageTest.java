@@ -40,7 +40,7 @@ class LinkageTest {
                         .matcher(pom)
                         .results()
                         .map(match -> match.group(1)))
-                .containsExactly("netty-handler", "netty-codec");
+                .containsExactly("netty-handler", "netty-codec", "netty-codec-socks");
     }
 
     @Test

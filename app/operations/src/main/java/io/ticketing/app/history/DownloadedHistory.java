@@ -5,6 +5,7 @@ import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.PastDownload;
 import io.ticketing.observer.proto.ReadHistory;
@@ -88,13 +89,18 @@ final class DownloadedHistory implements AutoCloseable {
     private void download(Target target, List<NodeState> all, ReadHistory wanted)
             throws IOException, InterruptedException {
         Map<HostPort, List<PastDownload.Segment>> segments = new LinkedHashMap<>();
-        for (NodeState node : all) {
-            segments.put(
-                    node.id(),
-                    node.offersHistory()
-                            ? PastDownload.read(
-                                    target.observerOptions(node.id(), "ticketing console, history"), wanted, folder)
-                            : List.of());
+        try (SharedTunnel tunnel = SharedTunnel.join(target.tunnel())) {
+            for (NodeState node : all) {
+                segments.put(
+                        node.id(),
+                        node.offersHistory()
+                                ? PastDownload.read(
+                                        target.observerOptions(node.id(), "ticketing console, history"),
+                                        tunnel.observerRoute(),
+                                        wanted,
+                                        folder)
+                                : List.of());
+            }
         }
         segments.values().stream()
                 .flatMap(List::stream)

@@ -1,10 +1,19 @@
 package io.ticketing.app.intent;
 
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.SharedTunnel;
+import io.ticketing.app.tunnel.TunnelPrompts;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
+import io.ticketing.client.WireTap;
 import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
@@ -13,20 +22,30 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Opens real connections over TCP.
+ * Opens real connections over TCP, through the tunnel of their target. A tunnel stays open as long as any connection
+ * uses it.
  *
  * @param identity the cluster fingerprint that clients are configured with, if any
+ * @param prompts asks the questions of the tunnels
  */
-public record TcpNetwork(Optional<IdentityFingerprint> identity) implements Network {
+public record TcpNetwork(Optional<IdentityFingerprint> identity, TunnelPrompts prompts) implements Network {
+    /** Creates a network whose tunnels cannot ask questions. */
+    public TcpNetwork(Optional<IdentityFingerprint> identity) {
+        this(identity, TunnelPrompts.NONE);
+    }
+
     @Override
     public TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection) {
-        return NettyTicketingClient.open(target.clientOptions()
+        ClientOptions options = target.clientOptions()
                 .withAddresses(addresses)
                 .withIdentity(identity)
-                .withOnConnection(connection));
+                .withOnConnection(connection);
+        SharedTunnel tunnel = SharedTunnel.open(target.tunnel(), prompts);
+        return new TunnelledClient(NettyTicketingClient.open(options, tunnel.clientRoute()), tunnel);
     }
 
     @Override
@@ -36,6 +55,47 @@ public record TcpNetwork(Optional<IdentityFingerprint> identity) implements Netw
             ObserverSubscription subscription,
             Consumer<Signal> signals,
             Consumer<SnapshotProgress> progress) {
-        return ObserverClient.start(target.observerOptions(node, "ticketing console"), subscription, signals, progress);
+        ObserverOptions options = target.observerOptions(node, "ticketing console");
+        SharedTunnel tunnel = SharedTunnel.open(target.tunnel(), prompts);
+        return new TunnelledSession(
+                ObserverClient.start(options, tunnel.observerRoute(), subscription, signals, progress), tunnel);
+    }
+
+    private record TunnelledClient(TicketingClient client, SharedTunnel tunnel) implements TicketingClient {
+        @Override
+        public CompletableFuture<AcquireOutcome> acquire(AcquireRequest request, WireTap tap) {
+            return client.acquire(request, tap);
+        }
+
+        @Override
+        public CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap) {
+            return client.release(request, tap);
+        }
+
+        @Override
+        public ConnectionState connection() {
+            return client.connection();
+        }
+
+        @Override
+        public void close() {
+            try (tunnel) {
+                client.close();
+            }
+        }
+    }
+
+    private record TunnelledSession(ObserverSession session, SharedTunnel tunnel) implements ObserverSession {
+        @Override
+        public void subscribe(ObserverSubscription subscription) {
+            session.subscribe(subscription);
+        }
+
+        @Override
+        public void close() {
+            try (tunnel) {
+                session.close();
+            }
+        }
     }
 }

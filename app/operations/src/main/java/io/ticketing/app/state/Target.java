@@ -1,5 +1,6 @@
 package io.ticketing.app.state;
 
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.protocol.HostPort;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param tls whether to use TLS, and which certificates to trust
  * @param wire the protocol version to use, or empty to detect it
  * @param safeguards the restrictions that protect the server from mistakes
+ * @param tunnel how the server is reached; the endpoints are the addresses as the far end of the tunnel sees them
  */
 public record Target(
         String name,
@@ -27,7 +29,8 @@ public record Target(
         Tokens tokens,
         ClientTls tls,
         Optional<WireVersion> wire,
-        Safeguards safeguards) {
+        Safeguards safeguards,
+        Tunnel tunnel) {
     /**
      * Validates the endpoints.
      *
@@ -38,6 +41,17 @@ public record Target(
         if (endpoints.isEmpty()) {
             throw new IllegalArgumentException("A target needs an endpoint.");
         }
+    }
+
+    /** Creates a target that is reached directly. */
+    public Target(
+            String name,
+            List<Endpoint> endpoints,
+            Tokens tokens,
+            ClientTls tls,
+            Optional<WireVersion> wire,
+            Safeguards safeguards) {
+        this(name, endpoints, tokens, tls, wire, safeguards, Tunnel.NONE);
     }
 
     /** Creates settings that are neither read-only nor marked as production, and that detect the protocol version. */
@@ -61,25 +75,29 @@ public record Target(
     }
 
     public Target with(Tokens others) {
-        return new Target(name, endpoints, others, tls, wire, safeguards);
+        return new Target(name, endpoints, others, tls, wire, safeguards, tunnel);
     }
 
     public Target with(ClientTls choice) {
-        return new Target(name, endpoints, tokens, choice, wire, safeguards);
+        return new Target(name, endpoints, tokens, choice, wire, safeguards, tunnel);
     }
 
     /** Returns a copy that uses only this protocol version, or detects the version if the argument is empty. */
     public Target with(Optional<WireVersion> only) {
-        return new Target(name, endpoints, tokens, tls, only, safeguards);
+        return new Target(name, endpoints, tokens, tls, only, safeguards, tunnel);
     }
 
     public Target with(Safeguards other) {
-        return new Target(name, endpoints, tokens, tls, wire, other);
+        return new Target(name, endpoints, tokens, tls, wire, other, tunnel);
+    }
+
+    public Target with(Tunnel other) {
+        return new Target(name, endpoints, tokens, tls, wire, safeguards, other);
     }
 
     /** Returns a copy with another name. */
     public Target named(String other) {
-        return new Target(other, endpoints, tokens, tls, wire, safeguards);
+        return new Target(other, endpoints, tokens, tls, wire, safeguards, tunnel);
     }
 
     /**
@@ -93,7 +111,7 @@ public record Target(
                         .findFirst()
                         .orElse(endpoint))
                 .toList();
-        return new Target(name, looked, tokens, tls, wire, safeguards);
+        return new Target(name, looked, tokens, tls, wire, safeguards, tunnel);
     }
 
     /** Returns the options for a client of this target. */
