@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /**
  * Finds a program's orphaned processes on Linux by making this process a subreaper, so that it becomes the parent of
  * every orphaned descendant and none is missed. Unlike a new process group, this keeps the program in the terminal's
- * foreground. This process must not start other programs in the meantime.
+ * foreground. This process must not start other programs in the meantime, except as a {@link GuardedProcess}.
  */
 final class SubreaperOrphanFinder implements OrphanFinder {
     private static final int PR_SET_CHILD_SUBREAPER = 36;
@@ -57,6 +57,7 @@ final class SubreaperOrphanFinder implements OrphanFinder {
         List<ProcessHandle> adopted = ProcessHandle.current()
                 .children()
                 .filter(child -> !child.equals(program) && !earlier.contains(child))
+                .filter(child -> !GuardedProcess.ownsSession(getsid.number((int) child.pid())))
                 .toList();
         adopted.forEach(this::reapIfEnded);
         return adopted;

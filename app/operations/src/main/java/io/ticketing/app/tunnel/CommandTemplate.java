@@ -49,13 +49,8 @@ final class CommandTemplate {
         return split(template).getFirst();
     }
 
-    /**
-     * Returns the program and its arguments for one address.
-     *
-     * @throws InvalidValue if the host is not safe to pass to a program
-     */
+    /** Returns the program and its arguments for one address, whose host has passed {@link SafeHost#check}. */
     static List<String> fill(String template, HostPort address, int localPort) {
-        SafeHost.check(address.host());
         return split(template).stream()
                 .map(word -> PLACEHOLDER.matcher(word).replaceAll(found -> value(found.group(), address, localPort)))
                 .toList();

@@ -1,0 +1,86 @@
+package io.ticketing.app.tunnel;
+
+import io.ticketing.app.tunnel.Askpass.Question;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+
+/**
+ * Answers the questions of all logins of one tunnel, and asks the user as seldom as possible. Passphrases and passwords
+ * stay in memory while the tunnel is open, for the logins to nodes and for restarts. One-time codes are never reused.
+ * This class is thread-safe.
+ */
+final class Answers {
+    private static final Pattern REUSABLE = Pattern.compile(
+            "Enter passphrase for key '.*':|[^\\s(]\\S*'s password:|\\(\\S+\\) Password:|The authenticity of host (?s:.*)");
+
+    private final TunnelPrompts prompts;
+    private final BooleanSupplier marksServerPrompts;
+    private final ReentrantLock oneAtATime = new ReentrantLock(true);
+    private final Map<String, String> remembered = new HashMap<>();
+    private final Set<String> declined = new HashSet<>();
+
+    /**
+     * Creates an instance that remembers nothing yet.
+     *
+     * @param marksServerPrompts whether {@code ssh} puts the host's name before a prompt that a server has sent. If it
+     *     does not, a server could ask for a remembered passphrase, so no answer is reused
+     */
+    Answers(TunnelPrompts prompts, BooleanSupplier marksServerPrompts) {
+        this.prompts = prompts;
+        this.marksServerPrompts = marksServerPrompts;
+    }
+
+    /** Starts the questions of one attempt to log in. */
+    Dialogue newDialogue() {
+        return new Dialogue();
+    }
+
+    private Optional<String> ask(Question question) {
+        if (question.isYesOrNo()) {
+            return prompts.confirm(question.text()) ? Optional.of("yes") : Optional.empty();
+        }
+        return prompts.secret(question.text());
+    }
+
+    /** The questions of one attempt to log in. Only the thread of that attempt uses it. */
+    final class Dialogue {
+        private record Asked(String asker, String text) {}
+
+        private final Map<Asked, String> given = new HashMap<>();
+
+        private Dialogue() {}
+
+        /** Returns the answer, or empty if the user declines or has declined the same question before. */
+        Optional<String> answer(Question question) throws InterruptedException {
+            oneAtATime.lockInterruptibly();
+            try {
+                String text = question.text();
+                Asked asked = new Asked(question.asker(), text);
+                // A process repeats a question only if the answer was wrong.
+                remembered.remove(text, given.get(asked));
+                if (declined.contains(text)) {
+                    return Optional.empty();
+                }
+                Optional<String> answer =
+                        Optional.ofNullable(remembered.get(text)).or(() -> ask(question));
+                answer.ifPresentOrElse(value -> keep(asked, value), () -> declined.add(text));
+                return answer;
+            } finally {
+                oneAtATime.unlock();
+            }
+        }
+
+        private void keep(Asked asked, String answer) {
+            given.put(asked, answer);
+            if (REUSABLE.matcher(asked.text()).matches() && marksServerPrompts.getAsBoolean()) {
+                remembered.put(asked.text(), answer);
+            }
+        }
+    }
+}
