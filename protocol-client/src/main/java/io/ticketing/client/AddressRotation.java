@@ -1,11 +1,14 @@
 package io.ticketing.client;
 
 import io.ticketing.protocol.HostPort;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Chooses the next address to connect to: the leader if it is known, and otherwise each address in turn. */
 final class AddressRotation {
     private final List<HostPort> addresses;
+    private final Map<HostPort, Integer> ipOffsets = new HashMap<>();
     private int next;
 
     AddressRotation(List<HostPort> addresses) {
@@ -27,14 +30,20 @@ final class AddressRotation {
         }
     }
 
-    /** Selects the address that a server named. Returns false if that address is not in the list. */
-    boolean prefer(String leader) {
-        for (int i = 0; i < addresses.size(); i++) {
-            if (addresses.get(i).isWrittenAs(leader)) {
-                next = i;
-                return true;
-            }
+    /** Selects the address if it is in the list. */
+    void prefer(HostPort address) {
+        if (addresses.contains(address)) {
+            next = addresses.indexOf(address);
         }
-        return false;
+    }
+
+    /** Returns the number that selects which IP address of the host is tried first. */
+    int ipOffset(HostPort address) {
+        return ipOffsets.getOrDefault(address, 0);
+    }
+
+    /** Makes the next connection to the host start with the host's next IP address. */
+    void skipIp(HostPort address) {
+        ipOffsets.merge(address, 1, Integer::sum);
     }
 }

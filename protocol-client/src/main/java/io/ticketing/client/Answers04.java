@@ -86,7 +86,7 @@ final class Answers04 {
 
     /**
      * Returns the action that completes the request with this answer. The answer must be valid for the request
-     * ({@link #isValidFor}), and must not be a refusal that is retried ({@link #retryableRefusal}).
+     * ({@link #isValidFor}), and must not be a redirect or a refusal that is retried ({@link #retryableRefusal}).
      */
     static Runnable completion(PendingRequest pending, Answer answer) {
         return switch (answer.type()) {
@@ -96,11 +96,8 @@ final class Answers04 {
             case RELEASED, SET_RELEASED -> ((PendingRelease) pending)::released;
             case NOT_CURRENT -> ((PendingRelease) pending)::notCurrent;
             case INDETERMINATE -> () -> pending.completeUnknown(Problem.of("lost.leadership"));
-            case MOVED ->
-                () -> pending.decline(new Refusal(
-                        Refusal.Reason.NO_LEADER, Problem.of("leader.place", ((Moved) answer).leaderSlot())));
             case ERROR -> completion(pending, ((ErrorReply) answer).code());
-            case LEADER_CHANGED -> throw new IllegalArgumentException(answer + " is not an answer to a request.");
+            case MOVED, LEADER_CHANGED -> throw new IllegalArgumentException(answer + " does not complete a request.");
         };
     }
 

@@ -43,6 +43,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private @Nullable ScheduledFuture<?> timer;
     private String greeting = "";
     private String peer = "The server";
+    private Optional<NodeName> node = Optional.empty();
     private @Nullable SessionEnd end;
 
     /**
@@ -148,6 +149,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
             endWith(context, rejected(Refusal.Reason.AUTH_FAILED, Problem.of("token.weak", peer)));
         } else {
             isAnswered = true;
+            node = hello.isCluster() ? Optional.of(new NodeName.Slot(hello.slot())) : Optional.empty();
             send(context, Handshake.answer(token, fingerprint(), hello));
         }
     }
@@ -180,7 +182,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
                     context,
                     HandshakeDecoder.class,
                     new io.ticketing.wire.v04.ReplyDecoder(),
-                    new Session04(context.channel(), options, events));
+                    new Session04(context.channel(), options, node, events));
         } else {
             endWith(
                     context,

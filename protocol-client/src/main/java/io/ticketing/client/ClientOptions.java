@@ -78,16 +78,9 @@ public record ClientOptions(
     }
 
     /**
-     * Returns whether the text spells one of the configured addresses, ignoring case. Host names are not resolved. See
-     * {@code docs/wire.md}.
-     */
-    boolean hasAddress(String address) {
-        return addresses.stream().anyMatch(known -> known.isWrittenAs(address));
-    }
-
-    /**
-     * Returns a copy with these addresses. For a cluster, list all nodes. With wire protocol 0.4, list them in the same
-     * order as the cluster's configuration, because a server identifies the leader by its index.
+     * Returns a copy with these addresses. For a cluster, the addresses must lead to all nodes. Their order and their
+     * spelling do not matter, and one address is enough if all nodes are behind it. The client connects to no other
+     * address.
      */
     public ClientOptions withAddresses(List<HostPort> nodes) {
         return changed(draft -> draft.addresses = nodes);

@@ -1,11 +1,13 @@
 package io.ticketing.client;
 
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
 import io.ticketing.tls.TlsSetup;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +41,9 @@ final class Dispatcher implements SessionEvents {
         this.runtime = runtime;
         this.options = options;
         TlsSetup tls = TlsSetup.of(options.tls());
-        this.reconnector = new Reconnector(runtime, options, tls, options.addresses(), this);
-        this.standbys = new StandbyConnections(runtime, options, tls, reconnector::follow);
+        NodeDirectory directory = new NodeDirectory(options.addresses());
+        this.reconnector = new Reconnector(runtime, options, tls, options.addresses(), directory, this);
+        this.standbys = new StandbyConnections(runtime, options, tls, directory, reconnector::follow);
     }
 
     void connect() {
@@ -85,11 +88,21 @@ final class Dispatcher implements SessionEvents {
     }
 
     private void giveUpOn(PendingRequest pending) {
-        if (parked.remove(pending)) {
-            // If a node has rejected the client, report that and not the missing connection. That node may be the
-            // leader or the only node that is up.
-            pending.decline(reconnector.nodeRejection().orElseGet(this::noConnection));
+        if (!parked.remove(pending)) {
+            return;
         }
+        // If a node has rejected the client, report that and not the missing connection. That node may be the leader or
+        // the only node that is up.
+        reconnector
+                .missingLeader()
+                .ifPresentOrElse(
+                        leader -> declineAsMoved(pending, leader, leader.address()),
+                        () -> pending.decline(reconnector.nodeRejection().orElseGet(this::noConnection)));
+    }
+
+    private static void declineAsMoved(PendingRequest pending, NodeName leader, Optional<HostPort> address) {
+        address.ifPresentOrElse(
+                pending::decline, () -> pending.decline(new Refusal(Refusal.Reason.NO_LEADER, leader.notFound())));
     }
 
     private Refusal noConnection() {
@@ -161,9 +174,7 @@ final class Dispatcher implements SessionEvents {
 
     @Override
     public void ready(Session session, WireVersion wire) {
-        List<PendingRequest> waiting = List.copyOf(parked);
-        parked.clear();
-        waiting.forEach(pending -> send(session, pending));
+        takeParked().forEach(pending -> send(session, pending));
     }
 
     /** Retries the request until its deadline, which is safe because the node did not execute it. */
@@ -189,8 +200,8 @@ final class Dispatcher implements SessionEvents {
     }
 
     @Override
-    public void leaderChanged(String address) {
-        // There is nothing to do here: the Reconnector has already chosen this address for its next connection.
+    public void leaderChanged(NodeName leader) {
+        // There is nothing to do here: the Reconnector has already chosen the address for its next connection.
     }
 
     @Override
@@ -202,6 +213,8 @@ final class Dispatcher implements SessionEvents {
             declineParked(end.refusal());
         }
         unanswered.forEach(pending -> unanswered(pending, end));
+        reconnector.endFailedSearch().ifPresent(leader -> takeParked()
+                .forEach(pending -> declineAsMoved(pending, leader, leader.address())));
     }
 
     /**
@@ -209,9 +222,11 @@ final class Dispatcher implements SessionEvents {
      * configured node is reported as a missing leader, because the client's list of addresses is correct.
      */
     private Refusal refusalAfter(SessionEnd end) {
-        return end instanceof SessionEnd.Redirected redirected && options.hasAddress(redirected.leader())
-                ? new Refusal(Refusal.Reason.NO_LEADER, Problem.of("leader.late", redirected.leader()))
-                : end.refusal();
+        Optional<HostPort> leader = end instanceof SessionEnd.Redirected redirected
+                ? reconnector.otherAddressOf(redirected.leader())
+                : Optional.empty();
+        return leader.map(address -> new Refusal(Refusal.Reason.NO_LEADER, Problem.of("leader.late", address)))
+                .orElseGet(end::refusal);
     }
 
     private void unanswered(PendingRequest pending, SessionEnd end) {
@@ -229,10 +244,11 @@ final class Dispatcher implements SessionEvents {
     }
 
     private void redirect(PendingRequest pending, SessionEnd.Redirected redirected) {
-        if (options.retry() && !reconnector.isClosed() && options.hasAddress(redirected.leader())) {
+        NodeName leader = redirected.leader();
+        if (options.retry() && !reconnector.isClosed() && leader.isValid()) {
             park(pending);
         } else {
-            redirected.address().ifPresentOrElse(pending::decline, () -> pending.decline(redirected.refusal()));
+            declineAsMoved(pending, leader, leader.address().or(() -> reconnector.otherAddressOf(leader)));
         }
     }
 
@@ -245,9 +261,13 @@ final class Dispatcher implements SessionEvents {
     }
 
     private void declineParked(Refusal refusal) {
+        takeParked().forEach(pending -> pending.decline(refusal));
+    }
+
+    private List<PendingRequest> takeParked() {
         List<PendingRequest> all = List.copyOf(parked);
         parked.clear();
-        all.forEach(pending -> pending.decline(refusal));
+        return all;
     }
 
     static Refusal closed() {

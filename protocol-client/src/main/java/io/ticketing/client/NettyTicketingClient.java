@@ -42,9 +42,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>any</td><td>Wire 0.3: the reply is E with not_active or no_leader.</td><td>It is handled like a lost
  *     connection, but is not in doubt if the node has answered nothing on this connection. If it is not retried, it is
  *     refused* with that reason.</td></tr>
- * <tr><td>any</td><td>Wire 0.3: the reply is M to a configured address, and retries are on.</td><td>It is resent to
- *     that address. It is not in doubt if the node has answered nothing on this connection.</td></tr>
- * <tr><td>any</td><td>Wire 0.3: the reply is M in any other case.</td><td>It ends as moved*.</td></tr>
+ * <tr><td>any</td><td>Wire 0.3: the reply is M, and retries are on.</td><td>It is resent to the configured address at
+ *     which the leader is expected, or else to each configured address in turn. It is not in doubt if the node has
+ *     answered nothing on this connection.</td></tr>
+ * <tr><td>any</td><td>The reply is M, and retries are off. Or all addresses have answered M with the same leader, for
+ *     5 s or until the request's time is over.</td><td>It ends as moved*. On wire 0.4 it is refused* instead if the
+ *     client knows no address of the leader.</td></tr>
  * <tr><td>any</td><td>The reply is E with auth_failed, the certificate is rejected, or the peer is not a Ticketing
  *     server.</td><td>It was not executed. If retries are on, it is sent to the next node. Once a majority of the
  *     addresses fail in this way, it is refused*, and so are all later requests.</td></tr>
@@ -56,16 +59,16 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>acquire</td><td>The server sends nothing for 50 s, although it was sent a request that tests whether it
  *     is alive.</td><td>The connection counts as lost.</td></tr>
  * <tr><td>any</td><td>Wire 0.4: the reply is I.</td><td>The outcome is unknown.</td></tr>
- * <tr><td>any</td><td>Wire 0.4: the reply is M to a configured address.</td><td>It was not executed, and is resent to
- *     that address. The old connection closes when its other requests are answered, or after 200 ms.</td></tr>
+ * <tr><td>any</td><td>Wire 0.4: the reply is M, and retries are on.</td><td>It was not executed, and is resent as on
+ *     wire 0.3. The old connection closes when its other requests are answered, or after 200 ms.</td></tr>
  * <tr><td>any</td><td>Wire 0.4: the reply is E with not_active or no_leader, or M without a leader. Time is left, and
  *     retries are on.</td><td>It was not executed, and is resent after 50 ms. After a second without any other answer,
  *     it is sent to the next node.</td></tr>
- * <tr><td>any</td><td>Wire 0.4: the reply is E in any other case, or M to a node that is not configured.</td><td>It is
+ * <tr><td>any</td><td>Wire 0.4: the reply is E in any other case.</td><td>It is
  *     refused* with that reason, and is not resent. A release with the token of another set ends as
  *     {@link ReleaseOutcome.OtherKeySet}.</td></tr>
- * <tr><td>any</td><td>Another node announces that a configured address is the new leader.</td><td>The client switches
- *     to that address. The request is in doubt if the old node does not answer it within 200 ms.</td></tr>
+ * <tr><td>any</td><td>Another node announces a new leader.</td><td>The client switches
+ *     to that leader. The request is in doubt if the old node does not answer it within 200 ms.</td></tr>
  * <tr><td>any</td><td>The client is closed before the request was sent.</td><td>It is refused* as closed.</td></tr>
  * <tr><td>any</td><td>The client is closed after the request was sent.</td><td>The outcome is unknown.</td></tr>
  * </table>

@@ -58,7 +58,7 @@ abstract sealed class PendingRequest permits PendingAcquire, PendingRelease {
     }
 
     /**
-     * Completes a request that was redirected to a leader whose address the client was not configured with. The outcome
+     * Completes a request that was redirected to a leader that the client does not follow or cannot find. The outcome
      * is "moved", or "unknown" if the reply to an earlier attempt was lost.
      */
     void decline(HostPort leader) {

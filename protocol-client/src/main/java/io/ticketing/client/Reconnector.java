@@ -25,21 +25,27 @@ import org.slf4j.LoggerFactory;
 final class Reconnector implements SessionEvents {
     private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
     private static final Problem CIRCLE = Problem.of("leader.circle");
+    private static final int MIN_CLUSTER_NODES = 3;
 
     private final ClientRuntime runtime;
     private final ClientOptions options;
     private final TlsSetup tls;
     private final AddressRotation rotation;
+    private final NodeDirectory directory;
+    private final LeaderSearch search;
     private final RejectionTracker tracker;
     private final SessionEvents listener;
     private Backoff backoff = Backoff.NONE;
     private HostPort target;
     private int attempt;
-    private int earlierFailedRounds;
     private int redirectsInARow;
     private long readyNanos;
     private long reads;
     private volatile ConnectionState state;
+    /** The leader that a node named most recently on one of this object's connections. */
+    private @Nullable NodeName namedLeader;
+
+    private @Nullable Future<?> announcementCheck;
     private @Nullable Session session;
     private @Nullable Future<?> dialling;
     private @Nullable Channel channel;
@@ -55,11 +61,14 @@ final class Reconnector implements SessionEvents {
             ClientOptions options,
             TlsSetup tls,
             List<HostPort> addresses,
+            NodeDirectory directory,
             SessionEvents listener) {
         this.runtime = runtime;
         this.options = options;
         this.tls = tls;
         this.rotation = new AddressRotation(addresses);
+        this.directory = directory;
+        this.search = new LeaderSearch(addresses);
         this.tracker = new RejectionTracker(options.addresses());
         this.listener = listener;
         this.target = rotation.current();
@@ -87,6 +96,26 @@ final class Reconnector implements SessionEvents {
         return tracker.any();
     }
 
+    /** Returns the leader if all addresses have redirected to it since the last working connection. */
+    Optional<NodeName> missingLeader() {
+        return search.missingLeader();
+    }
+
+    /** Returns the missing leader if the search for it has failed. The next redirect then starts a new search. */
+    Optional<NodeName> endFailedSearch() {
+        if (!search.hasFailed(runtime.now())) {
+            return Optional.empty();
+        }
+        Optional<NodeName> leader = search.missingLeader();
+        search.reset();
+        return leader;
+    }
+
+    /** Returns the likely address of the node, unless that is the address of the latest connection. */
+    Optional<HostPort> otherAddressOf(NodeName node) {
+        return directory.addressOf(node).filter(address -> !address.equals(target));
+    }
+
     void connect() {
         if (isClosed()) {
             return;
@@ -102,35 +131,56 @@ final class Reconnector implements SessionEvents {
     }
 
     private void dial() {
-        Duration timeout = ConnectTimeout.of(attempt, rotation.size(), options.handshakeTimeout());
+        Duration timeout = ConnectTimeout.of(attempt, nodeCount(), options.handshakeTimeout());
         long startNanos = runtime.now();
-        Future<?> dialled =
-                runtime.dialer().dial(runtime.loop(), target, failedRounds(), timeout, new Initializer(timeout));
+        Future<?> dialled = runtime.dialer()
+                .dial(runtime.loop(), target, rotation.ipOffset(target), timeout, new Initializer(timeout));
         dialling = dialled;
         var unused = dialled.addListener(result -> dialled(result, startNanos));
     }
 
-    /**
-     * Returns how many times all nodes have been tried without success. The count selects which IP address of a host is
-     * tried first. A working connection does not reset the count, so the address that worked stays first.
-     */
-    private int failedRounds() {
-        return earlierFailedRounds + (attempt - 1) / rotation.size();
+    /** Returns how many nodes there are to try. A single address that has led to a cluster may lead to all its nodes. */
+    private int nodeCount() {
+        return rotation.size() == 1 && namedLeader != null ? MIN_CLUSTER_NODES : rotation.size();
     }
 
     /**
-     * Switches to a new leader if it is among the configured addresses. The current connection closes when its
+     * Switches to a new leader that was announced on another connection. The current connection closes when its
      * outstanding replies have arrived, or after a short delay. If the client is waiting to reconnect, it connects at
      * once, because the delay was caused by nodes that were not the leader.
      */
-    void follow(String leader) {
-        if (!rotation.prefer(leader)) {
-            return;
+    void follow(NodeName leader) {
+        cancel(announcementCheck);
+        Optional<HostPort> address = directory.addressOf(leader);
+        address.ifPresent(rotation::prefer);
+        Session current = session;
+        if (current == null) {
+            if (nextTry != null && nextTry.cancel(false)) {
+                connect();
+            }
+        } else if (current.node().isEmpty() && address.isEmpty()) {
+            leaveUnlessAnnounced(current, leader);
+        } else if (!current.node().map(leader::equals).orElseGet(() -> address.equals(Optional.of(target)))) {
+            current.leaveFor(leader);
         }
-        if (session != null && !target.isWrittenAs(leader)) {
-            session.leaveFor(leader);
-        } else if (nextTry != null && nextTry.cancel(false)) {
-            connect();
+    }
+
+    /**
+     * Handles a new leader that may be the node at the other end of the session. If that node is alive, it announces
+     * the leader too, and then serves or redirects the requests. If it does not, it is paused or cut off.
+     */
+    private void leaveUnlessAnnounced(Session current, NodeName leader) {
+        Runnable check = () -> {
+            if (current.equals(session) && !leader.equals(namedLeader)) {
+                current.leaveFor(leader);
+            }
+        };
+        announcementCheck = runtime.loop().schedule(check, NodeSwitch.LAST_ANSWERS_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private static void cancel(@Nullable Future<?> timer) {
+        if (timer != null) {
+            timer.cancel(false);
         }
     }
 
@@ -158,6 +208,7 @@ final class Reconnector implements SessionEvents {
     public void ready(Session ready, WireVersion wire) {
         session = ready;
         readyNanos = runtime.now();
+        ready.node().ifPresent(node -> directory.record(target, node));
         changeState(new ConnectionState.Connected(target, wire, readyNanos));
         listener.ready(ready, wire);
     }
@@ -169,14 +220,23 @@ final class Reconnector implements SessionEvents {
 
     @Override
     public void moved(PendingRequest pending, SessionEnd.Redirected redirected) {
-        rotation.prefer(redirected.leader());
         listener.moved(pending, redirected);
     }
 
     @Override
-    public void leaderChanged(String address) {
-        rotation.prefer(address);
-        listener.leaderChanged(address);
+    public void leaderChanged(NodeName leader) {
+        namedLeader = leader;
+        directory.addressOf(leader).ifPresent(rotation::prefer);
+        listener.leaderChanged(leader);
+    }
+
+    /** Ends the search. On wire protocol 0.3, this is the only way to learn which node is at an address. */
+    @Override
+    public void firstServed() {
+        search.reset();
+        if (namedLeader != null && session != null && session.node().isEmpty()) {
+            directory.record(target, namedLeader);
+        }
     }
 
     @Override
@@ -196,57 +256,85 @@ final class Reconnector implements SessionEvents {
                 switch (end.type()) {
                     case REJECTED -> () -> changeState(new ConnectionState.Rejected(target, end.refusal()));
                     case REDIRECTED -> () -> planRedirect((SessionEnd.Redirected) end);
-                    case LOST, DECLINED, PASSED_OVER -> () -> waitAndConnect(end.problem());
+                    case LOST, DECLINED, PASSED_OVER -> () -> planAfterFailure(end);
                 };
         next.run();
     }
 
+    private void planAfterFailure(SessionEnd end) {
+        search.failed(target);
+        // An IP address that has worked stays the first to be tried.
+        if (end.type() != SessionEnd.Type.LOST || !wasSessionStable()) {
+            rotation.skipIp(target);
+        }
+        waitAndConnect(end.problem());
+    }
+
     private void planRedirect(SessionEnd.Redirected redirected) {
-        if (!options.hasAddress(redirected.leader())) {
-            waitAndConnect(redirected.problem());
-        } else if (follows(redirected.leader())) {
+        NodeName leader = redirected.leader();
+        if (!leader.isValid()) {
+            planAfterFailure(redirected);
+            return;
+        }
+        namedLeader = leader;
+        search.redirected(target, leader, runtime.now());
+        Optional<HostPort> likely = otherAddressOf(leader);
+        HostPort next = search.next(target, likely);
+        rotation.prefer(next);
+        if (!likely.equals(Optional.of(next))) {
+            searchOn(redirected.problem());
+        } else if (++redirectsInARow <= options.addresses().size()) {
             runtime.loop().execute(this::connect);
         } else {
             waitAndConnect(tracker.any().map(Refusal::problem).orElse(CIRCLE));
         }
     }
 
+    /** Tries the next address of the search. The search has its own pauses, which are shorter than the backoff. */
+    private void searchOn(Problem why) {
+        rotation.skipIp(target);
+        backoff = Backoff.NONE;
+        Duration pause = search.pause();
+        if (pause.isZero()) {
+            runtime.loop().execute(this::connect);
+        } else {
+            connectAfter(pause, why);
+        }
+    }
+
     /** Resets the failure counts if the connection that just ended lasted a second or more. */
     private void resetIfSessionWasStable() {
-        if (session != null && Backoff.isLong(sessionLength())) {
-            earlierFailedRounds = failedRounds();
+        if (wasSessionStable()) {
             attempt = 0;
             redirectsInARow = 0;
+            search.reset();
             tracker.reset();
         }
+    }
+
+    private boolean wasSessionStable() {
+        return session != null && Backoff.isLong(sessionLength());
     }
 
     private Duration sessionLength() {
         return Duration.ofNanos(runtime.now() - readyNanos);
     }
 
-    /**
-     * Returns whether to follow the redirect at once. If the nodes redirect to each other in a circle, this returns
-     * false after as many redirects as there are nodes.
-     */
-    private boolean follows(String leader) {
-        return rotation.prefer(leader)
-                && ++redirectsInARow <= options.addresses().size();
-    }
-
     private void waitAndConnect(Problem why) {
         backoff = session == null ? backoff.afterFailure() : backoff.afterSession(sessionLength());
         rotation.skip(target);
-        Duration delay = backoff.delay();
+        connectAfter(backoff.delay(), why);
+    }
+
+    private void connectAfter(Duration delay, Problem why) {
         changeState(new ConnectionState.Waiting(target, why, runtime.now() + delay.toNanos()));
         nextTry = runtime.loop().schedule(this::connect, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     void close() {
         changeState(new ConnectionState.Closed());
-        if (nextTry != null) {
-            nextTry.cancel(false);
-        }
+        cancel(nextTry);
+        cancel(announcementCheck);
         if (session != null) {
             session.endWith(new SessionEnd.Lost(Problem.of("closed.client")));
         } else if (channel != null) {

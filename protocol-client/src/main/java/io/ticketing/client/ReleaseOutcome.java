@@ -56,7 +56,7 @@ public sealed interface ReleaseOutcome {
     }
 
     /**
-     * The node is not the leader, and the leader is not among the addresses that the client was configured with.
+     * The node is not the leader, and none of the client's addresses has led to the leader, or retries are off.
      * Nothing was released, so it is safe to retry with a client that has the leader's address.
      */
     record Moved(HostPort leader) implements ReleaseOutcome {

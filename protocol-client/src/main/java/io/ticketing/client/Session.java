@@ -25,6 +25,7 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     final NodeSwitch nodeSwitch;
     private final WireVersion wire;
     private final KeepAliveTimer keepAlive;
+    private boolean hasServed;
     private @Nullable SessionEnd end;
 
     Session(WireVersion wire, int keepAliveSeconds, Channel channel, ClientOptions options, SessionEvents events) {
@@ -69,16 +70,31 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     /** Removes and returns the requests that are waiting for a reply. */
     abstract List<PendingRequest> drain();
 
+    /** Returns the name of the node at the other end, if the handshake has revealed it. */
+    abstract Optional<NodeName> node();
+
+    /** Records that the node has answered a request itself, without a redirect or a temporary refusal. */
+    void recordServed() {
+        if (!hasServed) {
+            hasServed = true;
+            events.firstServed();
+        }
+    }
+
+    boolean hasServed() {
+        return hasServed;
+    }
+
     /** Returns whether the session accepts no more requests because the client is switching to another node. */
     boolean isLeaving() {
         return nodeSwitch.isLeaving();
     }
 
     /**
-     * Starts to switch to the leader at this address. The session accepts no more requests, and ends when all answers
+     * Starts to switch to this leader. The session accepts no more requests, and ends when all answers
      * have arrived or after a short delay.
      */
-    void leaveFor(String leader) {
+    void leaveFor(NodeName leader) {
         nodeSwitch.leaveSoon(new SessionEnd.Redirected(leader, true));
         leaveIfAllAnswered();
     }

@@ -36,7 +36,6 @@ final class Session03 extends Session {
     private static final int KEEP_ALIVE_SECONDS = 6;
 
     private final InFlight03 inFlight = new InFlight03();
-    private boolean hasServed;
     private boolean hasSkipped;
     private boolean serverSendsKeepAlives;
 
@@ -71,6 +70,11 @@ final class Session03 extends Session {
                     frame -> RequestEncoder.encode(new Release(release.request.fencingToken(), release.key()), frame));
         }
         return problem;
+    }
+
+    @Override
+    Optional<NodeName> node() {
+        return Optional.empty();
     }
 
     @Override
@@ -116,8 +120,11 @@ final class Session03 extends Session {
             case RELEASED -> () -> released((Released) reply);
             case NOT_CURRENT -> () -> notCurrent((NotCurrent) reply);
             case SKIPPED -> () -> skipped((Skipped) reply);
-            case MOVED -> () -> endWith(new SessionEnd.Redirected(((Moved) reply).leader(), hasServed));
-            case LEADER_CHANGED -> () -> events.leaderChanged(((LeaderChanged) reply).leader());
+            case MOVED ->
+                () -> endWith(
+                        new SessionEnd.Redirected(new NodeName.Advertised(((Moved) reply).leader()), hasServed()));
+            case LEADER_CHANGED ->
+                () -> events.leaderChanged(new NodeName.Advertised(((LeaderChanged) reply).leader()));
             case ERROR -> () -> error((ErrorReply) reply);
             case KEEP_ALIVE -> () -> serverSendsKeepAlives = true;
         };
@@ -189,7 +196,7 @@ final class Session03 extends Session {
     }
 
     private <P extends PendingRequest> @Nullable P answered(@Nullable P pending, Reply reply) {
-        hasServed = true;
+        recordServed();
         if (pending != null) {
             tapReply(pending, frame -> ReplyEncoder.encode(reply, frame));
         }
@@ -220,7 +227,7 @@ final class Session03 extends Session {
      * requests earlier on this connection, it may have executed the unanswered ones.
      */
     private SessionEnd declined(Refusal.Reason reason, Problem what) {
-        return new SessionEnd.Declined(new Refusal(reason, what), hasServed);
+        return new SessionEnd.Declined(new Refusal(reason, what), hasServed());
     }
 
     @Override

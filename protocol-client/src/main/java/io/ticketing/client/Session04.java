@@ -5,6 +5,7 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.wire.v04.ReplyEncoder;
 import io.ticketing.wire.v04.RequestEncoder;
+import io.ticketing.wire.v04.WireLimits;
 import io.ticketing.wire.v04.reply.Answer;
 import io.ticketing.wire.v04.reply.LeaderChanged;
 import io.ticketing.wire.v04.reply.Moved;
@@ -31,13 +32,20 @@ final class Session04 extends Session {
     private static final long NO_PROBE = 0;
 
     private final ClientOptions options;
+    private final Optional<NodeName> node;
     private final Map<Long, PendingRequest> inFlight = new LinkedHashMap<>();
     private long lastRequestId;
     private long probeId = NO_PROBE;
 
-    Session04(Channel channel, ClientOptions options, SessionEvents events) {
+    Session04(Channel channel, ClientOptions options, Optional<NodeName> node, SessionEvents events) {
         super(WireVersion.V0_4, KEEP_ALIVE_SECONDS, channel, options, events);
         this.options = options;
+        this.node = node;
+    }
+
+    @Override
+    Optional<NodeName> node() {
+        return node;
     }
 
     @Override
@@ -115,14 +123,12 @@ final class Session04 extends Session {
         if (message instanceof Answer answer) {
             answer(answer);
         } else {
-            addressOf(((LeaderChanged) message).leaderSlot()).ifPresent(events::leaderChanged);
+            nodeAt(((LeaderChanged) message).leaderSlot()).ifPresent(events::leaderChanged);
         }
     }
 
-    private Optional<String> addressOf(int slot) {
-        return slot < options.addresses().size()
-                ? Optional.of(options.addresses().get(slot).toString())
-                : Optional.empty();
+    private static Optional<NodeName> nodeAt(int slot) {
+        return slot == WireLimits.NO_SLOT ? Optional.empty() : Optional.of(new NodeName.Slot(slot));
     }
 
     private void answer(Answer answer) {
@@ -139,8 +145,8 @@ final class Session04 extends Session {
         }
         tapReply(pending, frame -> ReplyEncoder.encode(answer, frame));
         inFlight.remove(answer.requestId());
-        Optional<String> leader = answer instanceof Moved moved ? addressOf(moved.leaderSlot()) : Optional.empty();
-        leader.ifPresentOrElse(address -> moved(pending, address), () -> servedOrNot(pending, answer));
+        Optional<NodeName> leader = answer instanceof Moved moved ? nodeAt(moved.leaderSlot()) : Optional.empty();
+        leader.ifPresentOrElse(named -> moved(pending, named), () -> servedOrNot(pending, answer));
         leaveIfAllAnswered();
     }
 
@@ -148,7 +154,7 @@ final class Session04 extends Session {
      * Handles a redirect. The session stays open briefly, so that the answers to the other requests in flight are not
      * lost.
      */
-    private void moved(PendingRequest pending, String leader) {
+    private void moved(PendingRequest pending, NodeName leader) {
         nodeSwitch.leaveSoon(new SessionEnd.Redirected(leader, true));
         if (!pending.future().isDone()) {
             events.moved(pending, new SessionEnd.Redirected(leader, false));
@@ -161,7 +167,8 @@ final class Session04 extends Session {
     }
 
     private void notServed(PendingRequest pending, Refusal refusal) {
-        if (options.addresses().size() > 1) {
+        // Even a single address can lead to other nodes of the cluster.
+        if (node.isPresent() || options.addresses().size() > 1) {
             nodeSwitch.leaveUnlessServed(new SessionEnd.Declined(refusal, true));
         }
         if (!pending.future().isDone()) {
@@ -171,6 +178,7 @@ final class Session04 extends Session {
 
     private void served(PendingRequest pending, Answer answer) {
         nodeSwitch.stay();
+        recordServed();
         if (pending.future().isDone()) {
             Answers04.tokenOf(answer).ifPresent(token -> releaseUnwanted((PendingAcquire) pending, token));
         } else {

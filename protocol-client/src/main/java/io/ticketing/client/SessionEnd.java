@@ -1,8 +1,6 @@
 package io.ticketing.client;
 
 import io.ticketing.problem.Problem;
-import io.ticketing.protocol.HostPort;
-import java.util.Optional;
 
 /** The reason why a connection ended or could not be established. */
 sealed interface SessionEnd {
@@ -57,23 +55,10 @@ sealed interface SessionEnd {
     }
 
     /** The node reported that another node is the leader. Following the redirect does not count as a failure. */
-    record Redirected(String leader, boolean mayHaveExecuted) implements SessionEnd {
+    record Redirected(NodeName leader, boolean mayHaveExecuted) implements SessionEnd {
         @Override
         public Refusal refusal() {
-            return new Refusal(
-                    Refusal.Reason.NO_LEADER,
-                    address().isPresent()
-                            ? Problem.of("leader.unlisted", leader)
-                            : Problem.of("leader.noaddress", leader));
-        }
-
-        /** Returns the leader's address, or empty if the node's text is not a valid address. */
-        Optional<HostPort> address() {
-            try {
-                return Optional.of(HostPort.parse(leader, HostPort.DEFAULT_CLIENT_PORT));
-            } catch (IllegalArgumentException notAnAddress) {
-                return Optional.empty();
-            }
+            return new Refusal(Refusal.Reason.NO_LEADER, leader.notFound());
         }
 
         @Override

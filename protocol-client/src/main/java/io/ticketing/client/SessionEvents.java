@@ -18,7 +18,10 @@ interface SessionEvents {
     void moved(PendingRequest pending, SessionEnd.Redirected redirected);
 
     /** Called when the node announces a new leader. The session stays open. */
-    void leaderChanged(String address);
+    void leaderChanged(NodeName leader);
+
+    /** Called when the node serves a request for the first time on this connection, which shows that it is the leader. */
+    default void firstServed() {}
 
     /**
      * Called when the connection has ended or could not be established.

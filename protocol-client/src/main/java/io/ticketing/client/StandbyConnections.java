@@ -17,12 +17,19 @@ final class StandbyConnections {
     /**
      * Creates the connections without opening them.
      *
-     * @param changed is called with the address of each new leader
+     * @param directory learns which node is at each address, if the handshake reveals it
+     * @param changed is called with the name of each new leader
      */
-    StandbyConnections(ClientRuntime runtime, ClientOptions options, TlsSetup tls, Consumer<String> changed) {
+    StandbyConnections(
+            ClientRuntime runtime,
+            ClientOptions options,
+            TlsSetup tls,
+            NodeDirectory directory,
+            Consumer<NodeName> changed) {
         ClientOptions quiet = options.withOnConnection(ignored -> {});
         for (HostPort node : options.addresses()) {
-            reconnectors.add(new Reconnector(runtime, quiet, tls, List.of(node), new LeaderListener(changed)));
+            reconnectors.add(
+                    new Reconnector(runtime, quiet, tls, List.of(node), directory, new LeaderListener(changed)));
         }
     }
 
@@ -38,10 +45,10 @@ final class StandbyConnections {
      * Reports leader changes. It ignores the first announcement on each connection, which may be old and out of date.
      */
     private static final class LeaderListener implements SessionEvents {
-        private final Consumer<String> changed;
+        private final Consumer<NodeName> changed;
         private boolean hasSpoken;
 
-        LeaderListener(Consumer<String> changed) {
+        LeaderListener(Consumer<NodeName> changed) {
             this.changed = changed;
         }
 
@@ -51,9 +58,9 @@ final class StandbyConnections {
         }
 
         @Override
-        public void leaderChanged(String address) {
+        public void leaderChanged(NodeName leader) {
             if (hasSpoken) {
-                changed.accept(address);
+                changed.accept(leader);
             }
             hasSpoken = true;
         }

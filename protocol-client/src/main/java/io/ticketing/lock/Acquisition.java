@@ -285,7 +285,7 @@ final class Acquisition {
                 failure(
                         LockException.Reason.REFUSED,
                         "The leader is " + ((AcquireOutcome.Moved) outcome).leader()
-                                + ". Connect with the addresses of all nodes.");
+                                + ", but no given address has led to it. Connect with the addresses of all nodes.");
             case REFUSED ->
                 failure(
                         LockException.Reason.REFUSED,

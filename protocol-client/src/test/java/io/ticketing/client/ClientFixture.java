@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 
 /** Runs a client and fake servers on one event loop in virtual time. Nothing runs until the test advances the loop. */
 final class ClientFixture implements AutoCloseable {
@@ -51,6 +52,15 @@ final class ClientFixture implements AutoCloseable {
     }
 
     NettyTicketingClient open(ClientOptions options) {
+        return open(options, (address, _) -> address);
+    }
+
+    /**
+     * Opens a client whose connections are forwarded.
+     *
+     * @param forwarding gets the dialled address and the failure count, and returns the server's address
+     */
+    NettyTicketingClient open(ClientOptions options, BiFunction<HostPort, Integer, HostPort> forwarding) {
         ClientRuntime runtime = new ClientRuntime(
                 loop,
                 (loop, address, failures, _, conversation) -> {
@@ -59,7 +69,8 @@ final class ClientFixture implements AutoCloseable {
                             .group(loop)
                             .channel(LocalChannel.class)
                             .handler(conversation)
-                            .connect(new LocalAddress(address.toString()));
+                            .connect(new LocalAddress(
+                                    forwarding.apply(address, failures).toString()));
                 },
                 ticker::nanoTime);
         NettyTicketingClient client = NettyTicketingClient.open(

@@ -65,7 +65,7 @@ class ClientHandshakeFuzzTest extends FuzzTarget {
         public void moved(PendingRequest pending, SessionEnd.Redirected redirected) {}
 
         @Override
-        public void leaderChanged(String address) {}
+        public void leaderChanged(NodeName leader) {}
 
         @Override
         public void ended(SessionEnd end, List<PendingRequest> unanswered) {

@@ -99,7 +99,9 @@ class Nodes04Test {
         accept(0);
         var acquire = send("k", 0);
         for (int id = 1; !acquire.isDone() && id < 100; id++) {
-            reply(0, new ErrorReply(id, ErrorCode.NOT_ACTIVE));
+            if (nodes.getFirst().connections() == 2 && requests(0).size() == id) {
+                reply(0, new ErrorReply(id, ErrorCode.NOT_ACTIVE));
+            }
             fixture.advanceTime(Duration.ofMillis(50));
         }
 
@@ -172,17 +174,6 @@ class Nodes04Test {
         fixture.advanceTime(Duration.ofMillis(50));
 
         assertThat(requests(0)).hasSize(2);
-    }
-
-    @Test
-    void aRedirectToAnUnconfiguredLeaderIsReported() {
-        var acquire = send("k", 5);
-        reply(0, new Moved(1, 4));
-
-        assertThat(acquire).isDone();
-        assertThat(((AcquireOutcome.Refused) acquire.join()).refusal().sentence())
-                .contains("slot 4")
-                .contains("Give the addresses of all nodes");
     }
 
     @Test

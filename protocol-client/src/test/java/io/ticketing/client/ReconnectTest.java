@@ -126,20 +126,6 @@ class ReconnectTest {
     }
 
     @Test
-    void aRedirectToAnUnconfiguredAddressIsReturnedAndNotFollowed() {
-        ScriptedServer follower = fixture.serve(a);
-        ScriptedServer unlisted = fixture.serve(b);
-        NettyTicketingClient client = fixture.open(ClientOptions.to(a));
-        var acquire = client.acquire(acquire("k", 5, 6));
-        fixture.runDueTasks();
-        follower.peer().reply(new Moved(b.toString()));
-        fixture.advanceTime(Duration.ofSeconds(1));
-
-        assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Moved(b));
-        assertThat(unlisted.connections()).isZero();
-    }
-
-    @Test
     void aRedirectToNoAddressAtAllIsRefused() {
         ScriptedServer follower = fixture.serve(a);
         NettyTicketingClient client = fixture.open(ClientOptions.to(a));

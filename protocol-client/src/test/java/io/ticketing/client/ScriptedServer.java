@@ -49,6 +49,10 @@ final class ScriptedServer {
         return peers.size();
     }
 
+    List<Peer> peers() {
+        return List.copyOf(peers);
+    }
+
     /** Returns the most recent connection. */
     Peer peer() {
         return peers.getLast();

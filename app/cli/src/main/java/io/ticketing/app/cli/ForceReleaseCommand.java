@@ -155,7 +155,7 @@ final class ForceReleaseCommand extends BaseCommand {
             if (tooMany.isPresent()) {
                 return fail(ExitCode.USAGE, tooMany.get().toString());
             }
-            server.checkWritable(observed.clientAddresses());
+            server.checkWritable(observed.knownClientAddresses());
             ForceReleaseRun run = new ForceReleaseRun(server, observed, reason, errors());
             if (!yes && !run.isConfirmed(list.question(server.target().name()), locks)) {
                 return fail(ExitCode.DECLINED, "Nothing was released.");
@@ -178,7 +178,7 @@ final class ForceReleaseCommand extends BaseCommand {
             if (observed.snapshot(TIMEOUT_SECONDS).isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
-            server.checkWritable(observed.clientAddresses());
+            server.checkWritable(observed.knownClientAddresses());
             if (observed.isFromFollower()) {
                 warn(observed.problem());
             }

@@ -55,29 +55,14 @@ final class ForceReleaseRun {
     }
 
     private Target markedTarget() {
-        return server.markedTarget(observed.clientAddresses());
+        return server.markedTarget(observed.knownClientAddresses());
     }
 
     /** Releases the locks and returns one result for each, in the same order. */
     List<ReleaseResult> send(CommandAudit audit, ClientOptions options, List<SeenLock> locks) {
-        try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options))) {
+        try (NettyTicketingClient client =
+                NettyTicketingClient.open(options.withAddresses(observed.clientAddresses()))) {
             return audit.forceRelease(markedTarget(), client, order(locks));
         }
-    }
-
-    /**
-     * Returns client options that reach the leader. The addresses that the user typed are kept if they include the
-     * leader and differ from those that the nodes advertise, because the leader may be reachable only through them, for
-     * example through a tunnel.
-     */
-    private ClientOptions toLeader(ClientOptions typed) {
-        boolean hasLeader = typed.addresses().size() >= observed.nodes().all().size()
-                || observed.nodes()
-                        .leader()
-                        .filter(leader -> !leader.isDiscovered())
-                        .isPresent();
-        return hasLeader && !observed.clientAddresses().containsAll(typed.addresses())
-                ? typed
-                : typed.withAddresses(observed.clientAddresses());
     }
 }

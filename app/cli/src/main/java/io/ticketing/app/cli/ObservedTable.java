@@ -116,7 +116,12 @@ final class ObservedTable implements AutoCloseable {
         return store.state().nodes();
     }
 
-    /** Returns the client addresses of all nodes known so far. */
+    /** Returns all client addresses that the server is known by, for looking up its saved safeguards. */
+    List<HostPort> knownClientAddresses() {
+        return store.state().knownClientAddresses();
+    }
+
+    /** Returns the addresses to which requests are sent. */
     List<HostPort> clientAddresses() {
         return store.state().clientAddresses();
     }

@@ -99,7 +99,10 @@ final class OutcomePrinter {
 
     private static PrintableOutcome moved(String leader) {
         return new PrintableOutcome(
-                ExitCode.NO_CONNECTION, "moved", "The leader is " + leader + ". Connect to it with --server.");
+                ExitCode.NO_CONNECTION,
+                "moved",
+                "The leader is " + leader
+                        + ", but no given address has led to it. Give --server the addresses of all nodes.");
     }
 
     private static PrintableOutcome refused(Refusal refusal) {

@@ -127,8 +127,8 @@ final class ClientPortChecks {
     }
 
     /**
-     * Skips the test requests for a cluster node that uses protocol version 0.4. That version identifies the leader by
-     * its position in the node list, so a client can follow a redirect only if it has the addresses of all nodes.
+     * Skips the test requests for a cluster node that uses protocol version 0.4. A follower would redirect them, and
+     * this client has only that node's address.
      */
     private void skipRequestsForClusterNode() {
         if (request.addresses().size() > 1) {

@@ -96,7 +96,7 @@ public final class IntentRunner implements AutoCloseable {
         // A newly discovered node may be marked as production or read-only. All views read these marks from the Target
         // object, so reconnect with a Target that has the marks.
         Target target = current.target();
-        List<HostPort> found = wanted.clientAddresses().stream()
+        List<HostPort> found = wanted.knownClientAddresses().stream()
                 .filter(node -> !target.clients().contains(node))
                 .toList();
         Target marked = guard.withSavedSafeguards(found, target);

@@ -17,8 +17,13 @@ import java.util.Set;
  *
  * @param target the server or cluster, or empty if there should be no connection
  * @param clientAddresses the addresses to which requests are sent
+ * @param knownClientAddresses the addresses whose saved safeguards apply
  */
-record WantedConnections(Optional<Target> target, List<Session> sessions, List<HostPort> clientAddresses) {
+record WantedConnections(
+        Optional<Target> target,
+        List<Session> sessions,
+        List<HostPort> clientAddresses,
+        List<HostPort> knownClientAddresses) {
     /**
      * A wanted session with one node.
      *
@@ -60,12 +65,16 @@ record WantedConnections(Optional<Target> target, List<Session> sessions, List<H
     /** Returns the connections to open before any node has answered. */
     static WantedConnections first(Target target) {
         return new WantedConnections(
-                Optional.of(target), sessions(Nodes.of(target), Optional.empty()), target.clients());
+                Optional.of(target), sessions(Nodes.of(target), Optional.empty()), target.clients(), target.clients());
     }
 
     static WantedConnections of(ConsoleState state) {
         Optional<HostPort> replica = state.replica().map(ReplicaState::node);
-        return new WantedConnections(state.target(), sessions(state.nodes(), replica), state.clientAddresses());
+        return new WantedConnections(
+                state.target(),
+                sessions(state.nodes(), replica),
+                state.clientAddresses(),
+                state.knownClientAddresses());
     }
 
     private static List<Session> sessions(Nodes nodes, Optional<HostPort> replica) {

@@ -11,9 +11,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the addresses to which requests are sent. For a cluster, it prefers the addresses that the nodes advertise,
- * because a node uses these to redirect clients to the leader. If the operator entered several addresses that the nodes
- * do not advertise, the operator's addresses are used.
+ * Chooses the addresses to which requests are sent. They always include the addresses that the operator entered, among
+ * which the client finds the leader. The addresses that the nodes advertise are added if the operator entered some of
+ * them, or entered a single other address and the advertised hosts have proved to be reachable. Behind a tunnel or a
+ * load balancer they usually are not, and may even belong to another server.
  */
 final class ClientAddresses {
     private ClientAddresses() {}
@@ -24,15 +25,24 @@ final class ClientAddresses {
      * @param before the addresses that have been used so far
      */
     static List<HostPort> of(Target target, Nodes nodes, ConnectionState client, List<HostPort> before) {
-        return nodes.all().stream()
-                .filter(node -> node.isOfCluster() && !node.isRefused())
+        return members(nodes)
                 .findFirst()
-                .flatMap(node -> advertised(target, node.facts().welcome(), client, before))
+                .flatMap(node -> withAdvertised(target, nodes, node.facts().welcome(), client, before))
                 .orElseGet(target::clients);
     }
 
-    private static Optional<List<HostPort>> advertised(
-            Target target, Welcome welcome, ConnectionState client, List<HostPort> before) {
+    /** Returns the client addresses that the cluster's nodes advertise, for all protocol versions. */
+    static Stream<HostPort> advertised(Nodes nodes) {
+        return members(nodes).map(node -> node.facts().welcome()).flatMap(welcome -> wires(welcome)
+                .flatMap(wire -> addresses(welcome, wire).stream()));
+    }
+
+    private static Stream<NodeState> members(Nodes nodes) {
+        return nodes.all().stream().filter(node -> node.isOfCluster() && !node.isRefused());
+    }
+
+    private static Optional<List<HostPort>> withAdvertised(
+            Target target, Nodes nodes, Welcome welcome, ConnectionState client, List<HostPort> before) {
         List<HostPort> named = target.clients();
         List<List<HostPort>> each = wires(welcome)
                 .map(wire -> addresses(welcome, wire))
@@ -41,14 +51,16 @@ final class ClientAddresses {
         Optional<List<HostPort>> matching = each.stream()
                 .filter(list -> new HashSet<>(list).containsAll(named))
                 .findFirst();
-        if (matching.isPresent() || named.size() > 1) {
+        if (matching.isPresent() || named.size() > 1 || members(nodes).noneMatch(NodeState::isDiscovered)) {
             return matching;
         }
         // Changing the addresses reconnects the client. Keep the choice while it reconnects, or the addresses would
         // alternate forever.
-        return each.contains(before) && !(client instanceof ConnectionState.Connected)
-                ? Optional.of(before)
-                : forClientWire(target.client(), welcome, client, each);
+        if (each.stream().anyMatch(before::containsAll) && !(client instanceof ConnectionState.Connected)) {
+            return Optional.of(before);
+        }
+        return forClientWire(target.client(), welcome, client, each)
+                .map(list -> Stream.concat(list.stream(), named.stream()).toList());
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Everything that the console knows, except for keys and events, which are delivered as {@link Changes}. This record is
@@ -169,6 +170,16 @@ public record ConsoleState(
     ConsoleState withRequests(List<RequestEntry> next) {
         return new ConsoleState(
                 target, sandbox, problem, nodes, replica, client, clientAddresses, next, earlier, outages, inherited);
+    }
+
+    /**
+     * Returns all client addresses that the server is known by, including advertised ones that get no requests. A saved
+     * server's read-only or production mark applies if it has any of them.
+     */
+    public List<HostPort> knownClientAddresses() {
+        return Stream.concat(clientAddresses.stream(), ClientAddresses.advertised(nodes))
+                .distinct()
+                .toList();
     }
 
     /** Returns this state with its client addresses updated from the addresses that the nodes advertise. */

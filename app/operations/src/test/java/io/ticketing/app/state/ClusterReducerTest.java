@@ -169,11 +169,13 @@ class ClusterReducerTest {
         choose(Target.at(name));
         reduce(new Action.ClientChanged(target(), new ConnectionState.Connected(name, WireVersion.V0_3, 0)));
         reduce(new Action.Observed(target(), new Signal.Connected(target().observer(), welcome(1))));
+        observe(0, connected(0));
         assertThat(state.clientAddresses())
                 .containsExactly(
                         client(0).withPort(5_235),
                         client(1).withPort(5_235),
-                        client(2).withPort(5_235));
+                        client(2).withPort(5_235),
+                        name);
     }
 
     @Test
@@ -181,10 +183,22 @@ class ClusterReducerTest {
         HostPort tunnel = new HostPort("localhost", 7001);
         choose(Target.at(tunnel));
         reduce(new Action.Observed(target(), new Signal.Connected(target().observer(), welcome(1))));
+        observe(0, connected(0));
         reduce(new Action.ClientChanged(target(), new ConnectionState.Connected(tunnel, WireVersion.V0_4, 0)));
         reduce(new Action.ClientChanged(target(), new ConnectionState.Closed()));
 
-        assertThat(state.clientAddresses()).containsExactly(client(0), client(1), client(2));
+        assertThat(state.clientAddresses()).containsExactly(client(0), client(1), client(2), tunnel);
+    }
+
+    @Test
+    void aTunnelledAddressStaysTheOnlyOneWhileNoAdvertisedNodeAnswers() {
+        HostPort tunnel = new HostPort("localhost", 7001);
+        choose(Target.at(tunnel));
+        reduce(new Action.Observed(target(), new Signal.Connected(target().observer(), welcome(1))));
+        reduce(new Action.ClientChanged(target(), new ConnectionState.Connected(tunnel, WireVersion.V0_4, 0)));
+
+        assertThat(state.clientAddresses()).containsExactly(tunnel);
+        assertThat(state.knownClientAddresses()).as("for safeguards").contains(tunnel, client(0), client(2));
     }
 
     @Test
