@@ -4,6 +4,8 @@ import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.tunnel.SharedTunnel;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ServerFlags;
@@ -37,6 +39,20 @@ final class AttachOption extends CommandPart {
     @Mixin
     private TlsOption tls = new TlsOption();
 
+    @Mixin
+    private TunnelOption tunnel = new TunnelOption();
+
+    /** Throws a usage error if a tunnel is given for a cluster that the drill starts itself. */
+    void checkTunnelOptions() {
+        tunnel.anyGiven().filter(_ -> !isGiven()).ifPresent(option -> {
+            throw usageError(option + " needs --attach.");
+        });
+    }
+
+    SharedTunnel openTunnel() {
+        return tunnel.openToClients(tunnel.tunnel(), clients);
+    }
+
     boolean isGiven() {
         return !clients.isEmpty();
     }
@@ -47,7 +63,8 @@ final class AttachOption extends CommandPart {
      */
     Target target() {
         List<Endpoint> nodes = ClientAddressList.byConvention(clients, spec.commandLine());
-        return SavedServerLookup.withSavedSettings(new Target("", nodes, Tokens.NONE, tls.tls()), clients);
+        return SavedServerLookup.withSavedSettings(
+                new Target("", nodes, Tokens.NONE, tls.tls()).with(tunnel.tunnel()), clients);
     }
 
     ClientOptions clients(Target target, TokenOption tokens) {
@@ -55,6 +72,9 @@ final class AttachOption extends CommandPart {
     }
 
     LeadershipTransfers transfers(ServerFlags certificate) {
+        if (tunnel.anyGiven().isPresent()) {
+            throw usageError(AppProblem.of("drill.tunnel").toString());
+        }
         return LeadershipTransfers.forAddresses(clients, certificate.with(ServerSettings.RAFT, raft));
     }
 }

@@ -17,6 +17,11 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
             // The objects that filled the heap are unreachable now, so there is memory for the message.
             return fail(ExitCode.BROKEN, "The command has run out of memory" + memoryAdvice(full))
                     .number();
+        } catch (TunnelOption.Unavailable closed) {
+            return fail(ExitCode.NO_CONNECTION, String.valueOf(closed.getMessage()))
+                    .number();
+        } finally {
+            TunnelOption.closeTunnelOf(spec);
         }
     }
 

@@ -9,6 +9,7 @@ import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing console --server db7:5225",
             "  ticketing console 'ticketing://db7:5225?name=orders&tls=system'",
             "  ticketing console --server db7:5225,db8:5225,db9:5225",
+            "  ticketing console --server db7:5225 --ssh ops@bastion",
             "  ticketing console monday.rec"
         })
 final class ConsoleCommand extends BaseCommand {
@@ -66,8 +68,20 @@ final class ConsoleCommand extends BaseCommand {
     @Mixin
     private TokenOption tokens = new TokenOption();
 
+    @Mixin
+    private TunnelOption tunnel = new TunnelOption();
+
     @Override
     ExitCode run() {
+        Optional<String> tunnelOption = tunnel.anyGiven();
+        if (tunnelOption.isPresent() && (profile != null || opened != null)) {
+            return fail(
+                    ExitCode.USAGE,
+                    "Use " + tunnelOption.get() + " with --server, not with --profile, a link or a recording.");
+        }
+        if (tunnelOption.isPresent() && servers.isEmpty()) {
+            servers = List.of(HostPort.DEFAULT);
+        }
         List<HostPort> observers = observers();
         if (profile != null && (opened != null || !servers.isEmpty())) {
             return fail(ExitCode.USAGE, "Use only one of --profile, --server, a link and a recording.");
@@ -92,6 +106,9 @@ final class ConsoleCommand extends BaseCommand {
         }
         if (!observers.isEmpty()) {
             arguments.add("--observer=" + commaSeparated(observers));
+        }
+        if (tunnelOption.isPresent()) {
+            arguments.add("--tunnel=" + tunnel.tunnel().text());
         }
         if (readOnly) {
             arguments.add("--read-only=true");

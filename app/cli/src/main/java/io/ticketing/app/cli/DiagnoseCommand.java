@@ -72,9 +72,13 @@ final class DiagnoseCommand extends BaseCommand {
     ExitCode run() throws InterruptedException {
         EnglishLocale.makeDefault();
         if (file != null) {
-            SERVER_OPTIONS.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
-                throw usageError("Give a recording or " + option + ", not both.");
-            });
+            SERVER_OPTIONS.stream()
+                    .filter(this::isGiven)
+                    .findFirst()
+                    .or(server::tunnelOption)
+                    .ifPresent(option -> {
+                        throw usageError("Give a recording or " + option + ", not both.");
+                    });
             return RecordingFile.read(file, this, this::diagnose);
         }
         long nowMillis = System.currentTimeMillis();

@@ -4,10 +4,14 @@ import io.ticketing.app.doctor.CheckStatus;
 import io.ticketing.app.doctor.Doctor;
 import io.ticketing.app.doctor.DoctorRequest;
 import io.ticketing.app.doctor.DoctorResult;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.state.Tokens;
 import io.ticketing.protocol.AddressText;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,9 +24,13 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ticketing doctor db7:5225",
             "  ticketing doctor db7:5225,db8:5225,db9:5225 --tls-ca ca.pem",
+            "  ticketing doctor db7:5225 --ssh ops@bastion",
             "  ticketing doctor '[::1]:5225' --json | jq '.subjects[].steps[] | select(.verdict == \"failed\")'"
         })
 final class DoctorCommand extends BaseCommand {
+    private static final List<String> EXCLUDED_BY_PROFILE =
+            List.of("--observer", "--tls", "--tls-ca", "--tls-insecure");
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -49,14 +57,58 @@ final class DoctorCommand extends BaseCommand {
     @Option(names = "--json", description = "Print the results as JSON.")
     private boolean json;
 
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description =
+                    "Check the server saved under this name in the console, with its tunnel, TLS settings and tokens.")
+    private @Nullable String profile;
+
     @Mixin
     private TokenOption tokens = new TokenOption();
 
     @Mixin
     private TlsOption tls = new TlsOption();
 
+    @Mixin
+    private TunnelOption tunnel = new TunnelOption();
+
     @Override
     ExitCode run() throws InterruptedException {
+        if (timeoutSeconds < 1 || timeoutSeconds > 60) {
+            throw usageError("--timeout must be from 1 to 60 seconds, not " + timeoutSeconds + ".");
+        }
+        DoctorRequest request = profile == null ? typedRequest() : savedRequest(profile);
+        List<DoctorResult> diagnoses = new Doctor(request, InstantSource.system()).examine();
+        new DoctorReport(new Printer(out(), json)).print(diagnoses);
+        return exitCode(diagnoses);
+    }
+
+    private DoctorRequest savedRequest(String name) {
+        if (spec.commandLine().getParseResult().hasMatchedPositional(0)) {
+            throw usageError("Give --profile or an address, not both.");
+        }
+        EXCLUDED_BY_PROFILE.stream()
+                .filter(this::isGiven)
+                .findFirst()
+                .or(tunnel::anyGiven)
+                .ifPresent(option -> {
+                    throw usageError("Give --profile or " + option + ", not both.");
+                });
+        SavedServer saved = SavedServerLookup.named(name, this::usageError);
+        Target target = saved.target()
+                .with(new Tokens(
+                        tokens.clientToken().isNone() ? saved.clientToken() : tokens.clientToken(),
+                        tokens.observerToken().isNone() ? saved.observerToken() : tokens.observerToken()));
+        return DoctorRequest.of(
+                target,
+                tokens.identity(),
+                Duration.ofSeconds(timeoutSeconds),
+                target.safeguards().readOnly(),
+                tunnel.open(target.tunnel()));
+    }
+
+    private DoctorRequest typedRequest() {
         List<String> addresses = AddressText.splitWithHosts(typedAddresses);
         List<String> observers = typedObservers.isEmpty()
                 ? List.of()
@@ -64,15 +116,6 @@ final class DoctorCommand extends BaseCommand {
         if (!observers.isEmpty() && observers.size() != addresses.size()) {
             throw usageError("Give one --observer address for each client address, or omit --observer.");
         }
-        if (timeoutSeconds < 1 || timeoutSeconds > 60) {
-            throw usageError("--timeout must be from 1 to 60 seconds, not " + timeoutSeconds + ".");
-        }
-        List<DoctorResult> diagnoses = new Doctor(buildRequest(addresses, observers), InstantSource.system()).examine();
-        new DoctorReport(new Printer(out(), json)).print(diagnoses);
-        return exitCode(diagnoses);
-    }
-
-    private DoctorRequest buildRequest(List<String> addresses, List<String> observers) {
         return new DoctorRequest(
                 addresses,
                 observers,
@@ -80,7 +123,10 @@ final class DoctorCommand extends BaseCommand {
                 tokens.observerToken(),
                 tokens.identity(),
                 tls.tls(),
-                Duration.ofSeconds(timeoutSeconds));
+                Duration.ofSeconds(timeoutSeconds),
+                Optional.empty(),
+                false,
+                tunnel.open(tunnel.tunnel()));
     }
 
     private static ExitCode exitCode(List<DoctorResult> diagnoses) {

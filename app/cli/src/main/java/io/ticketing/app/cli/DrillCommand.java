@@ -22,6 +22,7 @@ import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.file.WholeFile;
@@ -161,6 +162,7 @@ final class DrillCommand extends BaseCommand {
         requirePositive("--workers", workers);
         requirePositive("--keys", keys);
         requirePositive("--seconds", seconds);
+        attach.checkTunnelOptions();
         if (reclaim && attach.isGiven()) {
             throw usageError(
                     "--reclaim sets an option of the nodes that the drill starts. With --attach, use --retry, and"
@@ -305,6 +307,7 @@ final class DrillCommand extends BaseCommand {
         DrillPlan plan = DrillPlan.of(what, workers, keys, seconds);
         Drill drill = new Drill(
                 clients,
+                attach.isGiven() ? attach.openTunnel() : SharedTunnel.DIRECT,
                 observers,
                 tokens.observerToken(),
                 faults,

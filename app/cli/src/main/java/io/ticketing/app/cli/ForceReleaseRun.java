@@ -61,7 +61,7 @@ final class ForceReleaseRun {
     /** Releases the locks and returns one result for each, in the same order. */
     List<ReleaseResult> send(CommandAudit audit, ClientOptions options, List<SeenLock> locks) {
         try (NettyTicketingClient client =
-                NettyTicketingClient.open(options.withAddresses(observed.clientAddresses()))) {
+                server.openClient(options.withAddresses(observed.clientAddresses()))) {
             return audit.forceRelease(markedTarget(), client, order(locks));
         }
     }

@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.intent.ObserveOnlyConnections;
+import io.ticketing.app.intent.TunnelledSession;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.KeyMirror;
@@ -10,7 +11,8 @@ import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObserverClient;
+import io.ticketing.app.tunnel.SharedTunnel;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
@@ -50,6 +52,7 @@ final class ObservedTable implements AutoCloseable {
     private final BlockingQueue<Pending> pending = new LinkedBlockingQueue<>(MAX_PENDING);
     private final Map<HostPort, KeyMirror> keysByNode = new HashMap<>();
     private final LongSupplier nanoTime;
+    private final Tunnel tunnel;
     private final Store store;
     private final ObserveOnlyConnections watching;
     private Map<Key, ReportedKey> keys = Map.of();
@@ -72,6 +75,7 @@ final class ObservedTable implements AutoCloseable {
             ObserveOnlyConnections.SessionOpener network,
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        tunnel = target.tunnel();
         store = Store.onCallingThread(nanoTime);
         watching = new ObserveOnlyConnections(
                 store,
@@ -81,15 +85,19 @@ final class ObservedTable implements AutoCloseable {
                         network.observe(node, wanted, signal -> put(new Pending(node, signal, signals))));
     }
 
-    /** Starts to observe this server or cluster over TCP, with its TLS settings and observer token. */
+    /** Starts to observe this server or cluster over TCP, with its tunnel, TLS settings and observer token. */
     static ObservedTable at(Target target, ObserverSubscription subscription) {
         return new ObservedTable(target, subscription, overTcp(target), System::nanoTime);
     }
 
     /** Returns the factory with which commands open monitoring connections to the nodes of this server or cluster. */
     static ObserveOnlyConnections.SessionOpener overTcp(Target target) {
-        return (node, subscription, signals) ->
-                ObserverClient.start(target.observerOptions(node, "ticketing command line"), subscription, signals);
+        return (node, subscription, signals) -> new TunnelledSession(
+                SharedTunnel.join(target.tunnel()),
+                target.observerOptions(node, "ticketing command line"),
+                subscription,
+                signals,
+                _ -> {});
     }
 
     /**
@@ -170,10 +178,15 @@ final class ObservedTable implements AutoCloseable {
     }
 
     private void await(long seconds, BooleanSupplier condition) throws InterruptedException {
-        long end = nanoTime.getAsLong() + TimeUnit.SECONDS.toNanos(seconds);
-        while (!condition.getAsBoolean() && !isUnreachable() && nanoTime.getAsLong() - end < 0) {
+        long end = timeoutClockNanos() + TimeUnit.SECONDS.toNanos(seconds);
+        while (!condition.getAsBoolean() && !isUnreachable() && timeoutClockNanos() - end < 0) {
             var _ = next(POLL_MILLIS);
         }
+    }
+
+    /** Reads a clock that stands still while the tunnel waits for the user, as at the login to a discovered node. */
+    private long timeoutClockNanos() {
+        return nanoTime.getAsLong() - SharedTunnel.questionNanos(tunnel);
     }
 
     private boolean isUnreachable() {

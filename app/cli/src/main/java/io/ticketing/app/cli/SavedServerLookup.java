@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.SettingsFile;
@@ -28,6 +29,23 @@ final class SavedServerLookup {
                 .flatMap(Profile::target)
                 .map(saved -> applySavedSettings(saved, typed))
                 .orElse(typed);
+    }
+
+    /**
+     * Returns the server that is saved under this name.
+     *
+     * @param wrong creates the exception to throw if there is none
+     */
+    static SavedServer named(String name, Function<String, RuntimeException> wrong) {
+        SettingsFile settings = SettingsFile.ofCurrentUser()
+                .orElseThrow(() ->
+                        wrong.apply("Saved servers cannot be found, because this user has no home folder. Set HOME."));
+        Profiles profiles = profiles(settings, wrong);
+        Profile profile = profiles.named(name)
+                .map(profiles::withAllMarks)
+                .orElseThrow(() ->
+                        wrong.apply("The console has saved no server with the name \"" + name + "\" on this machine."));
+        return new SavedServer(profile, TokenStore.beside(settings), SavedServer.Prompt::atTerminal, wrong);
     }
 
     /**
@@ -72,7 +90,7 @@ final class SavedServerLookup {
      *
      * @param wrong creates the exception to throw if the settings file is unreadable
      */
-    static Profiles profiles(SettingsFile settings, Function<String, RuntimeException> wrong) {
+    private static Profiles profiles(SettingsFile settings, Function<String, RuntimeException> wrong) {
         try {
             return settings.profiles();
         } catch (IOException unreadable) {

@@ -63,7 +63,9 @@ final class ScenarioRunCommand extends BaseCommand {
             problems.forEach(problem -> errors().line("ticketing: " + problem));
             return ExitCode.USAGE;
         }
-        boolean isOnServer = isGiven("--server") || isGiven("--profile");
+        boolean isOnServer = isGiven("--server")
+                || isGiven("--profile")
+                || server.tunnelOption().isPresent();
         int broken = 0;
         for (ReadOutcome outcome : read) {
             Scenario scenario = ((ReadOutcome.Valid) outcome).scenario();

@@ -1,11 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.doctor.PortPairing;
-import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.names.NameLookup;
-import io.ticketing.app.settings.Profile;
-import io.ticketing.app.settings.Profiles;
-import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
@@ -50,8 +46,8 @@ final class ServerOption extends CommandPart {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "Instead of --server, use the server saved under this name in the console, with its TLS"
-                    + " settings and tokens.")
+            description = "Instead of --server, use the server saved under this name in the console, with its tunnel,"
+                    + " TLS settings and tokens.")
     private @Nullable String profile;
 
     @Mixin
@@ -60,32 +56,29 @@ final class ServerOption extends CommandPart {
     @Mixin
     private TlsOption tls = new TlsOption();
 
+    @Mixin
+    private TunnelOption tunnel = new TunnelOption();
+
     private @Nullable SavedServer saved;
     private @Nullable Target named;
 
     private Optional<SavedServer> saved() {
         if (saved == null && profile != null) {
-            SettingsFile settings = SettingsFile.ofCurrentUser()
-                    .orElseThrow(() -> usageError(
-                            "Saved servers cannot be found, because this user has no home folder. Set HOME."));
-            saved = new SavedServer(
-                    named(profile, settings),
-                    TokenStore.beside(settings),
-                    SavedServer.Prompt::atTerminal,
-                    this::usageError);
+            EXCLUDED_BY_PROFILE.stream()
+                    .filter(this::isGiven)
+                    .findFirst()
+                    .or(tunnel::anyGiven)
+                    .ifPresent(option -> {
+                        throw usageError("Give --profile or " + option + ", not both.");
+                    });
+            saved = SavedServerLookup.named(profile, this::usageError);
         }
         return Optional.ofNullable(saved);
     }
 
-    private Profile named(String name, SettingsFile settings) {
-        EXCLUDED_BY_PROFILE.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
-            throw usageError("Give --profile or " + option + ", not both.");
-        });
-        Profiles profiles = SavedServerLookup.profiles(settings, this::usageError);
-        return profiles.named(name)
-                .map(profiles::withAllMarks)
-                .orElseThrow(() ->
-                        usageError("The console has saved no server with the name \"" + name + "\" on this machine."));
+    /** Returns the name of one of the tunnel's options that is on the command line. */
+    Optional<String> tunnelOption() {
+        return tunnel.anyGiven();
     }
 
     /** Returns the server's addresses and settings, without its authentication tokens. */
@@ -106,7 +99,7 @@ final class ServerOption extends CommandPart {
         List<Endpoint> endpoints = observer == null
                 ? ClientAddressList.byConvention(servers, spec.commandLine())
                 : List.of(observedAt(observer));
-        return new Target(servers.getFirst().toString(), endpoints, Tokens.NONE, tls.tls());
+        return new Target(servers.getFirst().toString(), endpoints, Tokens.NONE, tls.tls()).with(tunnel.tunnel());
     }
 
     /** Returns the first client address. */
@@ -128,7 +121,14 @@ final class ServerOption extends CommandPart {
     }
 
     NettyTicketingClient openClient() {
-        return NettyTicketingClient.open(clientOptions());
+        return openClient(clientOptions());
+    }
+
+    /** Opens a client through the server's tunnel. It blocks until the tunnel is open. */
+    NettyTicketingClient openClient(ClientOptions options) {
+        return NettyTicketingClient.open(
+                options,
+                tunnel.openToClients(target().tunnel(), options.addresses()).clientRoute());
     }
 
     /**
@@ -179,7 +179,7 @@ final class ServerOption extends CommandPart {
     }
 
     /**
-     * Returns the server with its observer token. Throws a usage error if the observer port and the client port belong
+     * Returns the server with its observer token, and blocks until its tunnel is open. Throws a usage error if the observer port and the client port belong
      * to different servers.
      */
     Target observedTarget() {
@@ -191,7 +191,9 @@ final class ServerOption extends CommandPart {
                 new Tokens(ClientToken.NONE, observerToken()),
                 target.tls(),
                 target.wire(),
-                target.safeguards());
+                target.safeguards(),
+                target.tunnel());
+        tunnel.openToObservers(observed.tunnel(), observed.observers());
         checkPorts(observed);
         return observed;
     }

@@ -8,6 +8,7 @@ import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
+import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
 import java.io.IOException;
@@ -47,6 +48,8 @@ final class LeadershipRotation implements Runnable {
     private static void handOver(ClusterPlan plan) throws IOException, InterruptedException {
         ClientOptions clients = plan.clientOptions();
         ConfirmedTransfer transfer = new ConfirmedTransfer(_ -> true, LeadershipTransfers.forPlan(plan)::transferFrom);
-        var _ = new Drill(clients, plan.observers(), ObserverToken.NONE, transfer, TRANSFER, _ -> {}).run();
+        var _ = new Drill(
+                        clients, SharedTunnel.DIRECT, plan.observers(), ObserverToken.NONE, transfer, TRANSFER, _ -> {})
+                .run();
     }
 }

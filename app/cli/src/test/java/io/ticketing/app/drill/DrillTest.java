@@ -6,6 +6,7 @@ import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
+import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.WireVersion;
@@ -67,6 +68,7 @@ final class DrillTest {
                 .withIdentity(Optional.of(plan.fingerprint()));
         return new Drill(
                 clients,
+                SharedTunnel.DIRECT,
                 plan.observers(),
                 ObserverToken.NONE,
                 faults,

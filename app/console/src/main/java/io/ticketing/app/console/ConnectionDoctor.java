@@ -7,6 +7,8 @@ import io.ticketing.app.doctor.PortPairing;
 import io.ticketing.app.intent.RequestGuard;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.SharedTunnel;
+import io.ticketing.app.tunnel.TunnelPrompts;
 import io.ticketing.app.ui.connect.ConnectionTester;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
@@ -26,11 +28,18 @@ import java.util.function.BiConsumer;
  * @param guard knows whether the console or a saved server is read-only
  * @param identity the fingerprint that identifies the cluster, if the user gave one
  * @param timeout the timeout of each check
+ * @param prompts asks the questions of the tunnel
  */
-public record ConnectionDoctor(RequestGuard guard, Optional<IdentityFingerprint> identity, Duration timeout)
+public record ConnectionDoctor(
+        RequestGuard guard, Optional<IdentityFingerprint> identity, Duration timeout, TunnelPrompts prompts)
         implements ConnectionTester {
     /** The default timeout of each check, which is also that of the command. */
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Creates a tester whose tunnels cannot ask questions. */
+    public ConnectionDoctor(RequestGuard guard, Optional<IdentityFingerprint> identity, Duration timeout) {
+        this(guard, identity, timeout, TunnelPrompts.NONE);
+    }
 
     @Override
     public CompletableFuture<Void> test(Target target, BiConsumer<String, CheckResult> progress) {
@@ -39,33 +48,13 @@ public record ConnectionDoctor(RequestGuard guard, Optional<IdentityFingerprint>
     }
 
     private void examine(Target target, BiConsumer<String, CheckResult> progress) {
-        try {
-            var _ = new Doctor(requestFor(target), InstantSource.system(), progress).examine();
+        try (SharedTunnel tunnel = SharedTunnel.open(target.tunnel(), prompts)) {
+            DoctorRequest request = DoctorRequest.of(target, identity, timeout, isReadOnly(target), tunnel);
+            var _ = new Doctor(request, InstantSource.system(), progress).examine();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new CompletionException(interrupted);
         }
-    }
-
-    private DoctorRequest requestFor(Target target) throws InterruptedException {
-        // For the doctor, a closed observer port is only a warning unless its address was given.
-        boolean hasDefaultObservers = target.endpoints().stream()
-                .allMatch(node -> node.observer().host().equals(node.client().host())
-                        && node.observer().port() == node.client().port() + HostPort.OBSERVER_PORT_OFFSET);
-        return new DoctorRequest(
-                written(target.clients()),
-                hasDefaultObservers ? List.of() : written(target.observers()),
-                target.tokens().client(),
-                target.tokens().observer(),
-                identity,
-                target.tls(),
-                timeout,
-                target.wire(),
-                isReadOnly(target));
-    }
-
-    private static List<String> written(List<HostPort> addresses) {
-        return addresses.stream().map(HostPort::toString).toList();
     }
 
     /** Returns whether the server is read-only. A mark on any node counts, so the server is asked for its other nodes. */

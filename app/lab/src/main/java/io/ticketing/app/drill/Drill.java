@@ -1,10 +1,13 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.app.localcluster.LeaderWatch;
+import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.history.History;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +25,7 @@ public final class Drill {
     private static final long STEP_MILLIS = 100;
 
     private final ClientOptions cluster;
+    private final SharedTunnel tunnel;
     private final List<HostPort> observers;
     private final ObserverToken observerToken;
     private final FaultInjector faults;
@@ -35,17 +39,20 @@ public final class Drill {
      * Prepares a drill on a running cluster.
      *
      * @param cluster the client addresses of all nodes, with their tokens and TLS settings
+     * @param tunnel the way to the nodes, which the caller keeps open during the drill
      * @param observers the observer addresses of the nodes, in slot order
      * @param progress called every tenth of a second, by one thread at a time
      */
     public Drill(
             ClientOptions cluster,
+            SharedTunnel tunnel,
             List<HostPort> observers,
             ObserverToken observerToken,
             FaultInjector faults,
             DrillPlan plan,
             Consumer<DrillProgress> progress) {
         this.cluster = cluster;
+        this.tunnel = tunnel;
         this.observers = observers;
         this.observerToken = observerToken;
         this.faults = faults;
@@ -67,9 +74,16 @@ public final class Drill {
      * {@code checked}. They are too many to be part of the result.
      */
     public DrillResult run(Consumer<History> checked) throws IOException, InterruptedException {
-        try (LeaderWatch _ = LeaderWatch.open(observers, observerToken, cluster.tls(), nodes);
-                NettyTicketingClient once = NettyTicketingClient.open(cluster.withoutRetry());
-                NettyTicketingClient queueClient = NettyTicketingClient.open(cluster)) {
+        Optional<Problem> noRoute = tunnel.awaitClientRoute(cluster.addresses());
+        if (noRoute.isEmpty()) {
+            noRoute = tunnel.awaitObserverRoute(observers);
+        }
+        if (noRoute.isPresent()) {
+            throw new ProblemException(noRoute.get());
+        }
+        try (LeaderWatch _ = LeaderWatch.open(observers, tunnel.observerRoute(), observerToken, cluster.tls(), nodes);
+                NettyTicketingClient once = NettyTicketingClient.open(cluster.withoutRetry(), tunnel.clientRoute());
+                NettyTicketingClient queueClient = NettyTicketingClient.open(cluster, tunnel.clientRoute())) {
             nodes.awaitLeader();
             Random random = new Random();
             QueueProbe queue = new QueueProbe(queueClient, QueueProbe.BETWEEN, random);

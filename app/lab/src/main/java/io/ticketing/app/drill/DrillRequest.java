@@ -1,6 +1,7 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.app.state.Safeguards;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
@@ -27,7 +28,8 @@ public record DrillRequest(Cluster cluster, Fault fault, int workers, int keys, 
             ClientOptions clients,
             List<HostPort> observers,
             ObserverToken observerToken,
-            Safeguards safeguards) {}
+            Safeguards safeguards,
+            Tunnel tunnel) {}
 
     /**
      * Returns why the drill must not run, if there is a reason.
@@ -40,6 +42,9 @@ public record DrillRequest(Cluster cluster, Fault fault, int workers, int keys, 
         }
         if (cluster.safeguards.production() && !typedName.equals(cluster.name)) {
             return Optional.of(AppProblem.of("drill.production", cluster.name));
+        }
+        if (fault == Fault.TRANSFER && !cluster.tunnel.equals(Tunnel.NONE)) {
+            return Optional.of(AppProblem.of("drill.tunnel"));
         }
         return isLab || !fault.isUndone() ? Optional.empty() : Optional.of(AppProblem.of("drill.theirs"));
     }

@@ -2,6 +2,7 @@ package io.ticketing.app.drill;
 
 import io.ticketing.app.localcluster.LeaderWatch;
 import io.ticketing.app.localcluster.LeadershipTransfers;
+import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
@@ -94,8 +95,13 @@ public final class DrillRunner implements Drills {
                     listener);
         }
         ManualFailover manual = new ManualFailover(listener::onPrompt, confirmations);
-        try (LeaderWatch _ = LeaderWatch.open(
-                cluster.observers(), cluster.observerToken(), cluster.clients().tls(), manual)) {
+        try (SharedTunnel tunnel = SharedTunnel.join(cluster.tunnel());
+                LeaderWatch _ = LeaderWatch.open(
+                        cluster.observers(),
+                        tunnel.observerRoute(),
+                        cluster.observerToken(),
+                        cluster.clients().tls(),
+                        manual)) {
             return drill(cluster, manual, plan, listener);
         }
     }
@@ -103,9 +109,17 @@ public final class DrillRunner implements Drills {
     private static DrillRecord drill(
             DrillRequest.Cluster cluster, FaultInjector faults, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
-        Drill drill = new Drill(
-                cluster.clients(), cluster.observers(), cluster.observerToken(), faults, plan, listener::onProgress);
-        return drill.recordOf(drill.run(), cluster.name());
+        try (SharedTunnel tunnel = SharedTunnel.join(cluster.tunnel())) {
+            Drill drill = new Drill(
+                    cluster.clients(),
+                    tunnel,
+                    cluster.observers(),
+                    cluster.observerToken(),
+                    faults,
+                    plan,
+                    listener::onProgress);
+            return drill.recordOf(drill.run(), cluster.name());
+        }
     }
 
     private boolean confirm(int leaderSlot, DrillListener listener) throws InterruptedException {

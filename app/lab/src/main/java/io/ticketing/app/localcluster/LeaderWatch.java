@@ -1,5 +1,6 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.net.Route;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
@@ -11,6 +12,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.tls.ClientTls;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Subscribes to the status reports of every node to find out which node is the leader. */
 public final class LeaderWatch implements AutoCloseable {
@@ -47,19 +49,26 @@ public final class LeaderWatch implements AutoCloseable {
 
     /** Starts to watch these observer addresses, which must be in slot order. */
     public static LeaderWatch open(List<HostPort> observers, ObserverToken token, ClientTls tls, Listener listener) {
+        return open(observers, Route.DIRECT, token, tls, listener);
+    }
+
+    /** Starts to watch these observer addresses, which must be in slot order, along a route. */
+    public static LeaderWatch open(
+            List<HostPort> observers, Route route, ObserverToken token, ClientTls tls, Listener listener) {
         LeaderWatch watch = new LeaderWatch(listener);
         for (HostPort observer : observers) {
             int slot = watch.sessions.size();
             ObserverOptions options = ObserverOptions.to(observer, "ticketing cluster watch")
                     .withObserverToken(token)
                     .withTls(tls);
-            watch.sessions.add(ObserverClient.start(options, FIGURES, signal -> {
+            Consumer<Signal> signals = signal -> {
                 if (signal instanceof Signal.Figures(NodeFigures figures, long atNanos)) {
                     watch.handleStatus(slot, figures, atNanos);
                 } else if (signal instanceof Signal.Connected connected) {
                     listener.onVersion(slot, connected.welcome().getServerVersion());
                 }
-            }));
+            };
+            watch.sessions.add(ObserverClient.start(options, route, FIGURES, signals, _ -> {}));
         }
         return watch;
     }

@@ -3,6 +3,7 @@ package io.ticketing.app.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.Safeguards;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
@@ -44,7 +45,8 @@ final class DrillRunnerTest {
                 ClientOptions.to(nobody),
                 List.of(nobody),
                 ObserverToken.NONE,
-                new Safeguards(production, readOnly));
+                new Safeguards(production, readOnly),
+                Tunnel.NONE);
         try (DrillRunner runner = new DrillRunner(new LocalLab(new DrillResults()))) {
             runner.start(new DrillRequest(theirs, fault, 2, 2, 1, "another name"), listener);
 

@@ -42,7 +42,8 @@ final class ClientPortChecks {
         ClientOptions options = ProbeRequests.options(request, ClientOptions.to(address))
                 .withoutRetry()
                 .withOnConnection(state -> settle(state, settled));
-        try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
+        try (NettyTicketingClient client =
+                NettyTicketingClient.open(options, request.tunnel().clientRoute())) {
             return checkState(settled.get(2 * request.timeout().toMillis(), TimeUnit.MILLISECONDS), client);
         } catch (ExecutionException | TimeoutException impossible) {
             return unknown(

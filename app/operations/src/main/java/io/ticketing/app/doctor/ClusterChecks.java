@@ -111,7 +111,8 @@ final class ClusterChecks {
     private void sendTestRequests() throws InterruptedException {
         ClientOptions options = ProbeRequests.options(
                 request, ClientOptions.to(addresses.getFirst()).withAddresses(addresses));
-        try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
+        try (NettyTicketingClient client =
+                NettyTicketingClient.open(options, request.tunnel().clientRoute())) {
             new ProbeRequests(client, request.timeout()).send().note(REQUESTS, results);
         }
     }

@@ -93,8 +93,12 @@ public final class Doctor {
     }
 
     private boolean checkClientPort(HostPort address, DoctorResultBuilder diagnosis) throws InterruptedException {
-        return new ReachabilityChecks(address, request.timeout(), diagnosis).isReached()
-                && new TlsProbe(address, request.timeout(), clock, diagnosis).isSecured(TlsSetup.of(request.tls()))
+        boolean isReached = request.isTunnelled()
+                ? new TunnelChecks(address, request, diagnosis).isReached()
+                : new ReachabilityChecks(address, request.timeout(), diagnosis).isReached();
+        return isReached
+                && new TlsProbe(address, request.tunnel().clientRoute(), request.timeout(), clock, diagnosis)
+                        .isSecured(TlsSetup.of(request.tls()))
                 && new ClientPortChecks(address, request, diagnosis).run();
     }
 

@@ -1,5 +1,8 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.SharedTunnel;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
@@ -20,6 +23,7 @@ import java.util.Optional;
  * @param timeout the timeout of each check that waits for the network
  * @param wire the protocol version that the server must speak, or empty to accept either
  * @param readOnly whether to skip the checks that send a request to the client port
+ * @param tunnel the way to the servers, which the caller keeps open during the checks
  */
 public record DoctorRequest(
         List<String> addresses,
@@ -30,13 +34,14 @@ public record DoctorRequest(
         ClientTls tls,
         Duration timeout,
         Optional<WireVersion> wire,
-        boolean readOnly) {
+        boolean readOnly,
+        SharedTunnel tunnel) {
     public DoctorRequest {
         addresses = List.copyOf(addresses);
         observers = List.copyOf(observers);
     }
 
-    /** Creates a request for all checks, which accepts either protocol version. */
+    /** Creates a request for all checks, which connects directly and accepts either protocol version. */
     public DoctorRequest(
             List<String> addresses,
             List<String> observers,
@@ -45,7 +50,49 @@ public record DoctorRequest(
             Optional<IdentityFingerprint> identity,
             ClientTls tls,
             Duration timeout) {
-        this(addresses, observers, clientToken, observerToken, identity, tls, timeout, Optional.empty(), false);
+        this(
+                addresses,
+                observers,
+                clientToken,
+                observerToken,
+                identity,
+                tls,
+                timeout,
+                Optional.empty(),
+                false,
+                SharedTunnel.DIRECT);
+    }
+
+    /** Creates a request for the addresses, tokens and settings of a target, whose tunnel the caller has opened. */
+    public static DoctorRequest of(
+            Target target,
+            Optional<IdentityFingerprint> identity,
+            Duration timeout,
+            boolean readOnly,
+            SharedTunnel tunnel) {
+        // For the doctor, a closed observer port is only a warning unless its address was given.
+        boolean hasDefaultObservers = target.endpoints().stream()
+                .allMatch(node -> node.observer().host().equals(node.client().host())
+                        && node.observer().port() == node.client().port() + HostPort.OBSERVER_PORT_OFFSET);
+        return new DoctorRequest(
+                written(target.clients()),
+                hasDefaultObservers ? List.of() : written(target.observers()),
+                target.tokens().client(),
+                target.tokens().observer(),
+                identity,
+                target.tls(),
+                timeout,
+                target.wire(),
+                readOnly,
+                tunnel);
+    }
+
+    private static List<String> written(List<HostPort> addresses) {
+        return addresses.stream().map(HostPort::toString).toList();
+    }
+
+    boolean isTunnelled() {
+        return !tunnel.tunnel().equals(Tunnel.NONE);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.net.Route;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
@@ -39,7 +40,7 @@ final class KeyEventWatcher implements AutoCloseable {
      *
      * @param seen counted down when the first event about the key arrives
      */
-    KeyEventWatcher(ObserverOptions options, Key key, CountDownLatch seen) {
+    KeyEventWatcher(ObserverOptions options, Route route, Key key, CountDownLatch seen) {
         this.key = key;
         this.seen = seen;
         ObserverSubscription events = new ObserverSubscription(
@@ -53,7 +54,7 @@ final class KeyEventWatcher implements AutoCloseable {
                 false,
                 FIGURES_EVERY_MILLIS,
                 false);
-        this.session = ObserverClient.start(options, events, this::accept);
+        this.session = ObserverClient.start(options, route, events, this::accept, _ -> {});
     }
 
     private void accept(Signal signal) {

@@ -10,6 +10,7 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeyText;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -41,7 +42,12 @@ final class ObserverChecks {
         if (address.isEmpty()) {
             return Optional.empty();
         }
-        ObserverProbe probe = new ObserverProbe(address.get(), request);
+        Optional<Problem> noRoute = request.tunnel().awaitObserverRoute(List.of(address.get()));
+        if (noRoute.isPresent()) {
+            results.failed(OBSERVER, noRoute.get(), Optional.empty());
+            return Optional.empty();
+        }
+        ObserverProbe probe = new ObserverProbe(address.get(), request.tunnel().observerRoute(), request);
         Optional<Problem> refusal = probe.refusal();
         if (refusal.isPresent()) {
             probe.close();
@@ -79,11 +85,17 @@ final class ObserverChecks {
      * because a server need not have an observer port or expose it to other machines.
      */
     private void recordRefusal(HostPort address, boolean isNamed, Problem refusal) {
-        if (!isNamed && PortProbe.of(address, request.timeout()) instanceof PortProbe.Closed) {
+        if (!isNamed && isClosed(address, refusal)) {
             results.warned(OBSERVER, refusal, AppProblem.of("doctor.observer.closed"));
         } else {
             results.failed(OBSERVER, refusal, Optional.empty());
         }
+    }
+
+    private boolean isClosed(HostPort address, Problem refusal) {
+        return request.isTunnelled()
+                ? TunnelChecks.isClosedPort(refusal)
+                : PortProbe.of(address, request.timeout()) instanceof PortProbe.Closed;
     }
 
     private void notePairing(Endpoint endpoint) throws InterruptedException {
@@ -94,6 +106,7 @@ final class ObserverChecks {
         PortPairing pairing = new PortPairing(
                 ProbeRequests.options(request, ClientOptions.to(endpoint.client())),
                 node -> ObserverProbe.options(node, request),
+                request.tunnel().tunnel(),
                 request.timeout());
         switch (pairing.check(endpoint)) {
             case SAME -> results.passed(PORTS, AppProblem.of("doctor.ports.same"));

@@ -1,6 +1,7 @@
 package io.ticketing.app.doctor;
 
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.net.Route;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
@@ -37,10 +38,14 @@ final class ObserverProbe implements AutoCloseable {
     private volatile @Nullable Welcome welcome;
     private volatile @Nullable NodeFigures figures;
 
-    ObserverProbe(HostPort address, DoctorRequest request) {
+    ObserverProbe(HostPort address, Route route, DoctorRequest request) {
         timeout = request.timeout();
         session = ObserverClient.start(
-                options(address, request), ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS), this::onSignal);
+                options(address, request),
+                route,
+                ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS),
+                this::onSignal,
+                _ -> {});
     }
 
     static ObserverOptions options(HostPort address, DoctorRequest request) {

@@ -2,16 +2,19 @@ package io.ticketing.app.doctor;
 
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.net.BlockingDialer;
+import io.ticketing.net.Hop;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Optional;
-import javax.net.SocketFactory;
+import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -44,8 +47,8 @@ final class OtherServiceProbe {
         return isObserverPort() ? Optional.of(AppProblem.of("doctor.port.observer")) : Optional.empty();
     }
 
-    private boolean isWebServer() {
-        try (Socket socket = dial(SocketFactory.getDefault())) {
+    private boolean isWebServer() throws InterruptedException {
+        try (Socket socket = dial()) {
             socket.getOutputStream().write(WEB_REQUEST);
             byte[] start = socket.getInputStream().readNBytes(WEB_ANSWER.length());
             return new String(start, StandardCharsets.US_ASCII).equals(WEB_ANSWER);
@@ -54,24 +57,49 @@ final class OtherServiceProbe {
         }
     }
 
-    private Socket dial(SocketFactory sockets) throws IOException {
-        List<InetAddress> found = List.of(InetAddress.getAllByName(address.host()));
-        return BlockingDialer.connect(found, address.port(), request.timeout(), (one, timeoutMillis) -> {
-            Socket socket = sockets.createSocket();
-            try {
-                socket.setSoTimeout((int) request.timeout().toMillis());
-                socket.connect(one, timeoutMillis);
-                return socket;
-            } catch (IOException failed) {
-                socket.close();
-                throw failed;
-            }
-        });
+    private Socket dial() throws IOException, InterruptedException {
+        try {
+            return switch (request.tunnel()
+                    .clientRoute()
+                    .hopTo(address)
+                    .toCompletableFuture()
+                    .get()) {
+                case Hop.Direct(HostPort next) -> dial(next, (one, millis) -> connect(Proxy.NO_PROXY, one, millis));
+                case Hop.Socks(HostPort proxy, HostPort far) ->
+                    dial(
+                            proxy,
+                            (one, millis) -> connect(
+                                    new Proxy(Proxy.Type.SOCKS, one),
+                                    InetSocketAddress.createUnresolved(far.host(), far.port()),
+                                    millis));
+            };
+        } catch (ExecutionException noRoute) {
+            throw new IOException(noRoute);
+        }
+    }
+
+    private Socket dial(HostPort next, BlockingDialer.Connector<Socket> connector) throws IOException {
+        return BlockingDialer.connect(
+                List.of(InetAddress.getAllByName(next.host())), next.port(), request.timeout(), connector);
+    }
+
+    private Socket connect(Proxy proxy, InetSocketAddress server, int timeoutMillis) throws IOException {
+        Socket socket = new Socket(proxy);
+        try {
+            socket.setSoTimeout((int) request.timeout().toMillis());
+            socket.connect(server, timeoutMillis);
+            return socket;
+        } catch (IOException failed) {
+            socket.close();
+            throw failed;
+        }
     }
 
     /** Returns whether the port uses TLS. An untrusted certificate proves that just as well as a trusted one. */
-    private boolean speaksTls() {
-        try (SSLSocket socket = (SSLSocket) dial(SSLSocketFactory.getDefault())) {
+    private boolean speaksTls() throws InterruptedException {
+        SSLSocketFactory tls = (SSLSocketFactory) SSLSocketFactory.getDefault();
+        try (Socket plain = dial();
+                SSLSocket socket = (SSLSocket) tls.createSocket(plain, address.host(), address.port(), true)) {
             socket.startHandshake();
             return true;
         } catch (SSLException refused) {
@@ -82,7 +110,7 @@ final class OtherServiceProbe {
     }
 
     private boolean isObserverPort() throws InterruptedException {
-        try (ObserverProbe probe = new ObserverProbe(address, request)) {
+        try (ObserverProbe probe = new ObserverProbe(address, request.tunnel().clientRoute(), request)) {
             return probe.isObserverPort();
         }
     }

@@ -3,10 +3,13 @@ package io.ticketing.app.doctor;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.NodeDiscovery;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.SharedTunnel;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.net.Route;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeAddress;
@@ -31,7 +34,7 @@ import java.util.function.Function;
  * sent to the client port, and must then appear among the events on the observer port. All server versions answer such
  * a release.
  *
- * <p>This class is thread-safe. {@link #check} blocks for at most a few seconds.
+ * <p>This class is thread-safe. {@link #check} blocks for at most a few seconds once the tunnel is open.
  */
 public final class PortPairing {
 
@@ -43,6 +46,7 @@ public final class PortPairing {
 
     private final ClientOptions client;
     private final Function<HostPort, ObserverOptions> observers;
+    private final Tunnel tunnel;
     private final Duration timeout;
 
     /** The result of the check. */
@@ -58,19 +62,23 @@ public final class PortPairing {
      *
      * @param client the options for connecting to the client port; their addresses are ignored
      * @param observers returns the options for connecting to an observer port
+     * @param tunnel the way to both ports; the check shares it with the connection that has it open
      * @param timeout the timeout for each reply
      */
-    public PortPairing(ClientOptions client, Function<HostPort, ObserverOptions> observers, Duration timeout) {
+    public PortPairing(
+            ClientOptions client, Function<HostPort, ObserverOptions> observers, Tunnel tunnel, Duration timeout) {
         this.client = client;
         this.observers = observers;
+        this.tunnel = tunnel;
         this.timeout = timeout;
     }
 
-    /** Creates a check that uses the tokens and TLS settings of the given server or cluster. */
+    /** Creates a check that uses the tokens, TLS settings and tunnel of the given server or cluster. */
     public static PortPairing of(Target target, Optional<IdentityFingerprint> identity) {
         return new PortPairing(
                 target.clientOptions().withIdentity(identity),
                 node -> target.observerOptions(node, "ticketing, check of the ports"),
+                target.tunnel(),
                 Duration.ofSeconds(2));
     }
 
@@ -106,10 +114,18 @@ public final class PortPairing {
      * client port.
      */
     public Optional<Welcome> welcome(Endpoint endpoint) throws InterruptedException {
-        try (KeyEventWatcher watcher = new KeyEventWatcher(
-                observers.apply(endpoint.observer()), ProbeRequests.newKey(), new CountDownLatch(1))) {
+        try (SharedTunnel shared = SharedTunnel.join(tunnel);
+                KeyEventWatcher watcher =
+                        watch(shared, endpoint.observer(), ProbeRequests.newKey(), new CountDownLatch(1))) {
             return watcher.awaitWelcome(timeout);
         }
+    }
+
+    private KeyEventWatcher watch(SharedTunnel shared, HostPort observer, Key key, CountDownLatch seen)
+            throws InterruptedException {
+        // If the tunnel fails, no welcome arrives, and the caller handles that.
+        var _ = shared.awaitObserverRoute(List.of(observer));
+        return new KeyEventWatcher(observers.apply(observer), shared.observerRoute(), key, seen);
     }
 
     /**
@@ -117,11 +133,19 @@ public final class PortPairing {
      * marked read-only.
      */
     public Verdict check(Endpoint endpoint) throws InterruptedException {
+        try (SharedTunnel shared = SharedTunnel.join(tunnel)) {
+            return shared.awaitClientRoute(List.of(endpoint.client())).isEmpty()
+                    ? check(endpoint, shared)
+                    : Verdict.UNKNOWN;
+        }
+    }
+
+    private Verdict check(Endpoint endpoint, SharedTunnel shared) throws InterruptedException {
         Key key = ProbeRequests.newKey();
         CountDownLatch seen = new CountDownLatch(1);
         List<KeyEventWatcher> witnesses = new ArrayList<>();
         try {
-            witnesses.add(new KeyEventWatcher(observers.apply(endpoint.observer()), key, seen));
+            witnesses.add(watch(shared, endpoint.observer(), key, seen));
             Optional<Welcome> welcome = witnesses.getFirst().awaitWelcome(timeout);
             if (welcome.isEmpty()) {
                 return Verdict.UNKNOWN;
@@ -130,10 +154,11 @@ public final class PortPairing {
             Optional<HostPort> leader =
                     otherLeader(welcome.get(), witnesses.getFirst().figures());
             if (leader.isPresent()) {
-                witnesses.add(new KeyEventWatcher(observers.apply(leader.get()), key, seen));
+                witnesses.add(watch(shared, leader.get(), key, seen));
                 var _ = witnesses.getLast().awaitWelcome(timeout);
             }
-            return judge(release(endpoint.client(), key), welcome.get(), witnesses.getLast(), seen);
+            return judge(
+                    release(endpoint.client(), shared.clientRoute(), key), welcome.get(), witnesses.getLast(), seen);
         } finally {
             witnesses.forEach(KeyEventWatcher::close);
         }
@@ -147,9 +172,9 @@ public final class PortPairing {
         return NodeDiscovery.read(welcome.getNodes(slot).getObserverAddress(), 0);
     }
 
-    private ReleaseOutcome release(HostPort address, Key key) throws InterruptedException {
+    private ReleaseOutcome release(HostPort address, Route route, Key key) throws InterruptedException {
         try (NettyTicketingClient asked =
-                NettyTicketingClient.open(client.withAddresses(List.of(address)).withoutRetry())) {
+                NettyTicketingClient.open(client.withAddresses(List.of(address)).withoutRetry(), route)) {
             return ProbeRequests.release(asked, key, timeout);
         }
     }

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 
 /** Checks the network path to a server: that its name resolves and that a TCP connection can be opened. */
 final class ReachabilityChecks {
-    private static final String NAME = "name";
-    private static final String CONNECTION = "connection";
+    static final String NAME = "name";
+    static final String CONNECTION = "connection";
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final HostPort address;

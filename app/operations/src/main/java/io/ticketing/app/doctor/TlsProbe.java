@@ -9,7 +9,8 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.net.EventLoops;
-import io.ticketing.net.TcpDialer;
+import io.ticketing.net.Route;
+import io.ticketing.net.RoutedDialer;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeyText;
@@ -37,12 +38,14 @@ final class TlsProbe {
     private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
     private final HostPort address;
+    private final Route route;
     private final Duration timeout;
     private final InstantSource clock;
     private final DoctorResultBuilder results;
 
-    TlsProbe(HostPort address, Duration timeout, InstantSource clock, DoctorResultBuilder results) {
+    TlsProbe(HostPort address, Route route, Duration timeout, InstantSource clock, DoctorResultBuilder results) {
         this.address = address;
+        this.route = route;
         this.timeout = timeout;
         this.clock = clock;
         this.results = results;
@@ -76,7 +79,7 @@ final class TlsProbe {
                     channel.pipeline().addLast(handler, new CloseOnFailure());
                 }
             };
-            new TcpDialer()
+            new RoutedDialer(route)
                     .dial(group.next(), address, 0, timeout, initializer)
                     .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             handler.handshakeFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -144,10 +147,10 @@ final class TlsProbe {
     }
 
     /**
-     * Closes the channel on an error. The handshake future already reports the error, and Netty would otherwise log it
+     * Closes the channel on an error. A future already reports the error, and Netty would otherwise log it
      * as well.
      */
-    private static final class CloseOnFailure extends ChannelInboundHandlerAdapter {
+    static final class CloseOnFailure extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             var _ = context.close();

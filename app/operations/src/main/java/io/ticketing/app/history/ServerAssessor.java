@@ -14,6 +14,7 @@ import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Threshold;
+import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,7 @@ public final class ServerAssessor implements AutoCloseable {
     private final BlockingQueue<Step> pending = new ArrayBlockingQueue<>(MAX_PENDING);
     private final Store store = new Store(System::nanoTime);
     private final long beganNanos = System.nanoTime();
+    private final LongSupplier questionNanos;
     private final ObserveOnlyConnections connections;
     private final Supplier<ReplayInsights> fresh;
     private volatile boolean isClosed;
@@ -83,6 +86,8 @@ public final class ServerAssessor implements AutoCloseable {
             ObserveOnlyConnections.SessionOpener network,
             InsightQuery query,
             List<Threshold> thresholds) {
+        long earlierQuestionNanos = SharedTunnel.questionNanos(target.tunnel());
+        questionNanos = () -> SharedTunnel.questionNanos(target.tunnel()) - earlierQuestionNanos;
         fresh = () -> ReplayInsights.ofPresent(query, thresholds);
         insights = fresh.get();
         var _ = store.listen((next, changes) -> put(new Step(next, changes, System.nanoTime())));
@@ -151,12 +156,17 @@ public final class ServerAssessor implements AutoCloseable {
     }
 
     private boolean haveAllNodesAnswered() {
-        return nowNanos - beganNanos >= SETTLE_TIMEOUT_NANOS
+        return waitedNanos() >= SETTLE_TIMEOUT_NANOS
                 || state.nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting);
     }
 
+    /** Returns the time since the start, without the time in which the tunnel waited for the user. */
+    private long waitedNanos() {
+        return nowNanos - beganNanos - questionNanos.getAsLong();
+    }
+
     private boolean hasGivenUp() {
-        long waitedNanos = nowNanos - beganNanos;
+        long waitedNanos = waitedNanos();
         if (state.link().isReading()) {
             return waitedNanos >= TABLE_NANOS;
         }

@@ -12,8 +12,6 @@ import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.client.WireTap;
-import io.ticketing.observer.ObserverClient;
-import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
@@ -55,10 +53,12 @@ public record TcpNetwork(Optional<IdentityFingerprint> identity, TunnelPrompts p
             ObserverSubscription subscription,
             Consumer<Signal> signals,
             Consumer<SnapshotProgress> progress) {
-        ObserverOptions options = target.observerOptions(node, "ticketing console");
-        SharedTunnel tunnel = SharedTunnel.open(target.tunnel(), prompts);
         return new TunnelledSession(
-                ObserverClient.start(options, tunnel.observerRoute(), subscription, signals, progress), tunnel);
+                SharedTunnel.open(target.tunnel(), prompts),
+                target.observerOptions(node, "ticketing console"),
+                subscription,
+                signals,
+                progress);
     }
 
     private record TunnelledClient(TicketingClient client, SharedTunnel tunnel) implements TicketingClient {
@@ -81,20 +81,6 @@ public record TcpNetwork(Optional<IdentityFingerprint> identity, TunnelPrompts p
         public void close() {
             try (tunnel) {
                 client.close();
-            }
-        }
-    }
-
-    private record TunnelledSession(ObserverSession session, SharedTunnel tunnel) implements ObserverSession {
-        @Override
-        public void subscribe(ObserverSubscription subscription) {
-            session.subscribe(subscription);
-        }
-
-        @Override
-        public void close() {
-            try (tunnel) {
-                session.close();
             }
         }
     }

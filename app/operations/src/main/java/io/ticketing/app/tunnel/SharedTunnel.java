@@ -1,9 +1,15 @@
 package io.ticketing.app.tunnel;
 
+import io.ticketing.net.Hop;
 import io.ticketing.net.Route;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 
 /**
@@ -15,9 +21,17 @@ public final class SharedTunnel implements AutoCloseable {
     /** The open shares, oldest first. Access it only while holding its monitor. */
     private static final List<SharedTunnel> SHARES = new ArrayList<>();
 
+    /** Stands for no tunnel. It need not be closed. */
+    public static final SharedTunnel DIRECT = new SharedTunnel(Running.of(Tunnel.NONE, TunnelPrompts.NONE));
+
     private final Running running;
 
-    private record Running(Tunnel tunnel, TunnelPrompts prompts, OpenTunnel open) {
+    private record Running(Tunnel tunnel, TunnelPrompts prompts, TimedPrompts timed, OpenTunnel open) {
+        static Running of(Tunnel tunnel, TunnelPrompts prompts) {
+            TimedPrompts timed = new TimedPrompts(prompts);
+            return new Running(tunnel, prompts, timed, OpenTunnel.open(tunnel, timed));
+        }
+
         boolean canAsk() {
             return !prompts.equals(TunnelPrompts.NONE);
         }
@@ -31,7 +45,7 @@ public final class SharedTunnel implements AutoCloseable {
     public static SharedTunnel open(Tunnel tunnel, TunnelPrompts prompts) {
         synchronized (SHARES) {
             return share(find(tunnel, running -> running.prompts().equals(prompts))
-                    .orElseGet(() -> new Running(tunnel, prompts, OpenTunnel.open(tunnel, prompts))));
+                    .orElseGet(() -> Running.of(tunnel, prompts)));
         }
     }
 
@@ -44,6 +58,18 @@ public final class SharedTunnel implements AutoCloseable {
             return find(tunnel, Running::canAsk)
                     .map(SharedTunnel::share)
                     .orElseGet(() -> open(tunnel, TunnelPrompts.NONE));
+        }
+    }
+
+    /**
+     * Returns for how long this tunnel has waited for the user's answers since it was opened. A caller adds the growth of
+     * this value to its timeout.
+     */
+    public static long questionNanos(Tunnel tunnel) {
+        synchronized (SHARES) {
+            return find(tunnel, Running::canAsk)
+                    .map(running -> running.timed().questionNanos())
+                    .orElse(0L);
         }
     }
 
@@ -61,6 +87,10 @@ public final class SharedTunnel implements AutoCloseable {
         return share;
     }
 
+    public Tunnel tunnel() {
+        return running.tunnel();
+    }
+
     /** Returns the route to client ports. Use it only until this share is closed. */
     public Route clientRoute() {
         return running.open().clientRoute();
@@ -69,6 +99,40 @@ public final class SharedTunnel implements AutoCloseable {
     /** Returns the route to observer ports. Use it only until this share is closed. */
     public Route observerRoute() {
         return running.open().observerRoute();
+    }
+
+    /**
+     * Starts the way to each of these client ports, and blocks until one is ready and no question is open. It does not
+     * wait for the others, because their nodes may be down.
+     *
+     * @return the problem of the first address if no way can be opened
+     */
+    public Optional<Problem> awaitClientRoute(List<HostPort> addresses) throws InterruptedException {
+        return await(clientRoute(), addresses);
+    }
+
+    /** Does the same as {@link #awaitClientRoute} for observer ports. */
+    public Optional<Problem> awaitObserverRoute(List<HostPort> addresses) throws InterruptedException {
+        return await(observerRoute(), addresses);
+    }
+
+    private Optional<Problem> await(Route route, List<HostPort> addresses) throws InterruptedException {
+        List<CompletableFuture<Hop>> hops = addresses.stream()
+                .map(address -> route.hopTo(address).toCompletableFuture())
+                .toList();
+        BlockingQueue<Boolean> successes = new LinkedBlockingQueue<>();
+        for (CompletableFuture<Hop> hop : hops) {
+            var _ = hop.whenComplete((_, failure) -> successes.add(failure == null));
+        }
+        for (int left = hops.size(); left > 0; left--) {
+            if (successes.take()) {
+                running.timed().awaitAnswers();
+                return Optional.empty();
+            }
+        }
+        return hops.getFirst()
+                .handle((_, failure) -> Optional.of(Problem.from(failure)))
+                .join();
     }
 
     /** Gives up this share. Further calls do nothing. */

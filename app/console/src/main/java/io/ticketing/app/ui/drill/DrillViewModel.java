@@ -152,7 +152,8 @@ public final class DrillViewModel {
                                 .withIdentity(lab().isPresent() ? Optional.empty() : identity),
                         observers(),
                         target.tokens().observer(),
-                        target.safeguards()))
+                        target.safeguards(),
+                        target.tunnel()))
                 .flatMap(form::order);
     }
 

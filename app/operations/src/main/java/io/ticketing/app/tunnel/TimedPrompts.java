@@ -1,0 +1,59 @@
+package io.ticketing.app.tunnel;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Measures how long a tunnel waits for the user's answers, so that timeouts can leave that time out. It is thread-safe. */
+final class TimedPrompts implements TunnelPrompts {
+    private final TunnelPrompts prompts;
+    private int openQuestions;
+    private long openSinceNanos;
+    private long answeredNanos;
+
+    TimedPrompts(TunnelPrompts prompts) {
+        this.prompts = prompts;
+    }
+
+    @Override
+    public Optional<String> secret(String prompt) {
+        return timed(() -> prompts.secret(prompt));
+    }
+
+    @Override
+    public boolean confirm(String question) {
+        return timed(() -> prompts.confirm(question));
+    }
+
+    private <T> T timed(Supplier<T> question) {
+        begin();
+        try {
+            return question.get();
+        } finally {
+            end();
+        }
+    }
+
+    private synchronized void begin() {
+        if (openQuestions++ == 0) {
+            openSinceNanos = System.nanoTime();
+        }
+    }
+
+    private synchronized void end() {
+        if (--openQuestions == 0) {
+            answeredNanos += System.nanoTime() - openSinceNanos;
+            notifyAll();
+        }
+    }
+
+    /** Returns for how long questions have been open so far. */
+    synchronized long questionNanos() {
+        return answeredNanos + (openQuestions == 0 ? 0 : System.nanoTime() - openSinceNanos);
+    }
+
+    synchronized void awaitAnswers() throws InterruptedException {
+        while (openQuestions > 0) {
+            wait();
+        }
+    }
+}
