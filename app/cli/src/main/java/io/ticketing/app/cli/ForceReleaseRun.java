@@ -60,8 +60,7 @@ final class ForceReleaseRun {
 
     /** Releases the locks and returns one result for each, in the same order. */
     List<ReleaseResult> send(CommandAudit audit, ClientOptions options, List<SeenLock> locks) {
-        try (NettyTicketingClient client =
-                server.openClient(options.withAddresses(observed.clientAddresses()))) {
+        try (NettyTicketingClient client = server.openClient(options.withAddresses(observed.clientAddresses()))) {
             return audit.forceRelease(markedTarget(), client, order(locks));
         }
     }

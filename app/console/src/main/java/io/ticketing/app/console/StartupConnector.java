@@ -8,6 +8,7 @@ import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
@@ -39,7 +40,9 @@ record StartupConnector(
         } else if (asked.containsKey("sandbox")) {
             intents.accept(new Intent.StartSandbox("load".equals(asked.get("sandbox"))));
         } else if (asked.containsKey("client")) {
-            openAddresses(new ConnectForm(asked.get("client"), asked.getOrDefault("observer", ""), ""));
+            openAddresses(
+                    new ConnectForm(asked.get("client"), asked.getOrDefault("observer", ""), ""),
+                    Tunnel.parse(asked.getOrDefault("tunnel", "")));
         }
     }
 
@@ -47,8 +50,8 @@ record StartupConnector(
      * Connects by address. If the parameters give an address for the observer (monitoring) port, it overrides the saved
      * one.
      */
-    private void openAddresses(ConnectForm typed) {
-        typed.target().ifPresent(named -> {
+    private void openAddresses(ConnectForm typed, Tunnel tunnel) {
+        typed.target().map(named -> named.with(tunnel)).ifPresent(named -> {
             Target target = profiles.resolve(named);
             servers.connect(typed.observer().isEmpty() ? target : target.observedAs(named), tokens);
         });

@@ -9,13 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
  * One user's share of an {@link OpenTunnel}. Everything in this program that connects to a server gets its routes here,
  * so that a connection, a history download and a check use one login and ask for one passphrase. The tunnel closes with
- * its last share. This class is thread-safe.
+ * its last share. A tunnel whose login was refused or declined gets no new shares, so that a new attempt asks again.
+ * This class is thread-safe.
  */
 public final class SharedTunnel implements AutoCloseable {
     /** The open shares, oldest first. Access it only while holding its monitor. */
@@ -26,10 +30,20 @@ public final class SharedTunnel implements AutoCloseable {
 
     private final Running running;
 
-    private record Running(Tunnel tunnel, TunnelPrompts prompts, TimedPrompts timed, OpenTunnel open) {
+    private record Running(
+            Tunnel tunnel, TunnelPrompts prompts, TimedPrompts timed, OpenTunnel open, AtomicBoolean hasGivenUp) {
         static Running of(Tunnel tunnel, TunnelPrompts prompts) {
             TimedPrompts timed = new TimedPrompts(prompts);
-            return new Running(tunnel, prompts, timed, OpenTunnel.open(tunnel, timed));
+            return new Running(tunnel, prompts, timed, OpenTunnel.open(tunnel, timed), new AtomicBoolean());
+        }
+
+        CompletionStage<Hop> hopToClientPort(HostPort address) {
+            return open.clientRoute().hopTo(address).whenComplete((_, failure) -> {
+                Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                if (cause instanceof TunnelFailure known && known.isFinal()) {
+                    hasGivenUp.set(true);
+                }
+            });
         }
 
         boolean canAsk() {
@@ -76,7 +90,8 @@ public final class SharedTunnel implements AutoCloseable {
     private static Optional<Running> find(Tunnel tunnel, Predicate<Running> condition) {
         return SHARES.stream()
                 .map(share -> share.running)
-                .filter(running -> running.tunnel().equals(tunnel))
+                .filter(running ->
+                        running.tunnel().equals(tunnel) && !running.hasGivenUp().get())
                 .filter(condition)
                 .findFirst();
     }
@@ -93,7 +108,7 @@ public final class SharedTunnel implements AutoCloseable {
 
     /** Returns the route to client ports. Use it only until this share is closed. */
     public Route clientRoute() {
-        return running.open().clientRoute();
+        return running::hopToClientPort;
     }
 
     /** Returns the route to observer ports. Use it only until this share is closed. */
