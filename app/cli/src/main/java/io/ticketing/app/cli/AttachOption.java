@@ -68,7 +68,9 @@ final class AttachOption extends CommandPart {
     }
 
     ClientOptions clients(Target target, TokenOption tokens) {
-        return target.clientOptions().withClientToken(tokens.clientToken()).withIdentity(tokens.identity());
+        return target.clientOptions()
+                .withClientToken(tokens.clientToken())
+                .withIdentity(target.identityOr(tokens.identity()));
     }
 
     LeadershipTransfers transfers(ServerFlags certificate) {

@@ -50,8 +50,13 @@ final class SavedServer {
         this.prompt = prompt;
         this.usageError = usageError;
         this.target = profile.target()
-                .orElseThrow(() -> usageError.apply(
-                        "The profile " + profile.name() + " has no valid addresses. Save it again in the console."));
+                .orElseThrow(() -> usageError.apply("The profile " + profile.name()
+                        + " has an invalid address, tunnel or fingerprint. Save it again in the console."));
+        if (!profile.mayStartTunnel()) {
+            throw usageError.apply("The profile " + profile.name() + " has a tunnel that you have not confirmed: "
+                    + target.tunnel().text() + ". Nothing was started. Open the profile once with ticketing console"
+                    + " --profile, and allow the tunnel there.");
+        }
     }
 
     /** Returns the addresses and connection settings, without authentication tokens. */
@@ -86,7 +91,7 @@ final class SavedServer {
     }
 
     private Tokens lookUp() {
-        return switch (tokenStore.find(profile.tokens(), profile.client())) {
+        return switch (tokenStore.find(profile.tokens(), profile.id())) {
             case Lookup.Found(Tokens tokens) -> tokens;
             case Lookup.Failed(Problem problem) -> throw noTokens(problem);
             case Lookup.NeedsPassphrase(boolean isNew) when isNew -> Tokens.NONE;

@@ -24,11 +24,12 @@ final class SavedServerLookup {
      * @param named all client addresses that were given; {@code typed} may contain only some of them
      */
     static Target withSavedSettings(Target typed, List<HostPort> named) {
-        return profilesIfReadable()
-                .settingsFor(named)
+        Profiles profiles = profilesIfReadable();
+        Target known = profiles.settingsFor(named, typed.tunnel())
                 .flatMap(Profile::target)
                 .map(saved -> applySavedSettings(saved, typed))
                 .orElse(typed);
+        return known.with(known.safeguards().and(profiles.safeguardsOf(known, named)));
     }
 
     /**
@@ -104,6 +105,7 @@ final class SavedServerLookup {
         return typed.observedAs(saved)
                 .with(typed.tls() instanceof ClientTls.Off ? saved.tls() : typed.tls())
                 .with(saved.wire())
+                .withIdentity(saved.identity())
                 .with(saved.safeguards());
     }
 }

@@ -145,7 +145,7 @@ final class ServerOption extends CommandPart {
     }
 
     private Safeguards safeguardsOf(List<HostPort> nodes) {
-        return target().safeguards().and(SavedServerLookup.profilesIfReadable().safeguardsOf(nodes));
+        return target().safeguards().and(SavedServerLookup.profilesIfReadable().safeguardsOf(target(), nodes));
     }
 
     private void checkWritable(Safeguards safeguards) {
@@ -164,7 +164,7 @@ final class ServerOption extends CommandPart {
         return target.clientOptions()
                 .withAddresses(saved().isPresent() ? target.clients() : servers)
                 .withClientToken(clientToken())
-                .withIdentity(tokens.identity());
+                .withIdentity(target.identityOr(tokens.identity()));
     }
 
     /** Returns the client token. A token from the options or the environment overrides the saved one. */
@@ -192,7 +192,8 @@ final class ServerOption extends CommandPart {
                 target.tls(),
                 target.wire(),
                 target.safeguards(),
-                target.tunnel());
+                target.tunnel(),
+                target.identity());
         tunnel.openToObservers(observed.tunnel(), observed.observers());
         checkPorts(observed);
         return observed;

@@ -79,7 +79,7 @@ public final class CommandsRehearsal {
                 Profile.of(server, "", ProfileMarks.NONE, TokenStorage.NONE).usedAt(Instant.EPOCH);
         file.save(Settings.DEFAULT.with(new Profiles(List.of(profile))));
         var _ = file.load();
-        var _ = file.profiles().settingsFor(server.clients()).flatMap(Profile::target);
+        var _ = file.profiles().settingsFor(server.clients(), server.tunnel()).flatMap(Profile::target);
         try (Stream<Path> written = Files.list(folder)) {
             for (Path each : written.toList()) {
                 Files.delete(each);

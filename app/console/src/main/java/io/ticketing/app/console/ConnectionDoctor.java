@@ -59,19 +59,19 @@ public record ConnectionDoctor(
 
     /** Returns whether the server is read-only. A mark on any node counts, so the server is asked for its other nodes. */
     private boolean isReadOnly(Target target) throws InterruptedException {
-        if (guard.readOnly() || target.safeguards().readOnly() || isSavedAsReadOnly(target.clients())) {
+        if (guard.readOnly() || target.safeguards().readOnly() || isSavedAsReadOnly(target, target.clients())) {
             return true;
         }
         for (Endpoint node : target.endpoints()) {
             Optional<Welcome> welcome = PortPairing.of(target, identity).welcome(node);
             if (welcome.isPresent()) {
-                return isSavedAsReadOnly(PortPairing.clientAddresses(welcome.get()));
+                return isSavedAsReadOnly(target, PortPairing.clientAddresses(welcome.get()));
             }
         }
         return false;
     }
 
-    private boolean isSavedAsReadOnly(List<HostPort> nodes) {
-        return guard.savedSafeguards().apply(nodes).readOnly();
+    private boolean isSavedAsReadOnly(Target target, List<HostPort> nodes) {
+        return guard.savedSafeguards().apply(target, nodes).readOnly();
     }
 }

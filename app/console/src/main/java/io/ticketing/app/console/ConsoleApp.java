@@ -30,7 +30,9 @@ import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.threshold.AlarmFeed;
+import io.ticketing.app.tunnel.TunnelPrompts;
 import io.ticketing.app.ui.connect.ConnectViewModel;
+import io.ticketing.app.ui.connect.TunnelDialogs;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.WindowClocks;
@@ -101,6 +103,8 @@ public final class ConsoleApp extends Application {
     private final Backfill backfill = new Backfill(store, insights, alarms, this::showProblemLater);
     private final BackgroundRecorder recorder = new BackgroundRecorder(nanoTime, InstantSource.system());
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
+    private final TunnelPrompts tunnelPrompts = new TunnelDialogs(() -> this.mainStage, FxBridge::later);
+    private @Nullable Stage mainStage;
     private @Nullable IntentRunner runner;
     private @Nullable Drills drills;
     private @Nullable AuditFile audit;
@@ -132,13 +136,13 @@ public final class ConsoleApp extends Application {
         settings = saved;
         RequestGuard guard = new RequestGuard(
                 named().containsKey("read-only"),
-                nodes -> saved.current().profiles().safeguardsOf(nodes));
+                (server, nodes) -> saved.current().profiles().safeguardsOf(server, nodes));
         servers = new ConnectViewModel(
                 settings,
                 TokenStore.beside(file),
                 secrets.tokens(),
                 this::run,
-                new ConnectionDoctor(guard, secrets.identity(), ConnectionDoctor.DEFAULT_TIMEOUT),
+                new ConnectionDoctor(guard, secrets.identity(), ConnectionDoctor.DEFAULT_TIMEOUT, tunnelPrompts),
                 slowWork,
                 FxBridge::later,
                 InstantSource.system());
@@ -155,7 +159,7 @@ public final class ConsoleApp extends Application {
         reader.execute(() -> results.keepBeside(file.path()));
         runner = new IntentRunner(
                 store,
-                new TappedNetwork(new TcpNetwork(secrets.identity()), recorder.tap()),
+                new TappedNetwork(new TcpNetwork(secrets.identity(), tunnelPrompts), recorder.tap()),
                 sandbox,
                 nanoTime,
                 AuditTrail.ofThisProcess(audit, this::showProblemLater),
@@ -176,6 +180,7 @@ public final class ConsoleApp extends Application {
 
     @Override
     public void start(Stage stage) {
+        mainStage = stage;
         SettingsStore kept = Objects.requireNonNull(settings);
         Languages.choose(kept.current().comfort().language());
         ReplayWindowFactory replays = new ReplayWindowFactory(

@@ -77,9 +77,15 @@ record StartupConnector(
                         .ifPresentOrElse(
                                 target -> {
                                     onLinkFollowed.accept(target, link);
-                                    servers.connect(target, Tokens.NONE);
+                                    servers.openUntrusted(target);
                                 },
-                                () -> onProblem.accept(AppProblem.of("link.nowhere", link.address())));
+                                () -> onProblem.accept(whyNotFound(link)));
         }
+    }
+
+    private static Problem whyNotFound(ProfileLink link) {
+        return link.via().isEmpty()
+                ? AppProblem.of("link.nowhere", link.address())
+                : AppProblem.of("link.tunnel", link.address(), link.via());
     }
 }

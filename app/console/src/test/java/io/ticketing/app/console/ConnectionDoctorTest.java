@@ -75,7 +75,7 @@ class ConnectionDoctorTest {
 
     @Test
     void aSavedReadOnlyMarkHoldsUnderAnotherNameOfTheServer() {
-        RequestGuard guard = new RequestGuard(false, nodes -> new Safeguards(false, nodes.contains(client)));
+        RequestGuard guard = new RequestGuard(false, (_, nodes) -> new Safeguards(false, nodes.contains(client)));
 
         assertThatNothingWasSent(
                 test(guard, new Target("alias", new HostPort("localhost", client.port()), target.observer())));

@@ -1,6 +1,8 @@
 package io.ticketing.app.archive;
 
 import io.ticketing.app.recording.InvalidRecordingException;
+import io.ticketing.app.tunnel.Tunnel;
+import io.ticketing.app.tunnel.TunnelIdentity;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
@@ -23,12 +25,27 @@ import java.util.stream.Stream;
 /**
  * The directory with the archive's files. Each session (one period during which a console archives events) writes its
  * own file. When that file is full, it gets the suffix {@code .1} and a new file takes its name.
+ *
+ * @param prefix the start of the names of the files that are written and searched. Each tunnel has its own, because the
+ *     same address may mean another server behind it. The size limit applies to all files together
  */
-record ArchiveDirectory(Path path) {
+record ArchiveDirectory(Path path, String prefix) {
+    private static final String TUNNEL_PREFIX = "^(tunnel-\\p{XDigit}+-)?";
     private static final String OLDER = ".1";
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
                     "'events-'uuuuMMdd-HHmmss-SSS'-'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
+
+    /** Creates the directory for servers without a tunnel. */
+    ArchiveDirectory(Path path) {
+        this(path, "");
+    }
+
+    /** Returns the same directory with the files of the servers behind this tunnel. */
+    ArchiveDirectory behind(Tunnel tunnel) {
+        return new ArchiveDirectory(
+                path, tunnel instanceof Tunnel.None ? "" : "tunnel-" + TunnelIdentity.digest(tunnel) + "-");
+    }
 
     /**
      * Creates the directory if necessary, and returns the path of the file for an archiving session that begins at this
@@ -37,11 +54,17 @@ record ArchiveDirectory(Path path) {
     Path newSessionFile(long wallMillis) throws IOException {
         Files.createDirectories(path);
         String begun = NAME.format(Instant.ofEpochMilli(wallMillis));
-        return path.resolve(begun + ProcessHandle.current().pid() + ".rec");
+        return path.resolve(prefix + begun + ProcessHandle.current().pid() + ".rec");
     }
 
     /** Returns the archive's files, starting with the file that has the newest events. */
     List<Path> newestFirst() throws IOException {
+        return ofAllTunnels().stream()
+                .filter(file -> file.getFileName().toString().startsWith(prefix + "events-"))
+                .toList();
+    }
+
+    private List<Path> ofAllTunnels() throws IOException {
         try (Stream<Path> files = Files.list(path)) {
             return files.filter(ArchiveDirectory::isOurs)
                     .sorted(Comparator.comparing(ArchiveDirectory::sessionName)
@@ -54,7 +77,7 @@ record ArchiveDirectory(Path path) {
     }
 
     private static boolean isOurs(Path file) {
-        return file.getFileName().toString().matches("events-.*\\.rec(\\.1)?");
+        return file.getFileName().toString().matches(TUNNEL_PREFIX + "events-.*\\.rec(\\.1)?");
     }
 
     /**
@@ -72,7 +95,7 @@ record ArchiveDirectory(Path path) {
      */
     static long sessionStartMillis(Path file) {
         try {
-            return Instant.from(NAME.parse(sessionName(file), new ParsePosition(0)))
+            return Instant.from(NAME.parse(sessionName(file).replaceFirst(TUNNEL_PREFIX, ""), new ParsePosition(0)))
                     .toEpochMilli();
         } catch (DateTimeException renamed) {
             return 0;
@@ -90,7 +113,7 @@ record ArchiveDirectory(Path path) {
     /** Returns the total size of the archive's files. */
     long bytes() throws IOException {
         long bytes = 0;
-        for (Path file : newestFirst()) {
+        for (Path file : ofAllTunnels()) {
             bytes += sizeOf(file);
         }
         return bytes;
@@ -111,7 +134,7 @@ record ArchiveDirectory(Path path) {
      */
     void shrink(long limitBytes) throws IOException {
         long bytes = bytes();
-        List<Path> files = new ArrayList<>(newestFirst().reversed());
+        List<Path> files = new ArrayList<>(ofAllTunnels().reversed());
         Map<Path, Long> writtenMillis = files.stream()
                 .collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
         files.sort(Comparator.comparing(writtenMillis::get));

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class ArchiveWriter {
     private static final long TRY_AGAIN_NANOS = 30_000_000_000L;
 
-    private final ArchiveDirectory directory;
     private final LongSupplier nanoTime;
     private final InstantSource wall;
     private final RecorderFactory factory;
     private final Consumer<Problem> problems;
+    private ArchiveDirectory directory;
     private @Nullable Recorder file;
     private long limitBytes;
     private boolean isFailing;
@@ -66,6 +66,14 @@ final class ArchiveWriter {
             end();
             limitBytes = nextBytes;
             isFailing = false;
+        }
+    }
+
+    /** Writes further events to the files of another tunnel. */
+    void moveTo(ArchiveDirectory next) {
+        if (!next.equals(directory)) {
+            end();
+            directory = next;
         }
     }
 

@@ -7,6 +7,8 @@ import io.ticketing.app.state.Outage;
 import io.ticketing.app.state.OutageLog;
 import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -31,24 +33,28 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private static final int MAX_WAITING = 2_000;
     private static final long POLL_MILLIS = 200;
 
-    private final ArchiveDirectory directory;
     private final ArchiveWriter files;
     private final BlockingQueue<Report> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private final ExecutorService searcher = new SerialExecutor("console-archive-search");
     private final AtomicInteger newestSearch = new AtomicInteger();
     private final Store.Subscription subscription;
     private final Thread writer;
+    /** The files of the current server's tunnel. */
+    private volatile ArchiveDirectory directory;
+
     private volatile long limitBytes;
     private volatile boolean isClosed;
 
     /** Accessed only on the thread that updates the console's state. */
     private OutageLog outages = OutageLog.NONE;
 
+    private Tunnel tunnel = Tunnel.NONE;
+
     /**
      * An item that waits to be written to the archive: either a batch of a node's events, or one of the two entries
      * that store an outage.
      */
-    private record Report(HostPort node, Signal signal) {}
+    private record Report(ArchiveDirectory directory, HostPort node, Signal signal) {}
 
     /**
      * Subscribes to changes of the console's state. Nothing is archived until {@link #setLimit} is called.
@@ -71,16 +77,21 @@ public final class DiskArchive implements Archive, AutoCloseable {
     }
 
     private void onStep(ConsoleState state, Changes changes) {
+        Tunnel now = state.target().map(Target::tunnel).orElse(tunnel);
+        if (!now.equals(tunnel)) {
+            tunnel = now;
+            directory = directory.behind(now);
+        }
         List<Outage> news = state.outages().since(outages);
         outages = state.outages();
         if (limitBytes > 0 && !news.isEmpty()) {
             HostPort node = state.nodes().source().orElseGet(state.nodes().all().getFirst()::id);
-            news.forEach(outage ->
-                    StoredOutages.signals(node, outage).forEach(signal -> waiting.offer(new Report(node, signal))));
+            news.forEach(outage -> StoredOutages.signals(node, outage)
+                    .forEach(signal -> waiting.offer(new Report(directory, node, signal))));
         }
         if (limitBytes > 0 && !changes.events().isEmpty()) {
             Signal.Events events = new Signal.Events(changes.events(), changes.missedEvents());
-            state.nodes().source().ifPresent(node -> waiting.offer(new Report(node, events)));
+            state.nodes().source().ifPresent(node -> waiting.offer(new Report(directory, node, events)));
         }
     }
 
@@ -90,6 +101,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
                 Report report = waiting.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 files.limit(limitBytes);
                 if (report != null) {
+                    files.moveTo(report.directory());
                     files.accept(report.node(), report.signal());
                 }
                 files.tick();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param time the time on this machine, in ISO 8601 and UTC
  * @param operator the name of the operating system user
  * @param profile the name under which the operator knows the server
- * @param node the address to which the request is sent
+ * @param node the address to which the request is sent, followed by the tunnel if there is one
  * @param action acquire, release or force release
  * @param key the key that the operator acted on
  * @param otherKeys the other keys of the same key set

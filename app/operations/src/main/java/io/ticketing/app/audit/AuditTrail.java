@@ -3,6 +3,7 @@ package io.ticketing.app.audit;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.TunnelIdentity;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
@@ -108,7 +109,7 @@ public final class AuditTrail implements AutoCloseable {
                 clock.instant().toString(),
                 operator,
                 target.name(),
-                node,
+                TunnelIdentity.qualify(node, target.tunnel()),
                 entry.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 entry.key().text(),
                 keys.keys().stream()

@@ -79,7 +79,7 @@ public record DoctorRequest(
                 hasDefaultObservers ? List.of() : written(target.observers()),
                 target.tokens().client(),
                 target.tokens().observer(),
-                identity,
+                target.identityOr(identity),
                 target.tls(),
                 timeout,
                 target.wire(),

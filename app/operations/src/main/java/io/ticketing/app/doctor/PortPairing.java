@@ -76,7 +76,7 @@ public final class PortPairing {
     /** Creates a check that uses the tokens, TLS settings and tunnel of the given server or cluster. */
     public static PortPairing of(Target target, Optional<IdentityFingerprint> identity) {
         return new PortPairing(
-                target.clientOptions().withIdentity(identity),
+                target.clientOptions().withIdentity(target.identityOr(identity)),
                 node -> target.observerOptions(node, "ticketing, check of the ports"),
                 target.tunnel(),
                 Duration.ofSeconds(2));

@@ -8,20 +8,20 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Decides whether a request may be sent. It is checked at the point where requests are sent, so that no button,
  * shortcut or menu can bypass it.
  *
  * @param readOnly whether the whole console is read-only
- * @param savedSafeguards returns the production and read-only marks that are saved for the servers at the given client
+ * @param savedSafeguards returns the production and read-only marks that are saved for a server's nodes at the given client
  *     addresses; it may be called on any thread
  */
-public record RequestGuard(boolean readOnly, Function<List<HostPort>, Safeguards> savedSafeguards) {
+public record RequestGuard(boolean readOnly, BiFunction<Target, List<HostPort>, Safeguards> savedSafeguards) {
     /** Creates a guard for a console without saved servers. */
     public RequestGuard(boolean readOnly) {
-        this(readOnly, _ -> Safeguards.NONE);
+        this(readOnly, (_, _) -> Safeguards.NONE);
     }
 
     /**
@@ -29,7 +29,7 @@ public record RequestGuard(boolean readOnly, Function<List<HostPort>, Safeguards
      * has for these nodes.
      */
     Target withSavedSafeguards(List<HostPort> nodes, Target target) {
-        return target.with(target.safeguards().and(savedSafeguards.apply(nodes)));
+        return target.with(target.safeguards().and(savedSafeguards.apply(target, nodes)));
     }
 
     /**

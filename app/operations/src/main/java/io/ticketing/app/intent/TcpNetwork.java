@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * Opens real connections over TCP, through the tunnel of their target. A tunnel stays open as long as any connection
  * uses it.
  *
- * @param identity the cluster fingerprint that clients are configured with, if any
+ * @param identity the cluster fingerprint for targets that have none of their own
  * @param prompts asks the questions of the tunnels
  */
 public record TcpNetwork(Optional<IdentityFingerprint> identity, TunnelPrompts prompts) implements Network {
@@ -40,7 +40,7 @@ public record TcpNetwork(Optional<IdentityFingerprint> identity, TunnelPrompts p
     public TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection) {
         ClientOptions options = target.clientOptions()
                 .withAddresses(addresses)
-                .withIdentity(identity)
+                .withIdentity(target.identityOr(identity))
                 .withOnConnection(connection);
         SharedTunnel tunnel = SharedTunnel.open(target.tunnel(), prompts);
         return new TunnelledClient(NettyTicketingClient.open(options, tunnel.clientRoute()), tunnel);

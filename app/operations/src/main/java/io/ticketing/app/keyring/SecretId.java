@@ -3,10 +3,10 @@ package io.ticketing.app.keyring;
 import io.ticketing.secret.SecretName;
 
 /**
- * Identifies one secret of one server. A server is identified by its addresses rather than its name, so that a secret
+ * Identifies one secret of one server. A server is identified by its addresses and its tunnel rather than its name, so that a secret
  * is never sent to a different server.
  *
- * @param server the server's client addresses, as written in its profile
+ * @param server the identity of the server's profile
  */
 public record SecretId(SecretName secret, String server) {
     /** Returns the label that users see in the keyring's own application. */

@@ -45,7 +45,7 @@ public final class TokenStore {
         return new TokenStore(SystemKeyring.open(), new EncryptedTokenFile(settings.tokensPath(), new SecureRandom()));
     }
 
-    /** Looks up the tokens of the server with these client addresses. */
+    /** Looks up the tokens of the server whose profile has this identity. */
     public Lookup find(TokenStorage storage, String server) {
         if (!storage.isStored()) {
             return new Lookup.Found(Tokens.NONE);

@@ -28,7 +28,7 @@ public record AlarmSettings(List<String> everywhere, List<ServerThresholds> own,
     /**
      * The thresholds of one server.
      *
-     * @param client the server's client addresses, as written in its profile
+     * @param client the server's {@linkplain Profile#id identity}
      * @param inUse whether these thresholds apply; if not, they are kept but the global ones apply
      */
     public record ServerThresholds(String client, List<String> thresholds, boolean inUse) {

@@ -13,13 +13,21 @@ import tools.jackson.databind.node.ObjectNode;
 final class Migrations {
     private static final String VERSION = "version";
     /** The migration steps in order. The first upgrades version 1 to version 2. */
-    private static final List<Consumer<ObjectNode>> STEPS = List.of(Migrations::marks, Migrations::profiles);
+    private static final List<Consumer<ObjectNode>> STEPS =
+            List.of(Migrations::marks, Migrations::profiles, Migrations::tunnels);
 
     private Migrations() {}
 
     /** Returns whether a newer release wrote the file. */
     static boolean isNewer(ObjectNode file) {
         return file.path(VERSION).asInt(0) > Settings.VERSION;
+    }
+
+    /**
+     * Returns the version to write. Older releases can keep sharing a file until it has something that they would drop.
+     */
+    static int versionFor(Profiles profiles) {
+        return profiles.needVersion4() ? 4 : 3;
     }
 
     /** Upgrades the file in place. Returns false if its version is newer than this one or has never existed. */
@@ -59,6 +67,11 @@ final class Migrations {
         ObjectNode layout = file.putObject("layout");
         move(file, "columns", layout);
         move(file, "window", layout);
+    }
+
+    /** Upgrades to version 4, which added tunnels and fingerprints. */
+    private static void tunnels(ObjectNode file) {
+        // Nothing to convert: a server without them is reached directly.
     }
 
     private static void profile(JsonNode server) {

@@ -1,6 +1,7 @@
 package io.ticketing.app.settings;
 
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.TunnelIdentity;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Where the console gets service and host names for the keys and clients of one server.
  *
- * @param client the server's comma-separated client addresses
+ * @param client the server's {@linkplain Target#id identity}: its comma-separated client addresses and its tunnel
  * @param observer the server's observer addresses, which identify it in a recording
  * @param file the path of the file that maps key prefixes and addresses to services, or empty if there is none
  * @param reverseLookup whether reverse DNS lookups of the server's clients are allowed
@@ -28,7 +29,16 @@ public record NameSource(String client, String observer, String file, boolean re
      * identify a cluster.
      */
     boolean isOf(Target target) {
-        return hasAny(client, target.clients()) || hasAny(observer, target.observers());
+        int via = client.indexOf(TunnelIdentity.VIA);
+        String addresses = via < 0 ? client : client.substring(0, via);
+        if (TunnelIdentity.qualify(addresses, target.tunnel()).equals(client)) {
+            return hasAny(addresses, target.clients()) || hasAny(observer, target.observers());
+        }
+        // A recording has only observer addresses and names no tunnel, so a loopback address says nothing.
+        boolean isRecording = target.clients().equals(target.observers());
+        return isRecording
+                && target.observers().stream().noneMatch(TunnelIdentity::isLoopback)
+                && hasAny(observer, target.observers());
     }
 
     private static boolean hasAny(String written, List<HostPort> addresses) {

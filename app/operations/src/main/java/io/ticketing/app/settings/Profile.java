@@ -1,6 +1,7 @@
 package io.ticketing.app.settings;
 
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.protocol.HostPort;
 import java.time.Instant;
 import java.util.Collections;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A saved server or cluster. Its client addresses identify it, and its tokens are stored under them. Instances are
+ * A saved server or cluster. Its client addresses and its tunnel {@linkplain #id identify} it. Instances are
  * immutable and contain no secrets. The settings file stores the components by name, so they must not be renamed.
  *
  * @param folder the folder in which it is listed, with / between levels; empty for the top level
@@ -32,7 +33,7 @@ public record Profile(
     @SuppressWarnings("ConstantValue")
     public Profile {
         if ((name == null || name.isBlank()) && access != null) {
-            name = access.client();
+            name = access.tunnel().qualify(access.client());
         }
         folder = folder == null ? "" : folder;
         marks = marks == null ? ProfileMarks.NONE : marks;
@@ -45,14 +46,44 @@ public record Profile(
     }
 
     /**
-     * Returns the server or cluster to connect to, without its tokens, or empty if the client addresses were edited to
-     * be invalid. Invalid observer addresses are replaced by the defaults.
+     * Returns the server or cluster to connect to, without its tokens, or empty if the client addresses, the tunnel
+     * or the fingerprint were edited to be invalid. Invalid observer addresses are replaced by the defaults. Check
+     * {@link #mayStartTunnel} before connecting.
      */
     public Optional<Target> target() {
         ConnectForm form = new ConnectForm(client(), access.observer(), name);
-        return form.target().or(form.byConvention()::target).map(target -> target.with(TlsText.parse(access.tls()))
-                .with(access.wireVersion())
-                .with(marks.safeguards()));
+        return form.target()
+                .or(form.byConvention()::target)
+                .filter(_ -> access.isFingerprintValid())
+                .flatMap(target -> access.tunnel().value().map(target::with))
+                .map(target -> target.with(TlsText.parse(access.tls()))
+                        .with(access.wireVersion())
+                        .with(marks.safeguards())
+                        .withIdentity(access.identity()));
+    }
+
+    /** Returns the {@linkplain Target#id identity} of the server, under which its tokens are stored. */
+    public String id() {
+        return access.tunnel().qualify(client());
+    }
+
+    /**
+     * Returns whether the server may be connected to without asking. That is so if it has no tunnel, or if the user has
+     * typed or confirmed the tunnel. A tunnel from an import or a link is not confirmed at first.
+     */
+    public boolean mayStartTunnel() {
+        return access.tunnel().isConfirmed();
+    }
+
+    /** Returns a copy whose tunnel is confirmed, or has to be confirmed before it is used. */
+    public Profile withTunnelConfirmed(boolean isConfirmed) {
+        SavedTunnel tunnel = new SavedTunnel(access.tunnel().text(), isConfirmed);
+        return new Profile(name, folder, access.with(tunnel), marks, tokens, used, layout);
+    }
+
+    /** Returns whether the server is reached through exactly this tunnel. */
+    boolean isBehind(Tunnel tunnel) {
+        return access.tunnel().text().equals(tunnel.text());
     }
 
     /** Returns the client addresses as text. */
@@ -65,9 +96,9 @@ public record Profile(
         return new ConnectForm(client(), "", "").addresses();
     }
 
-    /** Returns whether the name, the client addresses or the folder contain the search text, in any case. */
+    /** Returns whether the name, the client addresses, the tunnel or the folder contain the search text, in any case. */
     public boolean matches(String search) {
-        return String.join(" ", name, client(), folder)
+        return String.join(" ", name, id(), folder)
                 .toLowerCase(Locale.ROOT)
                 .contains(search.strip().toLowerCase(Locale.ROOT));
     }
@@ -97,9 +128,7 @@ public record Profile(
             return this;
         }
         String addresses = named.stream().map(HostPort::toString).collect(Collectors.joining(", "));
-        ConnectionSettings reached =
-                new ConnectionSettings(addresses, observersOf(addresses), access.tls(), access.wire());
-        return new Profile(addresses, folder, reached, marks, tokens, null, null);
+        return new Profile("", folder, access.at(addresses, observersOf(addresses)), marks, tokens, null, null);
     }
 
     private String observersOf(String addresses) {
@@ -117,16 +146,23 @@ public record Profile(
     }
 
     /**
-     * Returns a copy for export, without the personal parts: where the tokens are stored, when it was used, and the
-     * layout.
+     * Returns a copy for export, without the personal parts: where the tokens are stored, when it was used, the
+     * layout, and the confirmation of the tunnel.
      */
     Profile forExport() {
         return new Profile(
-                name, folder, access, marks, tokens == TokenStorage.NONE ? tokens : TokenStorage.ASKED, null, null);
+                        name,
+                        folder,
+                        access,
+                        marks,
+                        tokens == TokenStorage.NONE ? tokens : TokenStorage.ASKED,
+                        null,
+                        null)
+                .withTunnelConfirmed(false);
     }
 
     /**
-     * Returns a copy that is safe to import: it has no token storage, time of last use or layout, and does not use
+     * Returns a copy that is safe to import: it has no token storage, time of last use, layout or confirmed tunnel, and does not use
      * insecure TLS.
      */
     Profile asImported() {
@@ -134,7 +170,7 @@ public record Profile(
     }
 
     /**
-     * Returns this imported profile as a replacement for the local profile with the same addresses. The result keeps
+     * Returns this imported profile as a replacement for the local profile with the same identity. The result keeps
      * the local profile's production and read-only marks.
      */
     Profile importedOver(Profile ours) {
@@ -154,7 +190,8 @@ public record Profile(
      * be chosen when a user names those addresses.
      */
     Profile importedBeside(Profile ours) {
-        return new Profile(name, folder, access.importedOver(ours.access), marks, tokens, used, layout);
+        return new Profile(name, folder, access.importedOver(ours.access), marks, tokens, used, layout)
+                .withTunnelConfirmed(false);
     }
 
     /**

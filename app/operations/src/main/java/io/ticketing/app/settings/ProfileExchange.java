@@ -31,12 +31,12 @@ public final class ProfileExchange {
     /** Returns the content of an export file with these profiles. */
     public static byte[] write(List<Profile> profiles) {
         List<Profile> toHandOn = profiles.stream().map(Profile::forExport).toList();
-        return SettingsJson.write(new Bundle(Settings.VERSION, toHandOn));
+        return SettingsJson.write(new Bundle(Migrations.versionFor(new Profiles(toHandOn)), toHandOn));
     }
 
     /**
      * Reads an exported file. Insecure TLS is replaced by verified TLS, because only this console's user may turn
-     * verification off.
+     * verification off. Tunnels have to be confirmed before they are used, whatever the file says.
      */
     public static Read read(byte[] bytes) {
         try {

@@ -1,6 +1,8 @@
 package io.ticketing.app.settings;
 
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
+import io.ticketing.app.tunnel.TunnelIdentity;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.InvalidValue;
 import io.ticketing.problem.Problem;
@@ -22,7 +24,7 @@ import java.util.regex.Pattern;
 
 /**
  * A link that opens a server in the console:
- * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes&key=KEY&at=INSTANT},
+ * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&via=TUNNEL&readonly=yes&key=KEY&at=INSTANT},
  * or {@code ticketing://NAME} for a saved profile. Links are untrusted, so a link carries no secret and can neither
  * turn certificate verification off nor remove a production or read-only mark.
  *
@@ -33,6 +35,7 @@ import java.util.regex.Pattern;
  * @param observer the observer addresses, or empty for the default ports
  * @param name the display name, or empty to use the addresses
  * @param tls the TLS mode in the format of {@link TlsText}: off or system
+ * @param via the {@linkplain TunnelIdentity#label label} of the tunnel, or empty for none. It never contains a command
  * @param readOnly whether the console must not send requests to the server
  * @param key the key to select
  * @param at the time in the server's history to show; empty for the present
@@ -42,13 +45,14 @@ public record ProfileLink(
         String observer,
         String name,
         String tls,
+        String via,
         boolean readOnly,
         Optional<Key> key,
         Optional<Instant> at) {
     /** The prefix of every link. */
     public static final String SCHEME = "ticketing://";
 
-    private static final Set<String> KNOWN = Set.of("nodes", "observer", "name", "tls", "readonly", "key", "at");
+    private static final Set<String> KNOWN = Set.of("nodes", "observer", "name", "tls", "via", "readonly", "key", "at");
     private static final int MAX_LENGTH = 2_000;
     /**
      * Matches the hosts that all URL parsers accept. Parsers disagree about IPv6 zones and about letters outside ASCII.
@@ -66,7 +70,7 @@ public record ProfileLink(
 
     /**
      * Returns the link to a key of this server at a given time. It uses addresses, because a colleague's profile may
-     * have a different name.
+     * have a different name. It names the tunnel, because the addresses alone may lead to another server.
      */
     public static String write(Target target, Optional<Key> key, Instant at) {
         boolean isUsual = target.endpoints().stream()
@@ -75,6 +79,9 @@ public record ProfileLink(
         return SCHEME + addresses(target)
                 + (isUsual ? "" : "observer=" + encoded(target.observerText().replace(" ", "")) + "&")
                 + (target.tls() instanceof ClientTls.Off ? "" : "tls=system&")
+                + (target.tunnel() instanceof Tunnel.None
+                        ? ""
+                        : "via=" + encoded(TunnelIdentity.label(target.tunnel())) + "&")
                 + key.map(named -> "key=" + encoded(named.text()) + "&").orElse("")
                 + "at=" + at.truncatedTo(ChronoUnit.MILLIS);
     }
@@ -160,6 +167,7 @@ public record ProfileLink(
                 parameters.getOrDefault("observer", ""),
                 parameters.getOrDefault("name", ""),
                 tls,
+                parameters.getOrDefault("via", ""),
                 "yes".equals(parameters.get("readonly")),
                 Optional.ofNullable(parameters.get("key")).map(Key::of),
                 Optional.ofNullable(parameters.get("at")).map(ProfileLink::instant)));

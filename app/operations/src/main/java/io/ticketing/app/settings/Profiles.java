@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
+import io.ticketing.app.tunnel.TunnelIdentity;
 import io.ticketing.protocol.HostPort;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The saved servers, with at most one for each list of client addresses. Instances are immutable. */
+/** The saved servers, with at most one for each {@linkplain Profile#id identity}. Instances are immutable. */
 public record Profiles(@JsonValue List<Profile> all) {
     /**
      * The maximum number of profiles, which is more than anyone maintains by hand. Beyond it, the least recently used
@@ -47,11 +49,15 @@ public record Profiles(@JsonValue List<Profile> all) {
     }
 
     /**
-     * Returns the profile that has all client addresses of the given server or cluster, which may list only some of a
+     * Returns the profile that has the tunnel and all client addresses of the given server or cluster, which may list only some of a
      * cluster's nodes.
      */
     public Optional<Profile> of(Target target) {
-        return smallestWith(target.clients(), all);
+        return smallestWith(target.clients(), behind(target.tunnel()));
+    }
+
+    private List<Profile> behind(Tunnel tunnel) {
+        return all.stream().filter(profile -> profile.isBehind(tunnel)).toList();
     }
 
     private static Optional<Profile> smallestWith(List<HostPort> clients, List<Profile> some) {
@@ -60,38 +66,69 @@ public record Profiles(@JsonValue List<Profile> all) {
                 .min(Comparator.comparingInt(profile -> profile.clients().size()));
     }
 
-    /** Returns the profile whose client addresses are exactly this text. */
-    public Optional<Profile> at(String client) {
-        return all.stream().filter(profile -> profile.client().equals(client)).findFirst();
+    /** Returns the profile with this {@linkplain Profile#id identity}. */
+    public Optional<Profile> at(String id) {
+        return all.stream().filter(profile -> profile.id().equals(id)).findFirst();
     }
 
     /**
-     * Returns the saved settings for client addresses that the user gave in a command, a link or the form. That is the
-     * profile with exactly these addresses, or else a new profile with the connection settings of one that shares some
-     * of them. The result has the production and read-only marks of every profile that shares an address. Returns empty
-     * if none does.
+     * Returns the saved settings for client addresses that the user gave in a command, a link or the form. Only
+     * profiles with this tunnel count. The result is the profile with exactly these addresses, or else a new profile
+     * with the connection settings of one that shares some of them. It has the production and read-only marks of all
+     * that share an address. Returns empty if none does.
      */
-    public Optional<Profile> settingsFor(List<HostPort> named) {
-        List<Profile> sharing = sharing(named);
+    public Optional<Profile> settingsFor(List<HostPort> named, Tunnel tunnel) {
+        List<Profile> sharing = behind(tunnel).stream()
+                .filter(profile -> profile.hasAnyOf(named))
+                .toList();
         return smallestWith(named, sharing)
                 .or(() -> sharing.stream().findFirst())
                 .map(profile -> profile.at(named).withSafeguardsOf(sharing));
     }
 
-    /** Returns the combined production and read-only marks of all profiles that have any of these client addresses. */
-    public Safeguards safeguardsOf(List<HostPort> addresses) {
-        return sharing(addresses).stream()
+    /**
+     * Returns the combined production and read-only marks that apply to these nodes of a server. A profile with one of
+     * the addresses counts whatever its tunnel, because two tunnels may lead to the same server. The exception is a
+     * loopback address of two saved servers whose tunnels end on different hosts.
+     */
+    public Safeguards safeguardsOf(Target server, List<HostPort> nodes) {
+        return sharing(server, nodes).stream()
                 .map(profile -> profile.marks().safeguards())
                 .reduce(Safeguards.NONE, Safeguards::and);
     }
 
-    /** Returns the profile with the production and read-only marks of all profiles that share an address with it. */
+    /** Returns the profile with all production and read-only marks that {@linkplain #safeguardsOf apply} to it. */
     public Profile withAllMarks(Profile profile) {
-        return profile.withSafeguardsOf(sharing(profile.clients()));
+        return profile.target()
+                .map(server -> profile.withSafeguardsOf(sharing(server, server.clients())))
+                .orElse(profile);
     }
 
-    private List<Profile> sharing(List<HostPort> addresses) {
-        return all.stream().filter(profile -> profile.hasAnyOf(addresses)).toList();
+    private List<Profile> sharing(Target server, List<HostPort> nodes) {
+        List<HostPort> acrossTunnels = of(server).isEmpty()
+                ? nodes
+                : nodes.stream()
+                        .filter(node -> !TunnelIdentity.isLoopback(node))
+                        .toList();
+        return all.stream()
+                .filter(profile -> profile.hasAnyOf(endsWhere(profile, server.tunnel()) ? nodes : acrossTunnels))
+                .toList();
+    }
+
+    private static boolean endsWhere(Profile profile, Tunnel tunnel) {
+        return profile.access()
+                .tunnel()
+                .value()
+                .map(own -> TunnelIdentity.haveSameEnd(own, tunnel))
+                .orElse(true);
+    }
+
+    /** Returns whether a profile has a tunnel or a fingerprint, which files of version 3 cannot hold. */
+    boolean needVersion4() {
+        return all.stream()
+                .map(Profile::access)
+                .anyMatch(access ->
+                        !access.tunnel().isNone() || !access.fingerprint().isEmpty());
     }
 
     /**
@@ -99,7 +136,9 @@ public record Profiles(@JsonValue List<Profile> all) {
      * addresses, or unchanged if none are saved.
      */
     public Target resolve(Target named) {
-        Target target = settingsFor(named.clients()).flatMap(Profile::target).orElse(named);
+        Target target = settingsFor(named.clients(), named.tunnel())
+                .flatMap(Profile::target)
+                .orElse(named);
         return of(target).map(saved -> target.named(saved.name())).orElse(target);
     }
 
@@ -119,10 +158,10 @@ public record Profiles(@JsonValue List<Profile> all) {
                 .toList();
     }
 
-    /** Returns a copy with this profile, which replaces any profile with the same addresses. */
+    /** Returns a copy with this profile, which replaces any profile with the same identity. */
     public Profiles with(Profile profile) {
-        Profile next = at(profile.client()).map(profile::inheritingFrom).orElse(profile);
-        List<Profile> others = new ArrayList<>(without(profile.client()).all);
+        Profile next = at(profile.id()).map(profile::inheritingFrom).orElse(profile);
+        List<Profile> others = new ArrayList<>(without(profile.id()).all);
         others.addFirst(next);
         return new Profiles(others);
     }
@@ -134,15 +173,15 @@ public record Profiles(@JsonValue List<Profile> all) {
      *     it cannot remove a production or read-only mark
      */
     public Profile updated(Profile form, @Nullable Profile filled) {
-        return at(form.client())
-                .map(saved -> filled != null && filled.client().equals(form.client())
+        return at(form.id())
+                .map(saved -> filled != null && filled.id().equals(form.id())
                         ? SettingsMerge.of(filled, form, saved, Profile.class)
                         : form.withSafeguardsOf(List.of(saved)))
                 .orElse(form);
     }
 
     /**
-     * Returns a copy in which this profile replaces the one with the client addresses {@code earlier}, which may differ
+     * Returns a copy in which this profile replaces the one with the identity {@code earlier}, which may differ
      * from its own. If {@code earlier} is empty, the profile is just added.
      */
     public Profiles replacing(String earlier, Profile profile) {
@@ -153,7 +192,7 @@ public record Profiles(@JsonValue List<Profile> all) {
     /** Returns whether importing these profiles would keep the number of profiles within {@link #MAX}. */
     public boolean hasRoomFor(List<Profile> more) {
         return Stream.concat(all.stream(), more.stream())
-                        .map(Profile::client)
+                        .map(Profile::id)
                         .distinct()
                         .count()
                 <= MAX;
@@ -161,29 +200,33 @@ public record Profiles(@JsonValue List<Profile> all) {
 
     /**
      * Returns a copy with imported profiles. New profiles are added at the end, so that a name still refers to the
-     * local server with that name.
+     * local server with that name. A profile with another tunnel is another server, so an import never changes a tunnel.
      */
     public Profiles withImported(List<Profile> more) {
         Map<String, Profile> next = new LinkedHashMap<>();
-        all.forEach(ours -> next.put(ours.client(), ours));
+        all.forEach(ours -> next.put(ours.id(), ours));
         for (Profile theirs : more) {
-            Profile careful =
-                    settingsFor(theirs.clients()).map(theirs::importedBeside).orElse(theirs);
-            next.merge(theirs.client(), careful, (ours, _) -> theirs.importedOver(ours));
+            Profile careful = theirs.access()
+                    .tunnel()
+                    .value()
+                    .flatMap(tunnel -> settingsFor(theirs.clients(), tunnel))
+                    .map(theirs::importedBeside)
+                    .orElse(theirs);
+            next.merge(theirs.id(), careful, (ours, _) -> theirs.importedOver(ours));
         }
         return new Profiles(List.copyOf(next.values()));
     }
 
-    /** Returns a copy without the profile that has these client addresses. */
-    public Profiles without(String client) {
+    /** Returns a copy without the profile that has this identity. */
+    public Profiles without(String id) {
         return new Profiles(
-                all.stream().filter(profile -> !profile.client().equals(client)).toList());
+                all.stream().filter(profile -> !profile.id().equals(id)).toList());
     }
 
-    /** Returns a copy with this change applied to the profile that has these client addresses, if there is one. */
-    Profiles changed(String client, UnaryOperator<Profile> change) {
+    /** Returns a copy with this change applied to the profile that has this identity, if there is one. */
+    Profiles changed(String id, UnaryOperator<Profile> change) {
         return new Profiles(all.stream()
-                .map(profile -> profile.client().equals(client) ? change.apply(profile) : profile)
+                .map(profile -> profile.id().equals(id) ? change.apply(profile) : profile)
                 .toList());
     }
 }

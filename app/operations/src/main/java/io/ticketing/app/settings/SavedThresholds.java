@@ -25,7 +25,7 @@ public final class SavedThresholds {
 
     /** Returns the server's own thresholds if they are in use, and otherwise the global ones. */
     public static List<Threshold> of(Target target, AlarmSettings alarms) {
-        return read(alarms.of(target.clientText())
+        return read(alarms.of(target.id())
                 .filter(AlarmSettings.ServerThresholds::inUse)
                 .map(AlarmSettings.ServerThresholds::thresholds)
                 .orElse(alarms.everywhere()));

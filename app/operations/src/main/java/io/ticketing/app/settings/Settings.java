@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  *
  * <p>The settings file stores the components by name, so they must not be renamed.
  *
+ * @param version the oldest file version that can hold these settings; the given value is ignored
  * @param profiles the saved servers
  * @param theme the light, dark or system theme
  * @param layout the layout for servers whose profile has none of its own
@@ -28,8 +29,8 @@ public record Settings(
         EventLimits history,
         AlarmSettings alarms,
         List<NameSource> names) {
-    /** The file version that this program writes. {@link Migrations} describes what each version changed. */
-    public static final int VERSION = 3;
+    /** The newest file version. {@link Migrations} describes what each version changed. */
+    public static final int VERSION = 4;
     /** The default settings. */
     public static final Settings DEFAULT = new Settings(
             VERSION,
@@ -144,6 +145,7 @@ public record Settings(
     @SuppressWarnings("ConstantValue")
     public Settings {
         profiles = profiles == null ? Profiles.NONE : profiles;
+        version = Migrations.versionFor(profiles);
         theme = theme == null ? Theme.SYSTEM : theme;
         layout = layout == null ? Layout.DEFAULT : layout;
         comfort = comfort == null ? DisplaySettings.DEFAULT : comfort;
@@ -172,7 +174,7 @@ public record Settings(
     /** Returns a copy with this change to the server's layout, or to the global layout if the server is not saved. */
     public Settings withLayoutChange(Target target, UnaryOperator<Layout> change) {
         return profiles.of(target)
-                .map(saved -> profiles.changed(saved.client(), profile -> profile.with(change.apply(layoutOf(target)))))
+                .map(saved -> profiles.changed(saved.id(), profile -> profile.with(change.apply(layoutOf(target)))))
                 .map(this::with)
                 .orElseGet(() -> withLayoutChange(change));
     }
@@ -201,7 +203,7 @@ public record Settings(
         return names.stream()
                 .filter(source -> source.isOf(target))
                 .findFirst()
-                .orElseGet(() -> new NameSource(target.clientText(), target.observerText(), "", false));
+                .orElseGet(() -> new NameSource(target.id(), target.observerText(), "", false));
     }
 
     /**

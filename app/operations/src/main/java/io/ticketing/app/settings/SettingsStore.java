@@ -1,6 +1,8 @@
 package io.ticketing.app.settings;
 
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
+import io.ticketing.app.tunnel.TunnelIdentity;
 import io.ticketing.problem.Problem;
 import java.io.File;
 import java.nio.file.Path;
@@ -63,9 +65,10 @@ public final class SettingsStore implements AutoCloseable {
      * the operator chooses another, and is in a folder next to the settings.
      */
     public Path defaultNamesFile(Target target) {
+        String tunnel = target.tunnel() instanceof Tunnel.None ? "" : "-" + TunnelIdentity.digest(target.tunnel());
         return file.path()
                 .resolveSibling("names")
-                .resolve(target.client().toString().replaceAll("[^\\w.-]", "_") + ".yaml");
+                .resolve(target.client().toString().replaceAll("[^\\w.-]", "_") + tunnel + ".yaml");
     }
 
     /** Applies a change and schedules a write. */

@@ -1,9 +1,11 @@
 package io.ticketing.app.state;
 
 import io.ticketing.app.tunnel.Tunnel;
+import io.ticketing.app.tunnel.TunnelIdentity;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  * @param wire the protocol version to use, or empty to detect it
  * @param safeguards the restrictions that protect the server from mistakes
  * @param tunnel how the server is reached; the endpoints are the addresses as the far end of the tunnel sees them
+ * @param identity the cluster's fingerprint, or empty to use the one from the environment
  */
 public record Target(
         String name,
@@ -30,7 +33,8 @@ public record Target(
         ClientTls tls,
         Optional<WireVersion> wire,
         Safeguards safeguards,
-        Tunnel tunnel) {
+        Tunnel tunnel,
+        Optional<IdentityFingerprint> identity) {
     /**
      * Validates the endpoints.
      *
@@ -51,7 +55,7 @@ public record Target(
             ClientTls tls,
             Optional<WireVersion> wire,
             Safeguards safeguards) {
-        this(name, endpoints, tokens, tls, wire, safeguards, Tunnel.NONE);
+        this(name, endpoints, tokens, tls, wire, safeguards, Tunnel.NONE, Optional.empty());
     }
 
     /** Creates settings that are neither read-only nor marked as production, and that detect the protocol version. */
@@ -75,29 +79,47 @@ public record Target(
     }
 
     public Target with(Tokens others) {
-        return new Target(name, endpoints, others, tls, wire, safeguards, tunnel);
+        return new Target(name, endpoints, others, tls, wire, safeguards, tunnel, identity);
     }
 
     public Target with(ClientTls choice) {
-        return new Target(name, endpoints, tokens, choice, wire, safeguards, tunnel);
+        return new Target(name, endpoints, tokens, choice, wire, safeguards, tunnel, identity);
     }
 
     /** Returns a copy that uses only this protocol version, or detects the version if the argument is empty. */
     public Target with(Optional<WireVersion> only) {
-        return new Target(name, endpoints, tokens, tls, only, safeguards, tunnel);
+        return new Target(name, endpoints, tokens, tls, only, safeguards, tunnel, identity);
     }
 
     public Target with(Safeguards other) {
-        return new Target(name, endpoints, tokens, tls, wire, other, tunnel);
+        return new Target(name, endpoints, tokens, tls, wire, other, tunnel, identity);
     }
 
     public Target with(Tunnel other) {
-        return new Target(name, endpoints, tokens, tls, wire, safeguards, other);
+        return new Target(name, endpoints, tokens, tls, wire, safeguards, other, identity);
+    }
+
+    /** Returns a copy with another fingerprint. */
+    public Target withIdentity(Optional<IdentityFingerprint> other) {
+        return new Target(name, endpoints, tokens, tls, wire, safeguards, tunnel, other);
+    }
+
+    /** Returns this server's own fingerprint, or else the one from the environment. */
+    public Optional<IdentityFingerprint> identityOr(Optional<IdentityFingerprint> ofEnvironment) {
+        return identity.or(() -> ofEnvironment);
+    }
+
+    /**
+     * Returns the text under which settings and tokens of this server are stored: its client addresses, followed by its
+     * tunnel if it has one.
+     */
+    public String id() {
+        return TunnelIdentity.qualify(clientText(), tunnel);
     }
 
     /** Returns a copy with another name. */
     public Target named(String other) {
-        return new Target(other, endpoints, tokens, tls, wire, safeguards, tunnel);
+        return new Target(other, endpoints, tokens, tls, wire, safeguards, tunnel, identity);
     }
 
     /**
@@ -111,7 +133,7 @@ public record Target(
                         .findFirst()
                         .orElse(endpoint))
                 .toList();
-        return new Target(name, looked, tokens, tls, wire, safeguards, tunnel);
+        return new Target(name, looked, tokens, tls, wire, safeguards, tunnel, identity);
     }
 
     /** Returns the options for a client of this target. */
@@ -120,6 +142,7 @@ public record Target(
                 .withAddresses(clients())
                 .withClientToken(tokens.client())
                 .withTls(tls)
+                .withIdentity(identity)
                 .withWire(wire);
     }
 

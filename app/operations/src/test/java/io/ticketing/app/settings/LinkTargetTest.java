@@ -21,7 +21,7 @@ class LinkTargetTest {
 
     private static Optional<Target> of(String address, String tls, boolean readOnly) {
         return LinkTarget.of(
-                new ProfileLink(address, "", "", tls, readOnly, Optional.empty(), Optional.empty()), SAVED);
+                new ProfileLink(address, "", "", tls, "", readOnly, Optional.empty(), Optional.empty()), SAVED);
     }
 
     @Test

@@ -118,7 +118,7 @@ class MigrationsTest {
 
         assertThat(file.save(settings)).isEmpty();
         assertThat(file.load().settings()).isEqualTo(settings);
-        assertThat(Files.readString(folder.resolve("console.json"))).contains("\"version\" : " + Settings.VERSION);
+        assertThat(Files.readString(folder.resolve("console.json"))).contains("\"version\" : " + 3);
     }
 
     @Test
@@ -135,7 +135,7 @@ class MigrationsTest {
 
     @Test
     void unknownVersionsAreUnreadable() throws IOException {
-        for (String version : List.of("0", "-1", "4", "99", "\"two\"", "null", "{}")) {
+        for (String version : List.of("0", "-1", "5", "99", "\"two\"", "null", "{}")) {
             assertThat(load("{\"version\":" + version + ",\"servers\":[]}"))
                     .as("version %s", version)
                     .isInstanceOf(SettingsFile.Loaded.Unreadable.class);

@@ -23,16 +23,16 @@ class ProfileLinkTest {
     void aLinkNamesAServerOrAProfile() {
         reads(
                 "ticketing://db7:5225",
-                new ProfileLink("db7:5225", "", "", "off", false, Optional.empty(), Optional.empty()));
+                new ProfileLink("db7:5225", "", "", "off", "", false, Optional.empty(), Optional.empty()));
         reads(
                 "ticketing://prod-eu/",
-                new ProfileLink("prod-eu", "", "", "off", false, Optional.empty(), Optional.empty()));
+                new ProfileLink("prod-eu", "", "", "off", "", false, Optional.empty(), Optional.empty()));
         reads(
                 "ticketing://[::1]:5225",
-                new ProfileLink("[::1]:5225", "", "", "off", false, Optional.empty(), Optional.empty()));
+                new ProfileLink("[::1]:5225", "", "", "off", "", false, Optional.empty(), Optional.empty()));
         reads(
                 "ticketing://a:1,b:2",
-                new ProfileLink("a:1,b:2", "", "", "off", false, Optional.empty(), Optional.empty()));
+                new ProfileLink("a:1,b:2", "", "", "off", "", false, Optional.empty(), Optional.empty()));
     }
 
     @ParameterizedTest
@@ -64,7 +64,14 @@ class ProfileLinkTest {
         reads(
                 "ticketing://%5B::1%5D:5225,%5B::1%5D:5226?at=1970-01-01T00:00:00Z",
                 new ProfileLink(
-                        "[::1]:5225,[::1]:5226", "", "", "off", false, Optional.empty(), Optional.of(Instant.EPOCH)));
+                        "[::1]:5225,[::1]:5226",
+                        "",
+                        "",
+                        "off",
+                        "",
+                        false,
+                        Optional.empty(),
+                        Optional.of(Instant.EPOCH)));
     }
 
     @Test
@@ -72,7 +79,14 @@ class ProfileLinkTest {
         reads(
                 "ticketing://db7:5225?observer=db7:5325&name=orders%20%26%20stock&tls=system&readonly=yes",
                 new ProfileLink(
-                        "db7:5225", "db7:5325", "orders & stock", "system", true, Optional.empty(), Optional.empty()));
+                        "db7:5225",
+                        "db7:5325",
+                        "orders & stock",
+                        "system",
+                        "",
+                        true,
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.Layout.Filter;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
@@ -82,10 +83,10 @@ class ProfilesTest {
         Profile cluster = cluster("a:1,b:1,c:1", "system", true, false);
         Profiles saved = new Profiles(List.of(cluster("a:2", "off", false, true), cluster));
 
-        assertThat(saved.settingsFor(addresses("a:1, b:1, c:1"))).contains(cluster);
-        assertThat(saved.settingsFor(addresses("C:1, a:1, b:1"))).contains(cluster);
-        assertThat(saved.settingsFor(addresses("d:1"))).isEmpty();
-        assertThat(saved.settingsFor(List.of())).isEmpty();
+        assertThat(saved.settingsFor(addresses("a:1, b:1, c:1"), Tunnel.NONE)).contains(cluster);
+        assertThat(saved.settingsFor(addresses("C:1, a:1, b:1"), Tunnel.NONE)).contains(cluster);
+        assertThat(saved.settingsFor(addresses("d:1"), Tunnel.NONE)).isEmpty();
+        assertThat(saved.settingsFor(List.of(), Tunnel.NONE)).isEmpty();
     }
 
     @ParameterizedTest
@@ -93,7 +94,7 @@ class ProfilesTest {
     void addressesThatOverlapAClusterGetItsSettingsAndMarks(String typed) {
         Profiles saved = new Profiles(List.of(cluster("a:1, b:1, c:1", "system", true, true)));
 
-        assertThat(saved.settingsFor(addresses(typed))).contains(cluster(typed, "system", true, true));
+        assertThat(saved.settingsFor(addresses(typed), Tunnel.NONE)).contains(cluster(typed, "system", true, true));
     }
 
     @Test
@@ -101,7 +102,7 @@ class ProfilesTest {
         Profile alone = cluster("a:1", "off", false, true);
         Profiles saved = new Profiles(List.of(cluster("a:1, b:1, c:1", "system", true, false), alone));
 
-        assertThat(saved.settingsFor(addresses("a:1"))).hasValueSatisfying(known -> {
+        assertThat(saved.settingsFor(addresses("a:1"), Tunnel.NONE)).hasValueSatisfying(known -> {
             assertThat(known.client()).isEqualTo("a:1");
             assertThat(known.marks()).isEqualTo(new ProfileMarks(ProfileMarks.Colour.NONE, true, true));
         });

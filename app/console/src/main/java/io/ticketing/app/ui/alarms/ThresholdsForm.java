@@ -130,7 +130,7 @@ public final class ThresholdsForm {
     }
 
     private Optional<AlarmSettings.ServerThresholds> own() {
-        return target.flatMap(server -> settings.current().alarms().of(server.clientText()));
+        return target.flatMap(server -> settings.current().alarms().of(server.id()));
     }
 
     private void refresh() {
@@ -153,7 +153,7 @@ public final class ThresholdsForm {
      */
     private void choose(Scope next) {
         AlarmSettings now = settings.current().alarms();
-        target.map(Target::clientText).ifPresent(client -> {
+        target.map(Target::id).ifPresent(client -> {
             AlarmSettings.ServerThresholds thresholds =
                     now.of(client).orElse(new AlarmSettings.ServerThresholds(client, now.everywhere(), false));
             if (thresholds.inUse() != (next == Scope.HERE)) {
@@ -168,7 +168,7 @@ public final class ThresholdsForm {
         change(
                 scope.get() == Scope.HERE && target.isPresent()
                         ? now.with(
-                                new AlarmSettings.ServerThresholds(target.get().clientText(), thresholds, true))
+                                new AlarmSettings.ServerThresholds(target.get().id(), thresholds, true))
                         : now.withEverywhere(thresholds));
     }
 

@@ -76,6 +76,10 @@ public final class ConnectView extends BorderPane implements View {
                 askForTokensOf(wanted.server());
             } else if (now instanceof Prompt.NotFound notFound) {
                 askForTokensOf(notFound.server());
+            } else if (now instanceof Prompt.ConfirmTunnel question && question.isFromLink()) {
+                // The user may have to log in under another name, or may want to save the server.
+                saved.clearSelection();
+                show(question.server());
             }
         });
     }
@@ -129,7 +133,7 @@ public final class ConnectView extends BorderPane implements View {
         Prompt prompt = model.promptProperty().get();
         if (prompt instanceof Prompt.TokensWanted || prompt instanceof Prompt.NotFound) {
             fields.askForTokens();
-        } else if (!(prompt instanceof Prompt.PassphraseWanted)) {
+        } else if (!(prompt instanceof Prompt.PassphraseWanted || prompt instanceof Prompt.ConfirmTunnel)) {
             fields.askForAddress();
         }
     }

@@ -4,11 +4,14 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.keyring.TokenStore.Lookup;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.settings.TokenStorage;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.time.InstantSource;
@@ -41,6 +44,7 @@ public final class ConnectViewModel {
     private final ShownServer shown = new ShownServer();
     private final ConnectionTestViewModel test;
     private @Nullable Attempt attempt;
+    private Runnable afterConfirmation = () -> {};
 
     /** A message or question for the user about a connection attempt or its tokens. */
     public sealed interface Prompt {
@@ -68,6 +72,13 @@ public final class ConnectViewModel {
 
         /** The user must confirm that this server is to be forgotten, which cannot be undone. */
         record ConfirmForget(Profile server) implements Prompt {}
+
+        /**
+         * The user must confirm a tunnel that came from an import or a link. Nothing has been started.
+         *
+         * @param isFromLink whether the server is not saved, and only a link has named it
+         */
+        record ConfirmTunnel(Profile server, boolean isFromLink) implements Prompt {}
 
         /** The token file needs its passphrase, or a new passphrase if the file does not exist yet. */
         record PassphraseWanted(boolean isNew, Optional<Problem> problem) implements Prompt {}
@@ -177,26 +188,25 @@ public final class ConnectViewModel {
     Optional<Profile> otherServerWithName(Target target) {
         return profiles.get()
                 .named(target.name())
-                .filter(other -> !other.client().equals(target.clientText())
-                        && !other.client().equals(shown.edited()));
+                .filter(other -> !other.id().equals(target.id()) && !other.id().equals(shown.edited()));
     }
 
     /** Saves a server, and stores the typed access tokens where its profile specifies, for example in the keyring. */
     public void save(Profile profile, Tokens typed) {
         Profile saved = put(profile);
-        storeTokens(saved.tokens(), saved.client(), typed);
+        storeTokens(saved.tokens(), saved.id(), typed);
     }
 
     /**
-     * Saves the server in the form. If both the name and the addresses have changed, the server is saved as a new one
+     * Saves the server in the form. If both the name and the addresses or the tunnel have changed, the server is saved as a new one
      * instead of replacing the edited one.
      */
     private Profile put(Profile form) {
-        Profile profile = profiles.get().updated(form, shown.filled());
+        Profile profile = profiles.get().updated(form, shown.filled()).withTunnelConfirmed(mayStartTunnel(form));
         String earlier = profiles.get()
                 .at(shown.edited())
                 .filter(before -> before.name().equalsIgnoreCase(profile.name()))
-                .map(Profile::client)
+                .map(Profile::id)
                 .orElse("");
         change(now -> now.replacing(earlier, profile));
         shown.saved(form);
@@ -228,7 +238,8 @@ public final class ConnectViewModel {
 
     /** Connects to a saved server, regardless of what the form shows. */
     public void open(Profile saved) {
-        saved.target().ifPresent(target -> connect(target, Tokens.NONE));
+        // Another console may have removed the server in the meantime.
+        saved.target().ifPresent(this::openUntrusted);
     }
 
     /** Saves the server and connects to it. Typed tokens take precedence over all others. */
@@ -257,13 +268,65 @@ public final class ConnectViewModel {
                         });
     }
 
+    /**
+     * Connects to a server that the user has not typed, such as one from a link. If that server is not saved, it gets no tokens, and the user must
+     * confirm its tunnel.
+     */
+    public void openUntrusted(Target target) {
+        if (target.tunnel() instanceof Tunnel.None || profiles.get().of(target).isPresent()) {
+            connect(target, Tokens.NONE);
+            return;
+        }
+        Safeguards safeguards = target.safeguards();
+        ProfileMarks marks = new ProfileMarks(ProfileMarks.Colour.NONE, safeguards.production(), safeguards.readOnly());
+        Target named = target.name().equals(target.clientText()) ? target.named(target.id()) : target;
+        Profile unsaved = Profile.of(named, "", marks, TokenStorage.NONE).withTunnelConfirmed(false);
+        askToConfirm(new Prompt.ConfirmTunnel(unsaved, true), () -> connect(named, Tokens.NONE));
+    }
+
+    /** The form does not learn of a confirmation, so the saved server's confirmation counts too. */
+    private boolean mayStartTunnel(Profile profile) {
+        return profile.mayStartTunnel()
+                || profiles.get()
+                        .at(profile.id())
+                        .filter(Profile::mayStartTunnel)
+                        .isPresent();
+    }
+
+    private void askToConfirm(Prompt.ConfirmTunnel question, Runnable then) {
+        cancel();
+        afterConfirmation = then;
+        prompt.set(question);
+    }
+
+    /** Continues with the tunnel that the prompt shows. A saved server remembers the confirmation. */
+    void confirmTunnel() {
+        if (prompt.get() instanceof Prompt.ConfirmTunnel question) {
+            Runnable then = afterConfirmation;
+            cancel();
+            change(now -> now.at(question.server().id())
+                    .map(saved -> now.with(saved.withTunnelConfirmed(true)))
+                    .orElse(now));
+            then.run();
+        }
+    }
+
     /** Cancels the connection attempt in progress and clears the prompt. */
     public void cancel() {
         attempt = null;
+        afterConfirmation = () -> {};
         prompt.set(new Prompt.None());
     }
 
     private void begin(Attempt next) {
+        if (mayStartTunnel(next.profile())) {
+            collectTokens(next);
+        } else {
+            askToConfirm(new Prompt.ConfirmTunnel(next.profile(), false), () -> collectTokens(next));
+        }
+    }
+
+    private void collectTokens(Attempt next) {
         attempt = next;
         boolean isEnough = (next.isTest() || next.tokenStorage() != TokenStorage.FILE)
                 && next.typed().isBoth();
@@ -278,7 +341,7 @@ public final class ConnectViewModel {
         prompt.set(new Prompt.LookingUpTokens(now.target().name()));
         whileCurrent(
                 now,
-                () -> tokenStore.find(now.tokenStorage(), now.profile().client()),
+                () -> tokenStore.find(now.tokenStorage(), now.profile().id()),
                 found -> onLookupResult(now, found));
     }
 
@@ -335,7 +398,7 @@ public final class ConnectViewModel {
         }
         cancel();
         intents.accept(new Intent.Connect(now.target().with(all)));
-        storeTokens(now.tokenStorage(), now.profile().client(), now.typed());
+        storeTokens(now.tokenStorage(), now.profile().id(), now.typed());
     }
 
     private void storeTokens(TokenStorage storage, String server, Tokens typed) {
@@ -379,10 +442,9 @@ public final class ConnectViewModel {
     }
 
     private void forget(Profile profile) {
-        change(now -> now.without(profile.client()));
+        change(now -> now.without(profile.id()));
         if (profile.tokens().isStored()) {
-            runAndReportProblem(
-                    () -> tokenStore.delete(profile.tokens(), profile.client()), Prompt.TokensNotDeleted::new);
+            runAndReportProblem(() -> tokenStore.delete(profile.tokens(), profile.id()), Prompt.TokensNotDeleted::new);
         }
     }
 

@@ -29,13 +29,15 @@ final class FormContent {
     static Profile of(Profile saved) {
         ConnectionSettings settings = saved.access();
         return new Profile(
-                saved.name().equals(saved.client()) ? "" : saved.name(),
+                saved.name().equals(saved.id()) ? "" : saved.name(),
                 saved.folder(),
                 new ConnectionSettings(
                         settings.client(),
                         settings.observerForForm(),
                         TlsText.of(TlsText.parse(settings.tls())),
-                        settings.wireVersion().map(WireVersion::label).orElse(ConnectionSettings.DETECT)),
+                        settings.wireVersion().map(WireVersion::label).orElse(ConnectionSettings.DETECT),
+                        settings.tunnel(),
+                        settings.fingerprint()),
                 saved.marks(),
                 saved.tokens(),
                 null,
@@ -52,11 +54,12 @@ final class FormContent {
 
     /** Returns whether a field under "Advanced" differs from its default. */
     static boolean hasAdvancedSettings(Profile form) {
-        return !form.name().equals(form.client())
+        return !form.name().equals(form.id())
                 || !form.folder().isEmpty()
                 || form.marks().colour() != ProfileMarks.Colour.NONE
                 || !form.access().observer().isEmpty()
-                || form.access().wireVersion().isPresent();
+                || form.access().wireVersion().isPresent()
+                || !form.access().fingerprint().isEmpty();
     }
 
     /** Returns a copy of the form in which the field for the observer (monitoring) address is empty. */
@@ -65,7 +68,7 @@ final class FormContent {
         return new Profile(
                 form.name(),
                 form.folder(),
-                new ConnectionSettings(settings.client(), "", settings.tls(), settings.wire()),
+                settings.at(settings.client(), ""),
                 form.marks(),
                 form.tokens(),
                 null,
@@ -73,20 +76,22 @@ final class FormContent {
     }
 
     /**
-     * Clears the fields that were filled in automatically. The address and everything that the user has typed since are
+     * Clears the fields that were filled in automatically. The address, the tunnel and everything that the user has typed since are
      * kept.
      */
     static Profile without(Profile filled, Profile now) {
         Typed typed = new Typed(filled, now);
         return new Profile(
-                typed.orBlank(Profile::name),
+                now.name().equals(now.id()) ? "" : typed.orBlank(Profile::name),
                 typed.orBlank(Profile::folder),
                 new ConnectionSettings(
                         now.client(),
                         typed.orBlank(form -> form.access().observer()),
                         typed.orBlank(
                                 form -> TlsText.of(TlsText.parse(form.access().tls()))),
-                        typed.orBlank(form -> form.access().wire())),
+                        typed.orBlank(form -> form.access().wire()),
+                        now.access().tunnel(),
+                        typed.orBlank(form -> form.access().fingerprint())),
                 typed.orBlank(Profile::marks),
                 typed.orBlank(Profile::tokens),
                 null,

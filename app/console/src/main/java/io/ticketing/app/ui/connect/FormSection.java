@@ -40,8 +40,8 @@ final class FormSection extends Card {
         getChildren().addAll(Panes.row(8, header, contents), rows);
     }
 
-    /** Adds a row whose label names {@code field}. Any further nodes are stacked below the field. */
-    void addRow(String label, Node field, Node... below) {
+    /** Adds a row whose label names {@code field}. Any further nodes are stacked below the field. Returns the row, which takes no space while it is hidden. */
+    Node addRow(String label, Node field, Node... below) {
         Label name = Labels.wrapped(label, "field-name");
         name.setLabelFor(field);
         Ems.minWidth(name, LABEL_WIDTH);
@@ -49,7 +49,10 @@ final class FormSection extends Card {
         VBox content = new VBox(4, field);
         content.getChildren().addAll(below);
         HBox.setHgrow(content, Priority.ALWAYS);
-        rows.getChildren().add(new HBox(8, name, content));
+        HBox row = new HBox(8, name, content);
+        row.managedProperty().bind(row.visibleProperty());
+        rows.getChildren().add(row);
+        return row;
     }
 
     void setOpen(boolean isOpen) {

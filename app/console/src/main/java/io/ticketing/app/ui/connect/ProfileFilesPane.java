@@ -2,6 +2,7 @@ package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileExchange;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Texts;
@@ -61,7 +62,11 @@ final class ProfileFilesPane extends VBox {
     private void write(List<Profile> profiles, Path to) {
         try {
             WholeFile.writeDocument(to, out -> out.write(ProfileExchange.write(profiles)));
-            showNote(texts.text("saved.exported", to));
+            showNote(texts.text(
+                    profiles.stream().anyMatch(ProfileFilesPane::hasCommand)
+                            ? "saved.exported.commands"
+                            : "saved.exported",
+                    to));
         } catch (IOException failed) {
             showNote(texts.text("saved.failed", AppProblem.ofWriting(failed)));
         }
@@ -73,13 +78,26 @@ final class ProfileFilesPane extends VBox {
                 case ProfileExchange.Read.Found(List<Profile> profiles) ->
                     fx.execute(() -> note.setText(model.importProfiles(profiles)
                             .map(why -> texts.text("saved.unreadable", from, why))
-                            .orElseGet(() -> texts.text("saved.imported", profiles.size()))));
+                            .orElseGet(() -> importedNote(profiles))));
                 case ProfileExchange.Read.Unreadable(Problem why) ->
                     showNote(texts.text("saved.unreadable", from, why));
             }
         } catch (UnreadableText unreadable) {
             showNote(texts.text("saved.unreadable", from, unreadable.problem()));
         }
+    }
+
+    private static boolean hasCommand(Profile profile) {
+        return profile.access()
+                .tunnel()
+                .value()
+                .filter(Tunnel.Command.class::isInstance)
+                .isPresent();
+    }
+
+    private String importedNote(List<Profile> profiles) {
+        boolean hasTunnels = !profiles.stream().allMatch(Profile::mayStartTunnel);
+        return texts.text(hasTunnels ? "saved.imported.tunnels" : "saved.imported", profiles.size());
     }
 
     private void showNote(String words) {

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.words.Texts;
 
@@ -15,7 +16,8 @@ public final class PromptFormatter {
             case Prompt.LookingUpTokens tokens -> texts.text("prompt.asking", tokens.server());
             case Prompt.TokensWanted wanted ->
                 texts.text("prompt.tokens", wanted.server().name());
-            case Prompt.ConfirmForget(Profile server) -> texts.text("prompt.forget", server.name(), server.client());
+            case Prompt.ConfirmForget(Profile server) -> texts.text("prompt.forget", server.name(), server.id());
+            case Prompt.ConfirmTunnel question -> tunnelQuestion(question);
             case Prompt.PassphraseWanted wanted -> passphrasePrompt(wanted);
             case Prompt.NotFound notFound ->
                 texts.text(
@@ -23,6 +25,24 @@ public final class PromptFormatter {
             case Prompt.TestedWithoutTokens tested -> texts.text("prompt.tested", tested.problem());
             case Prompt.TokensNotStored tokensNotStored -> texts.text("prompt.notkept", tokensNotStored.problem());
             case Prompt.TokensNotDeleted left -> texts.text("prompt.notforgotten", left.problem());
+        };
+    }
+
+    private String tunnelQuestion(Prompt.ConfirmTunnel question) {
+        Profile server = question.server();
+        return question.isFromLink()
+                ? texts.text("prompt.tunnel.link", server.client())
+                : texts.text("prompt.tunnel", server.client());
+    }
+
+    /** Says what using the tunnel means. A command is shown in full. */
+    String effectOf(Tunnel tunnel) {
+        return switch (tunnel) {
+            case Tunnel.None _ -> "";
+            case Tunnel.Ssh ssh ->
+                texts.text(ssh.logsInToNodes() ? "effect.ssh.nodes" : "effect.ssh", ssh.description());
+            case Tunnel.Command command -> texts.text("effect.command", command.template());
+            case Tunnel.Socks socks -> texts.text("effect.socks", socks.proxy());
         };
     }
 

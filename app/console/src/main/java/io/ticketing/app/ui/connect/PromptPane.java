@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Card;
 import io.ticketing.app.ui.kit.Focus;
 import io.ticketing.app.ui.kit.Labels;
@@ -17,10 +18,12 @@ final class PromptPane extends Card {
     private final ConnectViewModel model;
     private final PromptFormatter formatter = new PromptFormatter();
     private final Label message = Labels.paragraph("");
+    private final Label effect = Labels.paragraph("", "mono");
     private final PasswordField passphrase = new PasswordField();
     private final PasswordField again = new PasswordField();
     private final Button open;
     private final Button forget;
+    private final Button allow;
     private final Button cancel;
 
     PromptPane(Texts texts, ConnectViewModel model) {
@@ -28,6 +31,7 @@ final class PromptPane extends Card {
         this.model = model;
         this.open = new Button(texts.text("passphrase.open"));
         this.forget = new Button(texts.text("saved.remove.confirm"));
+        this.allow = Buttons.of("connect-allow-tunnel", texts.text("prompt.tunnel.allow"), model::confirmTunnel);
         this.cancel = new Button(texts.text("prompt.cancel"));
         setId("connect-standing");
         getStyleClass().add("standing");
@@ -41,9 +45,11 @@ final class PromptPane extends Card {
         forget.setId("connect-forget");
         forget.managedProperty().bind(forget.visibleProperty());
         forget.setOnAction(_ -> model.forget());
+        allow.managedProperty().bind(allow.visibleProperty());
+        effect.setId("connect-tunnel-effect");
         cancel.setId("connect-cancel");
         cancel.setOnAction(_ -> model.cancel());
-        getChildren().addAll(message, passphrase, again, new FlowPane(8, 4, open, forget, cancel));
+        getChildren().addAll(message, effect, passphrase, again, new FlowPane(8, 4, open, forget, allow, cancel));
         model.promptProperty().addListener(_ -> show());
         Retranslation.onLanguageChange(this, this::updateMessage);
         // A prompt may appear before the view is opened, when no field can take the focus yet.
@@ -83,15 +89,26 @@ final class PromptPane extends Card {
         open.setVisible(asks);
         open.setDisable(!isReady());
         forget.setVisible(now instanceof Prompt.ConfirmForget);
+        allow.setVisible(now instanceof Prompt.ConfirmTunnel);
         updateMessage();
         if (asks) {
             passphrase.requestFocus();
-        } else if (forget.isVisible()) {
+        } else if (forget.isVisible() || allow.isVisible()) {
             cancel.requestFocus();
         }
     }
 
     private void updateMessage() {
-        message.setText(formatter.of(model.promptProperty().get()));
+        Prompt now = model.promptProperty().get();
+        message.setText(formatter.of(now));
+        effect.setText(
+                now instanceof Prompt.ConfirmTunnel question
+                        ? question.server()
+                                .access()
+                                .tunnel()
+                                .value()
+                                .map(formatter::effectOf)
+                                .orElse("")
+                        : "");
     }
 }

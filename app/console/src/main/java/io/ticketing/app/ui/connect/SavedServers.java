@@ -118,7 +118,7 @@ final class SavedServers extends VBox {
 
     /** Rebuilds the tree. The selected server stays selected, and collapsed folders stay collapsed. */
     private void refresh() {
-        Optional<String> before = selected().map(Profile::client);
+        Optional<String> before = selected().map(Profile::id);
         refreshing = true;
 
         tree.getRoot()
@@ -127,7 +127,7 @@ final class SavedServers extends VBox {
         none.setVisible(tree.getRoot().getChildren().isEmpty());
         none.setText(texts.text(model.profilesProperty().get().all().isEmpty() ? "saved.none" : "saved.nomatch"));
         clearSelection();
-        before.flatMap(client -> find(tree.getRoot(), client))
+        before.flatMap(id -> find(tree.getRoot(), id))
                 .ifPresent(item -> tree.getSelectionModel().select(item));
         refreshing = false;
     }
@@ -158,13 +158,13 @@ final class SavedServers extends VBox {
         return item;
     }
 
-    private static Optional<TreeItem<ServerListItem>> find(TreeItem<ServerListItem> below, String client) {
+    private static Optional<TreeItem<ServerListItem>> find(TreeItem<ServerListItem> below, String id) {
         if (below.getValue() instanceof ServerListItem.Server(Profile profile)
-                && profile.client().equals(client)) {
+                && profile.id().equals(id)) {
             return Optional.of(below);
         }
         return below.getChildren().stream()
-                .flatMap(child -> find(child, client).stream())
+                .flatMap(child -> find(child, id).stream())
                 .findFirst();
     }
 
@@ -213,7 +213,7 @@ final class SavedServers extends VBox {
             stripe.getStyleClass().setAll("profile-stripe", ProfileColours.styleOf(Optional.of(profile)));
             name.setText(profile.name());
             marks.getChildren().setAll(new ServerMarks().labelsOf(profile.marks()));
-            address.setText(profile.name().equals(profile.client()) ? "" : profile.client());
+            address.setText(profile.name().equals(profile.id()) ? "" : profile.id());
             setGraphic(server);
         }
     }

@@ -6,6 +6,7 @@ import io.ticketing.app.settings.ConnectForm;
 import io.ticketing.app.settings.ConnectionSettings;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
+import io.ticketing.app.settings.SavedTunnel;
 import io.ticketing.app.settings.TlsText;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
@@ -34,7 +35,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /**
- * The form fields that describe a server: its address, and two sections for everything else. The fields are validated as
+ * The form fields that describe a server: its address, and three sections for everything else. The fields are validated as
  * the user types. A section opens by itself if one of its fields has a value or an error.
  */
 final class ServerFields {
@@ -45,10 +46,12 @@ final class ServerFields {
     private final TextField observer = new TextField();
     private final TextField name = new TextField();
     private final TextField folder = new TextField();
+    private final TextField fingerprint = new TextField();
     private final PasswordField clientToken = new PasswordField();
     private final PasswordField observerToken = new PasswordField();
     private final EnumChoiceBox<TokenStorage> tokenStorage;
     private final TlsChoice tls;
+    private final TunnelFields tunnel;
     private final EnumChoiceBox<Wire> wire;
     private final EnumChoiceBox<ProfileMarks.Colour> colour;
     private final CheckBox production;
@@ -56,6 +59,7 @@ final class ServerFields {
     private final Label addressProblem = problemLabel();
     private final Label observerProblem = problemLabel();
     private final Label nameProblem = problemLabel();
+    private final Label fingerprintProblem = problemLabel();
     private final Label tlsProblem = problemLabel();
     private final Label observerHint = Labels.paragraph("", "hint");
     private final FormSection security;
@@ -79,6 +83,7 @@ final class ServerFields {
         this.texts = texts;
         this.model = model;
         this.tls = new TlsChoice(texts);
+        this.tunnel = new TunnelFields(texts);
         this.tokenStorage = new EnumChoiceBox<>(shown -> texts.text("place." + lower(shown)), TokenStorage.values());
         this.wire = new EnumChoiceBox<>(this::wireLabel, Wire.values());
         this.colour = new EnumChoiceBox<>(shown -> texts.text("colour." + lower(shown)), ProfileMarks.Colour.values());
@@ -91,7 +96,10 @@ final class ServerFields {
         validator.check(address, this::addressProblem);
         validator.check(observer, () -> typed().observerProblem().map(Texts::localized));
         validator.check(name, this::nameProblem);
+        validator.check(fingerprint, this::fingerprintProblem);
         tls.onChange(this::validate);
+        tunnel.onChange(this::validate);
+        tunnel.onTyped(this::recognize);
         clientToken.textProperty().bindBidirectional(model.typedTokens().clientProperty());
         observerToken.textProperty().bindBidirectional(model.typedTokens().observerProperty());
         address.focusedProperty().addListener((_, _, isFocused) -> {
@@ -99,17 +107,19 @@ final class ServerFields {
                 recognize();
             }
         });
-        List.of(address, observer, name).forEach(field -> field.textProperty().addListener(_ -> validate()));
+        List.of(address, observer, name, fingerprint)
+                .forEach(field -> field.textProperty().addListener(_ -> validate()));
         followConnectionTest(model.connectionTest());
         Retranslation.onLanguageChange(address, this::validate);
         validate();
     }
 
     private void followConnectionTest(ConnectionTestViewModel test) {
-        List.of(address, observer, clientToken, observerToken)
+        List.of(address, observer, fingerprint, clientToken, observerToken)
                 .forEach(field -> field.textProperty().addListener((_, _, _) -> test.markOutdated()));
         wire.valueProperty().addListener((_, _, _) -> test.markOutdated());
         tls.onChange(test::markOutdated);
+        tunnel.onChange(test::markOutdated);
         test.reportProperty()
                 .addListener((_, _, now) -> now.filter(report -> report.isFinished() && !report.isOutdated())
                         .ifPresent(report -> report.steps().forEach(step -> openSectionFor(step.result()))));
@@ -118,6 +128,7 @@ final class ServerFields {
     /** Opens the section with the fields that can correct a failed check. */
     private void openSectionFor(CheckResult step) {
         if (step.verdict() == CheckStatus.FAILED) {
+            tunnel.section().openIf(step.name().equals("tunnel"));
             security.openIf(Set.of("TLS", "wire", "authentication", "observer").contains(step.name()));
             advanced.openIf(Set.of("wire", "observer", "ports").contains(step.name()));
         }
@@ -139,6 +150,8 @@ final class ServerFields {
         address.setId("connect-address");
         observer.setId("connect-observer");
         name.setId("connect-name");
+        fingerprint.setId("connect-fingerprint");
+        fingerprint.setPromptText(texts.text("name.prompt"));
         folder.setId("connect-folder");
         clientToken.setId("connect-client-token");
         observerToken.setId("connect-observer-token");
@@ -177,6 +190,11 @@ final class ServerFields {
         advanced.addRow(texts.text("colour"), colour);
         advanced.addRow(texts.text("observer"), observer, observerHint, observerProblem);
         advanced.addRow(texts.text("wire"), wire);
+        advanced.addRow(
+                texts.text("fingerprint"),
+                fingerprint,
+                Labels.paragraph(texts.text("fingerprint.hint"), "hint"),
+                fingerprintProblem);
     }
 
     /** Creates the part of the form that is always visible: the address, with the given button beside it. */
@@ -191,7 +209,7 @@ final class ServerFields {
     }
 
     List<Node> sections() {
-        return List.of(security, advanced);
+        return List.of(tunnel.section(), security, advanced);
     }
 
     /** Returns what is wrong with the address. An empty field is not reported, because every new server starts with one. */
@@ -211,21 +229,40 @@ final class ServerFields {
         tlsProblem.setText(tls.value().isEmpty() ? texts.text("problem.ca") : "");
         observerProblem.setText(form.observerProblem().map(Texts::localized).orElse(""));
         nameProblem.setText(nameProblem().orElse(""));
+        fingerprintProblem.setText(fingerprintProblem().orElse(""));
+        tunnel.validate();
         validator.revalidate(observer);
+        validator.revalidate(name);
         observerHint.setText(form.observerByConvention()
                 .map(found -> texts.text("observer.default", found))
                 .orElseGet(() -> texts.text("observer.hint")));
         security.openIf(tls.value().isEmpty());
-        advanced.openIf(form.observerProblem().isPresent() || nameProblem().isPresent());
-        complete.set(form.target().isPresent()
+        advanced.openIf(form.observerProblem().isPresent()
+                || nameProblem().isPresent()
+                || fingerprintProblem().isPresent());
+        complete.set(target().isPresent()
+                && fingerprintProblem().isEmpty()
                 && tls.value().isPresent()
                 && nameProblem().isEmpty());
     }
 
-    private Optional<String> nameProblem() {
+    private Optional<String> fingerprintProblem() {
+        return access(SavedTunnel.NONE).isFingerprintValid()
+                ? Optional.empty()
+                : Optional.of(texts.text(
+                        "problem.fingerprint", fingerprint.getText().strip().length()));
+    }
+
+    /** Returns the addresses, the tunnel and the name, or empty if they are invalid. */
+    private Optional<Target> target() {
         return typed().target()
-                .flatMap(model::otherServerWithName)
-                .map(other -> texts.text("problem.name.taken", other.name(), other.client()));
+                .flatMap(target -> tunnel.value().flatMap(SavedTunnel::value).map(target::with))
+                .map(target -> name.getText().isBlank() ? target.named(target.id()) : target);
+    }
+
+    private Optional<String> nameProblem() {
+        return target().flatMap(model::otherServerWithName)
+                .map(other -> texts.text("problem.name.taken", other.name(), other.id()));
     }
 
     /**
@@ -233,17 +270,22 @@ final class ServerFields {
      * could match another server.
      */
     private void recognize() {
-        model.recognize(fields()).ifPresent(this::fill);
+        tunnel.value().map(this::fields).flatMap(model::recognize).ifPresent(this::fill);
     }
 
     /** Returns the content of the fields, whether or not it is valid. */
-    private Profile fields() {
-        ConnectionSettings settings = new ConnectionSettings(
+    private Profile fields(SavedTunnel via) {
+        return new Profile(name.getText(), folder.getText(), access(via), marks(), tokenStorage.getValue(), null, null);
+    }
+
+    private ConnectionSettings access(SavedTunnel via) {
+        return new ConnectionSettings(
                 address.getText(),
                 observer.getText(),
                 TlsText.of(tls.value().orElseGet(ClientTls.SystemRoots::new)),
-                wire.getValue().only.map(WireVersion::label).orElse(ConnectionSettings.DETECT));
-        return new Profile(name.getText(), folder.getText(), settings, marks(), tokenStorage.getValue(), null, null);
+                wire.getValue().only.map(WireVersion::label).orElse(ConnectionSettings.DETECT),
+                via,
+                fingerprint.getText());
     }
 
     private ProfileMarks marks() {
@@ -268,16 +310,19 @@ final class ServerFields {
      */
     Optional<Profile> profile() {
         recognize();
-        return complete.get() ? typed().target().flatMap(this::profile) : Optional.empty();
+        return complete.get() ? target().flatMap(this::profile) : Optional.empty();
     }
 
     private Optional<Profile> profile(Target target) {
-        return tls.value()
-                .map(choice -> Profile.of(
-                        target.with(choice).with(wire.getValue().only),
+        boolean isConfirmed = tunnel.value().filter(SavedTunnel::isConfirmed).isPresent();
+        return tls.value().map(choice -> Profile.of(
+                        target.with(choice)
+                                .with(wire.getValue().only)
+                                .withIdentity(access(SavedTunnel.NONE).identity()),
                         folder.getText().strip(),
                         marks(),
-                        tokenStorage.getValue()));
+                        tokenStorage.getValue())
+                .withTunnelConfirmed(isConfirmed));
     }
 
     /** Moves the focus to the address field. */
@@ -295,6 +340,8 @@ final class ServerFields {
     void show(Profile saved) {
         fill(saved);
         Profile content = FormContent.of(saved);
+        tunnel.show(content.access().tunnel());
+        tunnel.section().setOpen(!content.access().tunnel().isNone());
         security.setOpen(FormContent.hasSecuritySettings(content));
         advanced.setOpen(FormContent.hasAdvancedSettings(content));
         validate();
@@ -305,7 +352,11 @@ final class ServerFields {
         Profile content = FormContent.of(saved);
         address.setText(content.client());
         observer.setText(content.access().observer());
-        name.setText(content.name());
+        name.setText(content.name().equals(content.id()) ? "" : content.name());
+        fingerprint.setText(content.access().fingerprint());
+        if (!tunnel.value().equals(Optional.of(content.access().tunnel()))) {
+            tunnel.show(content.access().tunnel());
+        }
         folder.setText(content.folder());
         tls.show(TlsText.parse(content.access().tls()));
         wire.setValue(content.access()

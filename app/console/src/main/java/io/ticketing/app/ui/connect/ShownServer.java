@@ -4,6 +4,7 @@ import io.ticketing.app.settings.ConnectForm;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ final class ShownServer {
     }
 
     /**
-     * Returns the saved client addresses of the server that the next save updates, or an empty string for a new server.
+     * Returns the identity of the server that the next save updates, or an empty string for a new server.
      */
     String edited() {
         return edited;
@@ -44,7 +45,7 @@ final class ShownServer {
 
     /** Selects a saved server, or a new one if {@code profile} is null. */
     void select(@Nullable Profile profile) {
-        edited = profile == null ? "" : profile.client();
+        edited = profile == null ? "" : profile.id();
         lookedUp = edited;
         filled = profile;
         recognized = null;
@@ -53,23 +54,24 @@ final class ShownServer {
 
     /** Records that the form was saved with this content. */
     void saved(Profile profile) {
-        edited = profile.client();
+        edited = profile.id();
         filled = profile;
     }
 
     /**
-     * Returns what the form should show now that an address has been typed. A known address fills in its server, and an
+     * Returns what the form should show now that an address or a tunnel has been typed. A known address fills in its server, and an
      * unknown address clears what was filled in for the previous server. Returns empty if the form can stay as it is.
      *
      * @param form the current content of the fields
      */
     Optional<Profile> recognize(Profile form, Profiles saved) {
-        if (form.client().equals(lookedUp)) {
+        Optional<Tunnel> tunnel = form.access().tunnel().value();
+        if (tunnel.isEmpty() || form.id().equals(lookedUp)) {
             return Optional.empty();
         }
-        lookedUp = form.client();
+        lookedUp = form.id();
         List<HostPort> addresses = new ConnectForm(form.client(), "", "").addresses();
-        return saved.settingsFor(addresses)
+        return saved.settingsFor(addresses, tunnel.get())
                 .map(known -> isBeingMoved(known, addresses, saved) ? Optional.<Profile>empty() : fillWith(known))
                 .orElseGet(() -> clear(form));
     }
@@ -86,15 +88,15 @@ final class ShownServer {
         if (recognized != null) {
             return false;
         }
-        boolean isSaved = saved.at(known.client()).isPresent();
+        boolean isSaved = saved.at(known.id()).isPresent();
         return isSaved
-                ? known.client().equals(edited)
+                ? known.id().equals(edited)
                 : saved.at(edited).filter(shown -> shown.hasAnyOf(addresses)).isPresent();
     }
 
     private Optional<Profile> fillWith(Profile known) {
         select(null);
-        lookedUp = known.client();
+        lookedUp = known.id();
         filled = known;
         recognized = FormContent.of(known);
         return Optional.of(known);
@@ -107,7 +109,7 @@ final class ShownServer {
             return typed.equals(form) ? Optional.empty() : Optional.of(typed);
         }
         select(null);
-        lookedUp = form.client();
+        lookedUp = form.id();
         return Optional.of(FormContent.without(known, typed));
     }
 

@@ -149,7 +149,7 @@ public final class DrillViewModel {
                         target.name(),
                         target.clientOptions()
                                 .withAddresses(state.clientAddresses())
-                                .withIdentity(lab().isPresent() ? Optional.empty() : identity),
+                                .withIdentity(lab().isPresent() ? Optional.empty() : target.identityOr(identity)),
                         observers(),
                         target.tokens().observer(),
                         target.safeguards(),

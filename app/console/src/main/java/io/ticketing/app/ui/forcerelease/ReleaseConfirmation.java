@@ -3,6 +3,7 @@ package io.ticketing.app.ui.forcerelease;
 import io.ticketing.app.release.ForceReleaseRequest;
 import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.TunnelIdentity;
 import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
@@ -68,7 +69,7 @@ final class ReleaseConfirmation {
 
     /** Returns the server's name, followed by its address if the two differ. */
     static String nameOf(Target server) {
-        String address = server.client().toString();
+        String address = TunnelIdentity.qualify(server.client().toString(), server.tunnel());
         return server.name().equals(address) ? address : server.name() + " (" + address + ")";
     }
 

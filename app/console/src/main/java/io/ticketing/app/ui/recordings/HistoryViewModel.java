@@ -64,7 +64,7 @@ public final class HistoryViewModel {
         if (due != null && state.link().isLive()) {
             linked = null;
             if (state.target()
-                    .filter(target -> target.clients().equals(due.target().clients()))
+                    .filter(target -> target.id().equals(due.target().id()))
                     .isPresent()) {
                 display.showLive(due.link().key());
                 due.link().at().ifPresent(moment -> goTo(moment, due.link().key()));

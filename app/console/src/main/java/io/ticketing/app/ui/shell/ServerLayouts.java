@@ -56,7 +56,7 @@ final class ServerLayouts {
 
     /** Saves the current layout and applies that of the given server. Without a server, the layout stays as it is. */
     void moveTo(Optional<Target> next) {
-        if (next.isEmpty() || next.map(Target::clientText).equals(target.map(Target::clientText))) {
+        if (next.isEmpty() || next.map(Target::id).equals(target.map(Target::id))) {
             return;
         }
         saveCurrent();

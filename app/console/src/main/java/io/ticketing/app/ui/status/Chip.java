@@ -4,10 +4,13 @@ import io.ticketing.app.ui.kit.FocusTooltip;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.words.Texts;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import org.kordamp.ikonli.Ikon;
 
 /** A small label that marks a property of the server and explains it in a tooltip. It takes no space while hidden. */
 final class Chip extends Label {
+    private final Tooltip hint = FocusTooltip.install(this);
+
     /** Creates a hidden chip with the strings {@code chip.NAME} and {@code chip.NAME.hint}. */
     Chip(String id, String name, Ikon icon) {
         Texts texts = Texts.forPackageOf(Chip.class);
@@ -16,8 +19,12 @@ final class Chip extends Label {
         setGraphic(Icons.of(icon));
         getStyleClass().add("server-chip");
         setMinWidth(USE_PREF_SIZE);
-        FocusTooltip.install(this).setText(texts.text("chip." + name + ".hint"));
+        hint.setText(texts.text("chip." + name + ".hint"));
         managedProperty().bind(visibleProperty());
         setVisible(false);
+    }
+
+    void setHint(String text) {
+        hint.setText(text);
     }
 }

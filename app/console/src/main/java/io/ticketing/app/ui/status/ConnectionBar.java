@@ -4,10 +4,12 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.ui.kit.FocusTooltip;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.proto.NodeFigures;
@@ -29,6 +31,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /**
  * The bar at the top of the window. It shows the server's name and marks, the health of the connection to it, how many
@@ -51,13 +54,15 @@ public final class ConnectionBar extends VBox {
     private final Chip production = new Chip("safeguards-production", "production", MaterialDesignS.SHIELD_OUTLINE);
     private final Chip readOnly = new Chip("safeguards-readonly", "readonly", MaterialDesignE.EYE_OUTLINE);
     private final Chip insecure = new Chip("insecure-mark", "insecure", MaterialDesignA.ALERT);
-    private final List<Node> chips = List.of(production, readOnly, insecure);
+    private final Chip tunnel = new Chip("tunnel-mark", "tunnel", MaterialDesignT.TUNNEL_OUTLINE);
+    private final List<Node> chips = List.of(production, readOnly, insecure, tunnel);
     private final List<Node> badges;
     private final StatisticsLabel statistics = new StatisticsLabel();
     private final HBox chipRow = Panes.row(4);
     private final HBox badgeRow = Panes.row(4);
     private final FlowPane extraLine = new FlowPane();
     private String signClass = "";
+    private Tunnel shownTunnel = Tunnel.NONE;
     private boolean isReplay;
 
     /**
@@ -85,6 +90,7 @@ public final class ConnectionBar extends VBox {
         HBox first = Panes.row(8, stripe, sign, server, statistics, badgeRow);
         first.getChildren().addAll(tools);
         getChildren().addAll(first, extraLine);
+        Retranslation.onLanguageChange(this, this::showTunnel);
         arrange(false);
     }
 
@@ -131,6 +137,15 @@ public final class ConnectionBar extends VBox {
         production.setVisible(safeguards.production());
         readOnly.setVisible(safeguards.readOnly());
         insecure.setVisible(target.filter(Target::isInsecure).isPresent());
+        shownTunnel = target.map(Target::tunnel).orElse(Tunnel.NONE);
+        showTunnel();
+    }
+
+    private void showTunnel() {
+        tunnel.setVisible(!(shownTunnel instanceof Tunnel.None));
+        if (tunnel.isVisible()) {
+            tunnel.setHint(texts.text("chip.tunnel.through", shownTunnel.description()));
+        }
     }
 
     /** Shows the numbers of held keys and of waiters, or nothing while they are unknown. */

@@ -47,7 +47,7 @@ class RefusedIntentsTest {
                 new ConsoleFixture.StubSandbox(),
                 System::nanoTime,
                 trail,
-                new RequestGuard(readOnly, this::marksOf));
+                new RequestGuard(readOnly, (_, nodes) -> marksOf(nodes)));
     }
 
     /** Marks the last node of the cluster as read-only, as a saved profile would. */
