@@ -14,6 +14,8 @@ import io.ticketing.app.names.ReverseDnsCache;
 import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.replay.Replay;
+import io.ticketing.app.serverstatus.ServerStatus;
+import io.ticketing.app.serverstatus.StatusBoard;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsStore;
@@ -29,6 +31,7 @@ import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
 import io.ticketing.app.ui.shell.WindowMode;
+import io.ticketing.app.ui.start.StartServices;
 import io.ticketing.file.UserFolders;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
@@ -125,7 +128,13 @@ public final class FxBenchmark extends Application {
                                 Replay::close,
                                 worker,
                                 FxBridge::later),
-                        Optional.empty())));
+                        Optional.empty(),
+                        new StartServices(
+                                new StatusBoard(
+                                        _ -> new ServerStatus.NotChecked(ServerStatus.Obstacle.TOKEN),
+                                        worker,
+                                        InstantSource.system()),
+                                _ -> {}))));
         Scene scene = new Scene(window, 1280, 800);
         Ticker ticker = new Ticker(System::nanoTime);
         FxBridge bridge = new FxBridge(store, ticker);

@@ -50,7 +50,7 @@ final class ConsoleStage {
         }
     }
 
-    /** Closes all other console windows, which are those that play recordings. */
+    /** Closes all other console windows. Call it when only those that play recordings are left. */
     static void closeOthers(Stage stage) {
         List.copyOf(Window.getWindows()).stream()
                 .filter(window -> !window.equals(stage)

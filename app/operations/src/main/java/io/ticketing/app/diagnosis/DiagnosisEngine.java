@@ -63,6 +63,11 @@ public final class DiagnosisEngine {
         }
     }
 
+    /** Makes the next call of {@link #advance} run the checks, however recently they have run. */
+    public void makeDue() {
+        dueNanos = Long.MIN_VALUE;
+    }
+
     private void examine(ConsoleState state, long nowNanos) {
         boolean seesKeys = scope.observationState() == DiagnosisScope.ObservationState.LIVE;
         if (seesKeys) {

@@ -189,6 +189,12 @@ public final class Insight {
         return statistics.engine.diagnosis();
     }
 
+    /** Like {@link #diagnosis}, but runs the checks at once instead of when they are next due. */
+    public Diagnosis diagnoseNow(long nowNanos) {
+        statistics.engine.makeDue();
+        return diagnosis(nowNanos);
+    }
+
     /** Returns the detected problems and the current statistics that this query selects. */
     public InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
         usePrefixes(query.prefixes());

@@ -9,6 +9,11 @@ public interface Keyring {
     /** Returns the secret, or empty if none is stored. */
     Optional<SecretText> read(SecretId entry) throws IOException;
 
+    /** Returns whether {@link #read} is known to return without showing a prompt to the user. */
+    default boolean readsWithoutPrompt(SecretId entry) throws IOException {
+        return false;
+    }
+
     /** Stores a secret, replacing any previous one. */
     void write(SecretId entry, SecretText secret) throws IOException;
 

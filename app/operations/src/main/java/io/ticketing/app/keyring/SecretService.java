@@ -46,6 +46,7 @@ final class SecretService implements Keyring {
             library.returningNumber("secret_password_clearv_sync", ADDRESS, ADDRESS, ADDRESS, ADDRESS);
     private final Function search = library.returningAddress(
             "secret_service_search_sync", ADDRESS, ADDRESS, ADDRESS, JAVA_INT, ADDRESS, ADDRESS);
+    private final Function isLocked = library.returningNumber("secret_item_get_locked", ADDRESS);
     private final Function freeList = library.returningNothing("g_list_free_full", ADDRESS, ADDRESS);
     private final MemorySegment schema = schema(Arena.global());
 
@@ -135,6 +136,22 @@ final class SecretService implements Keyring {
         if (!ForeignLibrary.isNull(items)) {
             freeList.call(items, library.symbol("g_object_unref"));
             throw new KeyringException(AppProblem.of("keyring.locked"));
+        }
+    }
+
+    /** A search without flags unlocks nothing, and finds at most the one item that a lookup would read. */
+    @Override
+    public boolean readsWithoutPrompt(SecretId entry) throws IOException {
+        try (Call call = new Call(entry)) {
+            MemorySegment items = search.address(NULL, schema, call.attributes, 0, NULL, call.error);
+            if (ForeignLibrary.isNull(items)) {
+                call.check();
+                return true;
+            }
+            boolean isUnlocked =
+                    isLocked.number(items.reinterpret(ADDRESS.byteSize()).get(ADDRESS, 0)) == 0;
+            freeList.call(items, library.symbol("g_object_unref"));
+            return isUnlocked;
         }
     }
 

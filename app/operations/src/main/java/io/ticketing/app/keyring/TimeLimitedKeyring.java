@@ -39,6 +39,11 @@ final class TimeLimitedKeyring implements Keyring {
     }
 
     @Override
+    public boolean readsWithoutPrompt(SecretId entry) throws IOException {
+        return within(() -> openedKeyring().readsWithoutPrompt(entry));
+    }
+
+    @Override
     public void write(SecretId entry, SecretText secret) throws IOException {
         within(() -> {
             openedKeyring().write(entry, secret);

@@ -61,6 +61,28 @@ public final class TokenStore {
         }
     }
 
+    /**
+     * Returns a store with the same token file and its own access to the system's keyring. A keyring serves one call at
+     * a time, so work in the background would otherwise make the user's own lookup fail.
+     */
+    public TokenStore forBackground() {
+        return new TokenStore(SystemKeyring.open(), file);
+    }
+
+    /** Like {@link #find}, but fails instead of letting the system's keyring show a prompt. */
+    public Lookup findWithoutPrompt(TokenStorage storage, String server) {
+        try {
+            for (SecretName name : SecretName.values()) {
+                if (storage == TokenStorage.KEY_RING && !system.readsWithoutPrompt(new SecretId(name, server))) {
+                    return new Lookup.Failed(AppProblem.of("keyring.locked"));
+                }
+            }
+        } catch (IOException failed) {
+            return new Lookup.Failed(problemOf(failed));
+        }
+        return find(storage, server);
+    }
+
     private String read(TokenStorage storage, SecretName name, String server) throws IOException {
         return at(storage)
                 .read(new SecretId(name, server))

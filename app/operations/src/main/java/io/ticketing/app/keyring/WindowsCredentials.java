@@ -58,6 +58,11 @@ final class WindowsCredentials implements Keyring {
     }
 
     @Override
+    public boolean readsWithoutPrompt(SecretId entry) {
+        return true;
+    }
+
+    @Override
     public Optional<SecretText> read(SecretId entry) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment error = allocateErrorState(memory);

@@ -11,7 +11,7 @@ final class SecretServiceProbe {
 
     private SecretServiceProbe() {}
 
-    /** Runs each argument as a command: read, forget or lock. Any other argument is stored as the secret. */
+    /** Runs each argument as a command: read, quiet, forget or lock. Any other argument is stored as the secret. */
     public static void main(String[] steps) throws IOException, InterruptedException {
         Keyring keyring = new SecretService();
         for (String step : steps) {
@@ -40,6 +40,7 @@ final class SecretServiceProbe {
     private static String take(String step, Keyring keyring) throws IOException, InterruptedException {
         return switch (step) {
             case "read" -> keyring.read(ENTRY).map(SecretText::reveal).orElse("NOTHING");
+            case "quiet" -> keyring.readsWithoutPrompt(ENTRY) ? "no prompt" : "may prompt";
             case "lock" -> lock();
             case "forget" -> {
                 keyring.remove(ENTRY);

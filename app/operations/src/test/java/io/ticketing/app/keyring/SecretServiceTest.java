@@ -85,6 +85,12 @@ class SecretServiceTest {
     }
 
     @Test
+    void onlyALockedEntryMayPrompt() throws Exception {
+        assertThat(probe("quiet", "first", "quiet", "lock", "quiet"))
+                .containsExactly("no prompt", "kept", "no prompt", "locked", "may prompt");
+    }
+
+    @Test
     void aLockedKeyringIsReported() throws Exception {
         assertThat(probe("first", "lock", "read", "second"))
                 .containsExactly("kept", "locked", "keyring.locked", "keyring.locked");

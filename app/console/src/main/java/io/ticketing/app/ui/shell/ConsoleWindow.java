@@ -21,11 +21,13 @@ import io.ticketing.app.ui.names.NamesViewModel;
 import io.ticketing.app.ui.overview.FindingNotifier;
 import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.app.ui.palette.CommandPalette;
+import io.ticketing.app.ui.palette.PaletteCommand;
 import io.ticketing.app.ui.status.NoticeLog;
 import io.ticketing.app.ui.tour.TourPane;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -113,7 +115,7 @@ public final class ConsoleWindow extends BorderPane {
                 .createViews(overview, names, this::beginTour, notices::show));
         this.tour = new TourPane(services.isReplay() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, noticeLog, dialogs::openExport);
-        PaletteCommands commands = new PaletteCommands(views, actions, navigation.keys(), windowCommands()::all);
+        PaletteCommands commands = new PaletteCommands(views, actions, navigation.keys(), this::windowCommands);
         this.palette = new CommandPalette(this, commands::offer, commands::offerKeys);
         layOut();
         views.open(services.isReplay() ? Views.KEYS : Views.START);
@@ -151,8 +153,14 @@ public final class ConsoleWindow extends BorderPane {
         return new TourStops(navigation, keysPage, topBar.bar(), () -> state, services.intents());
     }
 
-    private WindowCommands windowCommands() {
-        return new WindowCommands(dialogs, services.intents(), this::beginTour, services.isReplay());
+    private List<PaletteCommand> windowCommands(String typed) {
+        List<PaletteCommand> commands = new ArrayList<>(
+                new WindowCommands(dialogs, services.intents(), this::beginTour, services.isReplay()).all());
+        if (services.recordings() instanceof WindowMode.LiveMode mode) {
+            commands.addAll(
+                    new SavedServerCommands(services.servers(), mode.start().openInNewWindow()).offer(typed));
+        }
+        return commands;
     }
 
     private void layOut() {

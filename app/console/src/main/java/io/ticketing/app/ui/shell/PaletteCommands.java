@@ -10,7 +10,7 @@ import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -24,15 +24,18 @@ final class PaletteCommands {
     private final Views views;
     private final KeyActions actions;
     private final KeysViewModel keys;
-    private final Supplier<List<PaletteCommand>> windowCommands;
+    private final Function<String, List<PaletteCommand>> windowCommands;
 
     /**
      * Creates the source of commands.
      *
-     * @param windowCommands supplies the window's own commands
+     * @param windowCommands returns the window's own commands for the typed text
      */
     PaletteCommands(
-            Views views, KeyActions actions, KeysViewModel keys, Supplier<List<PaletteCommand>> windowCommands) {
+            Views views,
+            KeyActions actions,
+            KeysViewModel keys,
+            Function<String, List<PaletteCommand>> windowCommands) {
         this.views = views;
         this.actions = actions;
         this.keys = keys;
@@ -47,7 +50,7 @@ final class PaletteCommands {
                 .distinct()
                 .forEach(id -> views.named(id).ifPresent(entry -> offered.add(show(id, entry))));
         offered.addAll(actions.commands());
-        offered.addAll(windowCommands.get());
+        offered.addAll(windowCommands.apply(typed));
         return offered;
     }
 

@@ -2,6 +2,8 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.words.Texts;
+import java.util.ArrayList;
+import java.util.List;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -22,6 +24,16 @@ final class ServerMenu extends MenuButton {
         add("cluster", "sandbox.cluster", () -> services.switchServer(new Intent.StartLocalCluster()));
         getItems().add(new SeparatorMenuItem());
         add("disconnect", "palette.disconnect", () -> services.switchServer(new Intent.Disconnect()));
+        List<MenuItem> fixed = List.copyOf(getItems());
+        SavedServerItems saved = new SavedServerItems(services.servers()::open);
+        services.servers().profilesProperty().subscribe(profiles -> {
+            List<MenuItem> items = new ArrayList<>(saved.of(profiles));
+            if (!items.isEmpty()) {
+                items.add(new SeparatorMenuItem());
+            }
+            items.addAll(fixed);
+            getItems().setAll(items);
+        });
     }
 
     private void add(String id, String name, Runnable action) {

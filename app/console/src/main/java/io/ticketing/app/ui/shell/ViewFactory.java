@@ -25,7 +25,6 @@ import io.ticketing.app.ui.overview.OverviewView;
 import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.app.ui.recordings.ComparisonView;
 import io.ticketing.app.ui.recordings.RecordingsView;
-import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.start.StartView;
 import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
@@ -105,15 +104,15 @@ final class ViewFactory {
                         services.clocks().pace(),
                         dialogs.appearance()::isMotionReduced));
         switch (services.recordings()) {
-            case WindowMode.LiveMode mode -> addLiveOnlyViews(mode.model(), names, beginTour);
+            case WindowMode.LiveMode mode -> addLiveOnlyViews(mode, names, beginTour);
             case WindowMode.ReplayMode past ->
                 add("compare", MaterialDesignC.COMPARE_HORIZONTAL, new ComparisonView(past.model()));
         }
         return made;
     }
 
-    private void addLiveOnlyViews(RecordingsViewModel recordings, NamesViewModel names, Runnable beginTour) {
-        add("recordings", MaterialDesignR.RECORD_REC, new RecordingsView(recordings));
+    private void addLiveOnlyViews(WindowMode.LiveMode mode, NamesViewModel names, Runnable beginTour) {
+        add("recordings", MaterialDesignR.RECORD_REC, new RecordingsView(mode.model()));
         ConnectView connect = new ConnectView(services.servers(), services.intents(), services.worker(), services.fx());
 
         add("connect", MaterialDesignL.LAN_CONNECT, connect);
@@ -125,6 +124,7 @@ final class ViewFactory {
                 new StartView(
                         services.settings().current(),
                         services.servers(),
+                        mode.start(),
                         demo,
                         navigation.views()::openConnect,
                         beginTour));

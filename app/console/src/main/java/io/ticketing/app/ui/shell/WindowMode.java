@@ -3,13 +3,15 @@ package io.ticketing.app.ui.shell;
 import io.ticketing.app.ui.recordings.HistoryViewModel;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.recordings.ReplayViewModel;
+import io.ticketing.app.ui.start.StartServices;
 import java.time.InstantSource;
 import java.util.Optional;
 
 /** Determines whether a window shows live data or a recording, and gives it the matching models. */
 public sealed interface WindowMode {
     /** The window shows live data. It can record that data and open recordings. */
-    record LiveMode(RecordingsViewModel model, Optional<HistoryViewModel> history) implements WindowMode {}
+    record LiveMode(RecordingsViewModel model, Optional<HistoryViewModel> history, StartServices start)
+            implements WindowMode {}
 
     /**
      * The window shows a recording. If {@code history} is present, the recording is a replay of the connected server's

@@ -1,47 +1,51 @@
 package io.ticketing.app.ui.start;
 
 import io.ticketing.app.settings.Profile;
-import io.ticketing.app.ui.connect.ProfileColours;
-import io.ticketing.app.ui.connect.ServerMarks;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Focus;
-import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javafx.geometry.Pos;
+import java.util.stream.IntStream;
+import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.MouseButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/** Lists the saved servers on the start page. One click or Enter connects to a server. */
+/**
+ * Lists the saved servers with their status on the start page. One click or Enter connects to a server, and with Shift
+ * it opens a new window.
+ */
 final class ServerList extends VBox {
+    /** How many rows high the list is while it explains why it is empty. */
+    private static final int EMPTY_ROWS = 5;
+
     private final Texts texts = Texts.forPackageOf(ServerList.class);
     private final StartViewModel model;
-    private final Consumer<Profile> connect;
     private final ListView<Profile> list;
-    private final TextField search = Inputs.filter("start-search", texts.text("search"));
+    private final Label summary = Labels.of("", "muted", Labels.CUT_AT_END);
+    private final Label scope = Labels.paragraph(texts.text("scope"), "hint");
+    private final Button checkAgain;
+    private final HBox filters;
     private final EmptyView empty = new EmptyView(MaterialDesignS.SERVER, texts, "none");
     private final Runnable openConnect;
+    private Optional<Profile> chosen = Optional.empty();
 
     /**
      * Creates the list.
@@ -49,88 +53,102 @@ final class ServerList extends VBox {
      * @param openConnect opens the Connect view
      * @param offers the buttons to show below the list
      */
-    ServerList(StartViewModel model, Consumer<Profile> connect, Runnable openConnect, Node... offers) {
+    ServerList(
+            StartViewModel model,
+            StartServices services,
+            Consumer<Profile> connect,
+            Runnable openConnect,
+            Node... offers) {
         this.model = model;
-        this.connect = connect;
         this.openConnect = openConnect;
         this.list = new ListView<>(model.servers());
+        this.checkAgain = Buttons.of(
+                "start-check", texts.text("check"), MaterialDesignR.REFRESH, services.statuses()::checkAgain);
+        this.filters = filters();
         getStyleClass().add("start-servers");
         setMinHeight(0);
-        prepareList();
-        prepareSearch();
-        VBox.setVgrow(list, Priority.ALWAYS);
-        getChildren().addAll(Labels.title(texts.text("servers")), search, list, new FlowPane(8, 4, offers));
-        model.servers().subscribe(this::selectFirst);
-        selectFirst();
+        prepareList(services, connect);
+        summary.setId("start-summary");
+        HBox heading =
+                Panes.row(12, Labels.uncut(texts.text("servers"), "strip-title"), summary, Panes.spacer(), checkAgain);
+        List.of(filters, scope).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+        getChildren().addAll(heading, filters, list, scope, new FlowPane(8, 4, offers));
+        model.servers().subscribe(this::showServers);
+        showServers();
         Focus.whenShown(this, list::requestFocus);
     }
 
-    private void prepareList() {
+    private HBox filters() {
+        TextField search = Inputs.filter("start-search", texts.text("search"));
+        search.textProperty().bindBidirectional(model.searchProperty());
+        search.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(search, Priority.ALWAYS);
+        CheckBox attention = new CheckBox(texts.text("attention"));
+        attention.setId("start-attention");
+        attention.setMinWidth(USE_PREF_SIZE);
+        attention.selectedProperty().bindBidirectional(model.attentionOnlyProperty());
+        return Panes.row(12, search, attention);
+    }
+
+    private void prepareList(StartServices services, Consumer<Profile> connect) {
         list.setId("start-servers");
         list.setAccessibleText(texts.text("servers"));
         list.setPlaceholder(empty);
-        list.setCellFactory(_ -> new ServerCell());
+        list.setCellFactory(_ -> new ServerCell(services, connect));
+        list.setMinHeight(0);
+        list.prefHeightProperty()
+                .bind(Bindings.createDoubleBinding(
+                        this::heightOfAllRows, model.servers(), list.fixedCellSizeProperty(), list.insetsProperty()));
+        list.getSelectionModel().selectedItemProperty().subscribe(selected -> {
+            if (selected != null && list.isFocused()) {
+                chosen = Optional.of(selected);
+            }
+        });
         list.setOnKeyPressed(event -> {
-            if (event.getCode() == KeyCode.ENTER) {
-                connectToSelected();
+            Profile selected = list.getSelectionModel().getSelectedItem();
+            if (event.getCode() == KeyCode.ENTER && selected != null) {
+                (event.isShiftDown() ? services.openInNewWindow() : connect).accept(selected);
             }
         });
     }
 
-    private void prepareSearch() {
-        search.textProperty().bindBidirectional(model.searchProperty());
-
-        search.managedProperty().bind(search.visibleProperty());
+    private double heightOfAllRows() {
+        int rows = model.servers().isEmpty() ? EMPTY_ROWS : model.servers().size();
+        double frame = list.getInsets().getTop() + list.getInsets().getBottom();
+        return Math.ceil(rows * list.getFixedCellSize() + frame) + 2;
     }
 
-    private void selectFirst() {
+    private void showServers() {
         boolean hasServers = model.hasSavedServers();
-        list.getSelectionModel().selectFirst();
-        search.setVisible(hasServers);
+        model.indexToSelect(chosen).ifPresent(list.getSelectionModel()::select);
+        filters.setVisible(model.offersFilters());
+        checkAgain.setVisible(hasServers);
+        scope.setVisible(hasServers);
         empty.showMessage(hasServers ? "nomatch" : "none");
         empty.setButton(hasServers ? "" : texts.text("connect.title"), openConnect);
     }
 
-    private void connectToSelected() {
-        Optional.ofNullable(list.getSelectionModel().getSelectedItem()).ifPresent(connect);
+    /** Starts the checks that are due, and shows their results. */
+    void tick() {
+        model.advance(visibleCells().stream().map(ServerCell::getItem).toList());
+        visibleCells().forEach(ServerCell::tick);
+        summary.setText(model.summary());
+        filters.setVisible(model.offersFilters());
     }
 
-    private final class ServerCell extends ListCell<Profile> {
-        ServerCell() {
-            // Without a preferred width of its own, the cell takes that of the list, which then never scrolls sideways.
-            setPrefWidth(0);
-            setOnMouseClicked(event -> {
-                // Connecting reorders the list, so the second click of a double click could hit another server.
-                if (event.getButton() == MouseButton.PRIMARY && event.getClickCount() == 1 && getItem() != null) {
-                    connect.accept(getItem());
-                }
-            });
+    private List<ServerCell> visibleCells() {
+        if (!(list.lookup(".virtual-flow") instanceof VirtualFlow<?> flow)
+                || flow.getFirstVisibleCell() == null
+                || flow.getLastVisibleCell() == null) {
+            return List.of();
         }
-
-        @Override
-        protected void updateItem(@Nullable Profile server, boolean isEmpty) {
-            super.updateItem(server, isEmpty);
-            setGraphic(server == null || isEmpty ? null : rowOf(server));
-            setAccessibleText(server == null || isEmpty ? null : server.name());
-        }
-
-        private Node rowOf(Profile server) {
-            Region stripe = new Region();
-            stripe.getStyleClass().addAll("profile-stripe", ProfileColours.styleOf(Optional.of(server)));
-            HBox name = Panes.row(8, Labels.of(server.name(), "strip-title", Labels.CUT_IN_MIDDLE));
-            name.getChildren().addAll(new ServerMarks().labelsOf(server.marks()));
-            String place = Stream.of(server.folder(), server.name().equals(server.client()) ? "" : server.client())
-                    .filter(part -> !part.isBlank())
-                    .collect(Collectors.joining(" · "));
-            Label where = Labels.of(place, "hint", Labels.CUT_IN_MIDDLE);
-            where.setManaged(!place.isEmpty());
-            VBox identity = new VBox(2, name, where);
-            identity.setAlignment(Pos.CENTER_LEFT);
-            HBox.setHgrow(identity, Priority.ALWAYS);
-            Instant used = server.used();
-            String lastUse = used == null ? texts.text("unused") : texts.text("used", Formats.dateTime(used));
-            return Panes.row(
-                    12, stripe, identity, Labels.uncut(lastUse, "hint"), Icons.of(MaterialDesignC.CHEVRON_RIGHT));
-        }
+        return IntStream.rangeClosed(
+                        flow.getFirstVisibleCell().getIndex(),
+                        flow.getLastVisibleCell().getIndex())
+                .<Object>mapToObj(flow::getVisibleCell)
+                .filter(ServerCell.class::isInstance)
+                .map(ServerCell.class::cast)
+                .filter(cell -> cell.getItem() != null)
+                .toList();
     }
 }

@@ -26,22 +26,29 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /**
  * The start page. At the first start it explains what a lock is and offers the demo, a connection and the tour. Later it
- * lists the saved servers. Use it only on the JavaFX thread.
+ * lists the saved servers with their status. Use it only on the JavaFX thread.
  */
 public final class StartView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(StartView.class);
     private final StartViewModel model;
+    private final ServerList list;
 
     /** Creates the page with the actions of its buttons. The settings show whether this is the first start. */
     public StartView(
-            Settings settings, ConnectViewModel servers, Runnable startDemo, Runnable openConnect, Runnable beginTour) {
-        this.model = new StartViewModel(settings, servers.profilesProperty());
+            Settings settings,
+            ConnectViewModel servers,
+            StartServices services,
+            Runnable startDemo,
+            Runnable openConnect,
+            Runnable beginTour) {
+        this.model = new StartViewModel(settings, servers.profilesProperty(), services.statuses());
         Node introduction = introduction(
                 offer("demo", MaterialDesignP.PLAY, startDemo),
                 offer("connect", MaterialDesignL.LAN_CONNECT, openConnect),
                 offer("tour", MaterialDesignM.MAP_MARKER_PATH, beginTour));
-        Node list = new ServerList(
+        this.list = new ServerList(
                 model,
+                services,
                 servers::open,
                 openConnect,
                 Buttons.of("start-manage", texts.text("manage"), MaterialDesignL.LAN_CONNECT, openConnect),
@@ -54,6 +61,13 @@ public final class StartView extends BorderPane implements View {
         // The page that is not shown is outside the scene, where a change of language would miss it.
         Retranslation.onLanguageChange(this, () -> List.of(list, introduction).forEach(Retranslation::translateTree));
         model.pageProperty().subscribe(page -> setCenter(page == Page.SERVERS ? list : introduction));
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        if (model.pageProperty().get() == Page.SERVERS) {
+            list.tick();
+        }
     }
 
     /** Shows the introduction instead of the saved servers. */

@@ -1,11 +1,19 @@
 package io.ticketing.app.ui.start;
 
+import io.ticketing.app.serverstatus.ServerStatus;
+import io.ticketing.app.serverstatus.StatusBoard;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.ui.kit.ItemLists;
-import java.util.Comparator;
+import io.ticketing.app.words.Texts;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
@@ -15,10 +23,17 @@ import javafx.collections.ObservableList;
 
 /** Decides what the start page shows, and lists the saved servers for it. Use it only on the JavaFX thread. */
 final class StartViewModel {
+    /** This many servers fit into a small window, so they need no search. */
+    private static final int MAX_WITHOUT_FILTERS = 6;
+
+    private final Texts texts = Texts.forPackageOf(StartViewModel.class);
     private final ObjectProperty<Page> page;
     private final StringProperty search = new SimpleStringProperty("");
+    private final BooleanProperty attentionOnly = new SimpleBooleanProperty();
     private final ObservableList<Profile> servers = FXCollections.observableArrayList();
     private final ObservableValue<Profiles> saved;
+    private final StatusBoard statuses;
+    private List<Profile> ordered;
 
     /** The two parts of the start page. */
     enum Page {
@@ -27,8 +42,10 @@ final class StartViewModel {
     }
 
     /** Creates the model, which starts with the introduction only if the console has never been used before. */
-    StartViewModel(Settings atStart, ObservableValue<Profiles> saved) {
+    StartViewModel(Settings atStart, ObservableValue<Profiles> saved, StatusBoard statuses) {
         this.saved = saved;
+        this.statuses = statuses;
+        this.ordered = ServerOrder.of(saved.getValue());
         // The window's position is saved whenever the console closes, so only the first start has none.
         boolean isFirstStart =
                 atStart.profiles().all().isEmpty() && atStart.layout().window() == null;
@@ -37,9 +54,11 @@ final class StartViewModel {
             if (before.all().isEmpty() && !now.all().isEmpty()) {
                 page.set(Page.SERVERS);
             }
+            ordered = ServerOrder.of(now);
             refresh();
         });
         search.addListener((_, _, _) -> refresh());
+        attentionOnly.addListener((_, _, _) -> refresh());
         refresh();
     }
 
@@ -51,23 +70,76 @@ final class StartViewModel {
         return search;
     }
 
-    /** Returns the saved servers that match the search, with the most recently used one first. */
+    /** Returns whether only the servers are listed whose check found something wrong. */
+    BooleanProperty attentionOnlyProperty() {
+        return attentionOnly;
+    }
+
+    /** Returns the saved servers that pass the filters, in the {@link ServerOrder}. */
     ObservableList<Profile> servers() {
         return servers;
     }
 
     boolean hasSavedServers() {
-        return !saved.getValue().all().isEmpty();
+        return !ordered.isEmpty();
+    }
+
+    /** Returns whether to show the filters. A filter that is in use stays, however few servers are left. */
+    boolean offersFilters() {
+        return ordered.size() > MAX_WITHOUT_FILTERS || !search.get().isEmpty() || attentionOnly.get();
+    }
+
+    /**
+     * Returns the row that Enter should open: the server that the user has chosen, or else the first one. In a list that
+     * is short enough to be seen whole, the last used server comes before the first.
+     */
+    OptionalInt indexToSelect(Optional<Profile> chosen) {
+        Optional<Profile> wanted =
+                chosen.or(() -> saved.getValue().recent(1).stream().findFirst().filter(_ -> !offersFilters()));
+        return IntStream.concat(
+                        IntStream.range(0, servers.size()).filter(index -> wanted.map(Profile::id)
+                                .equals(Optional.of(servers.get(index).id()))),
+                        IntStream.range(0, servers.size()))
+                .findFirst();
+    }
+
+    /** Starts the checks that are due. Call it only while the list is on the screen. */
+    void advance(List<Profile> visible) {
+        statuses.advance(ordered, visible);
+        if (attentionOnly.get()) {
+            refresh();
+        }
+    }
+
+    /** Counts the checked servers and those that need attention. It is empty for a single server. */
+    String summary() {
+        if (ordered.size() < 2) {
+            return "";
+        }
+        long checked = ordered.stream()
+                .flatMap(server -> statusOf(server).stream())
+                .filter(status -> !(status instanceof ServerStatus.NotChecked))
+                .count();
+        long troubled = ordered.stream().filter(this::needsAttention).count();
+        return troubled == 0
+                ? texts.text("summary", checked, ordered.size())
+                : texts.text("summary.attention", checked, ordered.size(), troubled);
+    }
+
+    private Optional<ServerStatus> statusOf(Profile server) {
+        return statuses.resultOf(server).map(StatusBoard.Result::status);
+    }
+
+    private boolean needsAttention(Profile server) {
+        return statusOf(server).filter(ServerStatus::needsAttention).isPresent();
     }
 
     private void refresh() {
-        Profiles profiles = saved.getValue();
         ItemLists.update(
                 servers,
-                profiles.all().stream()
-                        .filter(profile -> profile.matches(search.get()))
-                        .sorted(Comparator.comparing(Profile::used, Comparator.nullsLast(Comparator.reverseOrder()))
-                                .thenComparing(Profile::name, String.CASE_INSENSITIVE_ORDER))
+                ordered.stream()
+                        .filter(server -> server.matches(search.get()))
+                        .filter(server -> !attentionOnly.get() || needsAttention(server))
                         .toList());
     }
 }

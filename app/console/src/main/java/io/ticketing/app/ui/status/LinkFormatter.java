@@ -11,7 +11,7 @@ public final class LinkFormatter {
     private final Texts texts = Texts.forPackageOf(LinkFormatter.class);
 
     /** Returns the name of the server that the console shows. */
-    String server(ConsoleState state) {
+    public String server(ConsoleState state) {
         return state.target()
                 .map(target -> state.sandbox() ? texts.text("sandbox", target.clientText()) : target.name())
                 .orElseGet(() -> texts.text(state.isStarting() ? "starting" : "none"));

@@ -24,6 +24,9 @@ import io.ticketing.app.keyring.FakeKeyring;
 import io.ticketing.app.names.ReverseDnsCache;
 import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.recording.BackgroundRecorder;
+import io.ticketing.app.serverstatus.ServerStatus;
+import io.ticketing.app.serverstatus.StatusBoard;
+import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsStore;
@@ -39,14 +42,17 @@ import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.recordings.HistoryViewModel;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
+import io.ticketing.app.ui.start.StartServices;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
@@ -69,6 +75,8 @@ final class ConsoleFixture {
     final HistoryViewModel history;
     final ConsoleWindow window;
     final Scene scene;
+    final List<Profile> newWindows = new CopyOnWriteArrayList<>();
+    volatile Function<Profile, ServerStatus> statuses = _ -> new ServerStatus.NotChecked(ServerStatus.Obstacle.TOKEN);
     private final SettingsStore keeper;
     private final ExecutorService worker = new SerialExecutor("test-worker");
     private final Store store = new Store(System::nanoTime);
@@ -125,7 +133,11 @@ final class ConsoleFixture {
                 archive,
                 new WindowMode.LiveMode(
                         new RecordingsViewModel(recorder, System::nanoTime, recordings::open, worker, FxBridge::later),
-                        Optional.of(history))));
+                        Optional.of(history),
+                        new StartServices(
+                                new StatusBoard(
+                                        server -> statuses.apply(server), Runnable::run, InstantSource.system()),
+                                newWindows::add))));
         scene = new Scene(window, width, height);
         bridge = new FxBridge(store, ticker);
         bridge.addView(window::accept);

@@ -1,13 +1,23 @@
 package io.ticketing.app.ui.shell;
 
+import static io.ticketing.app.ui.shell.SecondWindowUiTest.targetOf;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.ConsoleApp;
 import io.ticketing.app.demo.Story;
+import io.ticketing.app.sandbox.Servers;
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Settings.Language;
+import io.ticketing.app.settings.TokenStorage;
+import io.ticketing.app.state.Target;
+import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.Key;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,11 +72,34 @@ class ManualPicturesTest {
     @Test
     void theFirstStart() throws Exception {
         launch();
-        take("start-light");
         open("connect");
         take("connect-light");
         robot.interact(() -> window().switchLanguage(Language.GERMAN));
         take("connect-de-light");
+    }
+
+    @Test
+    void theStartPageOfAReturningUser(@TempDir Path history) throws Exception {
+        try (PaymentsServer payments = new PaymentsServer(new TestHistoryDirectory(history));
+                TicketingServer jobs = Servers.start();
+                TicketingServer staging = Servers.start();
+                TicketingServer billing = Servers.start(
+                        ServerConfig.sandbox().withObserverToken(ObserverToken.of("a token that is not saved")))) {
+            ProfileMarks production = new ProfileMarks(ProfileMarks.Colour.ORANGE, true, false);
+            Target stopped = new Target("load-test", TestPorts.next(), TestPorts.next());
+            SecondWindowUiTest.save(
+                    folder.resolve("console.json"),
+                    List.of(
+                            Profile.of(payments.target(), "eu", production, TokenStorage.NONE),
+                            Profile.of(targetOf("jobs", jobs), "eu", production, TokenStorage.NONE),
+                            Profile.of(targetOf("billing", billing), "eu", production, TokenStorage.ASKED),
+                            Profile.of(targetOf("staging", staging), "test", ProfileMarks.NONE, TokenStorage.NONE),
+                            Profile.of(stopped, "test", ProfileMarks.NONE, TokenStorage.NONE)));
+            launch();
+            awaitText("4 of 5 checked");
+            awaitText("Needs a token");
+            Screenshots.take("start-light", window());
+        }
     }
 
     @Test

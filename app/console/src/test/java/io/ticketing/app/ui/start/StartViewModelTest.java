@@ -2,6 +2,8 @@ package io.ticketing.app.ui.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.serverstatus.ServerStatus;
+import io.ticketing.app.serverstatus.StatusBoard;
 import io.ticketing.app.settings.Layout;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
@@ -10,9 +12,12 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.start.StartViewModel.Page;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.junit.jupiter.api.Test;
@@ -22,7 +27,14 @@ class StartViewModelTest {
 
     private StartViewModel start(Settings settings) {
         saved.set(settings.profiles());
-        return new StartViewModel(settings, saved);
+        return new StartViewModel(
+                settings, saved, new StatusBoard(StartViewModelTest::statusOf, Runnable::run, InstantSource.system()));
+    }
+
+    private static ServerStatus statusOf(Profile server) {
+        return server.name().startsWith("down")
+                ? new ServerStatus.Unreachable(Problem.verbatim("Down."))
+                : new ServerStatus.NotChecked(ServerStatus.Obstacle.TOKEN);
     }
 
     private static Profile server(String name) {
@@ -52,14 +64,28 @@ class StartViewModelTest {
     }
 
     @Test
-    void theLastUsedServerComesFirstAndTheSearchNarrowsTheList() {
+    void theOrderIgnoresUseButTheLastUsedServerIsSelected() {
         StartViewModel model = start(Settings.DEFAULT.with(new Profiles(List.of(
                 server("test"),
-                server("prod-us").usedAt(Instant.EPOCH),
+                server("prod-us").usedAt(Instant.EPOCH.plusSeconds(2)),
                 server("prod-eu").usedAt(Instant.EPOCH.plusSeconds(1))))));
         assertThat(model.servers()).extracting(Profile::name).containsExactly("prod-eu", "prod-us", "test");
+        assertThat(model.indexToSelect(Optional.empty())).hasValue(1);
+        assertThat(model.indexToSelect(Optional.of(server("test")))).hasValue(2);
 
         model.searchProperty().set(" US");
         assertThat(model.servers()).extracting(Profile::name).containsExactly("prod-us");
+    }
+
+    @Test
+    void aServerThatCouldNotBeCheckedCountsNeitherAsCheckedNorAsTroubled() {
+        StartViewModel model = start(Settings.DEFAULT.with(new Profiles(List.of(server("down"), server("locked")))));
+        model.attentionOnlyProperty().set(true);
+        assertThat(model.servers()).isEmpty();
+
+        model.advance(List.of());
+
+        assertThat(model.servers()).extracting(Profile::name).containsExactly("down");
+        assertThat(model.summary()).isEqualTo("1 of 2 checked, 1 needs attention");
     }
 }

@@ -1,0 +1,237 @@
+package io.ticketing.app.console;
+
+import io.ticketing.app.archive.DiskArchive;
+import io.ticketing.app.audit.AuditTrail;
+import io.ticketing.app.demo.DemoSandbox;
+import io.ticketing.app.desktop.NotifySend;
+import io.ticketing.app.doctor.PortGuard;
+import io.ticketing.app.doctor.PortPairing;
+import io.ticketing.app.drill.DrillResults;
+import io.ticketing.app.drill.DrillRunner;
+import io.ticketing.app.drill.Drills;
+import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.fx.Ticker;
+import io.ticketing.app.history.Backfill;
+import io.ticketing.app.insight.InsightFeed;
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.intent.IntentRunner;
+import io.ticketing.app.intent.RequestGuard;
+import io.ticketing.app.intent.TappedNetwork;
+import io.ticketing.app.intent.TcpNetwork;
+import io.ticketing.app.names.ReverseDnsCache;
+import io.ticketing.app.names.ServerNames;
+import io.ticketing.app.recording.BackgroundRecorder;
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.threshold.AlarmFeed;
+import io.ticketing.app.tunnel.TunnelPrompts;
+import io.ticketing.app.ui.connect.ConnectViewModel;
+import io.ticketing.app.ui.connect.TunnelDialogs;
+import io.ticketing.app.ui.drill.DrillViewModel;
+import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.ui.recordings.HistoryViewModel;
+import io.ticketing.app.ui.recordings.RecordingsViewModel;
+import io.ticketing.app.ui.shell.ConsoleServices;
+import io.ticketing.app.ui.shell.ConsoleWindow;
+import io.ticketing.app.ui.shell.WindowMode;
+import io.ticketing.app.ui.start.StartServices;
+import io.ticketing.app.ui.status.LinkFormatter;
+import io.ticketing.app.words.Texts;
+import io.ticketing.client.OwnerSource;
+import io.ticketing.file.UserFolders;
+import io.ticketing.problem.Problem;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import javafx.stage.Stage;
+import javafx.stage.WindowEvent;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One window that connects to servers, with its own store and connections. Create and close it on any thread, and use it
+ * in between only on the JavaFX thread.
+ */
+final class LiveConsole implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LiveConsole.class);
+    private static final String TITLE = "Ticketing Console";
+
+    private final LongSupplier nanoTime = System::nanoTime;
+    private final Store store = new Store(nanoTime);
+    private final InsightFeed insights = new InsightFeed(store, nanoTime);
+    private final DiskArchive archive = new DiskArchive(
+            store,
+            UserFolders.ofThisProcess().state().orElseThrow().resolve("events"),
+            nanoTime,
+            InstantSource.system(),
+            this::showProblemLater);
+    private final AlarmFeed alarms = new AlarmFeed(store, nanoTime, InstantSource.system());
+    private final Backfill backfill = new Backfill(store, insights, alarms, this::showProblemLater);
+    private final BackgroundRecorder recorder = new BackgroundRecorder(nanoTime, InstantSource.system());
+    private final OwnerSource owners = new OwnerSource(new SecureRandom());
+    private final SharedServices shared;
+    private final ConnectViewModel servers;
+    private final Drills drills;
+    private final IntentRunner runner;
+    private @Nullable Parts parts;
+
+    /** The parts that exist once the console has a stage. */
+    record Parts(
+            Stage stage,
+            ConsoleWindow window,
+            FxBridge bridge,
+            HistoryViewModel history,
+            RecordingsViewModel recordings) {}
+
+    LiveConsole(SharedServices shared, DemoSandbox sandbox, boolean isReadOnly) {
+        this.shared = shared;
+        ConsoleSecrets secrets = shared.secrets();
+        TunnelPrompts tunnelPrompts = new TunnelDialogs(() -> parts().stage(), FxBridge::later);
+        store.listen(new ConnectionLogger());
+        store.listen(new PortGuard(
+                store,
+                (target, endpoint) -> PortPairing.of(target, secrets.identity()).check(endpoint),
+                Thread.ofPlatform().name("console-ports").daemon()::start,
+                this::showProblemLater));
+        RequestGuard guard = new RequestGuard(
+                isReadOnly,
+                (server, nodes) -> shared.settings().current().profiles().safeguardsOf(server, nodes));
+        drills = new DrillRunner(sandbox.lab());
+        DrillResults results = drills.results();
+        shared.reader().execute(() -> results.keepBeside(shared.file().path()));
+        runner = new IntentRunner(
+                store,
+                new TappedNetwork(new TcpNetwork(secrets.identity(), tunnelPrompts), recorder.tap()),
+                sandbox,
+                nanoTime,
+                AuditTrail.ofThisProcess(shared.audit(), this::showProblemLater),
+                guard);
+        servers = new ConnectViewModel(
+                shared.settings(),
+                shared.tokens(),
+                secrets.tokens(),
+                this::run,
+                new ConnectionDoctor(guard, secrets.identity(), ConnectionDoctor.DEFAULT_TIMEOUT, tunnelPrompts),
+                shared.slowWork(),
+                FxBridge::later,
+                InstantSource.system());
+    }
+
+    ConnectViewModel servers() {
+        return servers;
+    }
+
+    Parts parts() {
+        return Objects.requireNonNull(parts);
+    }
+
+    private void run(Intent intent) {
+        if (intent instanceof Intent.Connect connect) {
+            shared.statuses().opened(connect.target());
+        }
+        runner.run(intent);
+    }
+
+    /** Builds the window on a stage that is not shown yet. */
+    void setUp(Stage stage, Consumer<Profile> openInNewWindow) {
+        ReplayWindowFactory replays = new ReplayWindowFactory(
+                shared.settings(),
+                shared.worker(),
+                shared.reader(),
+                nanoTime,
+                drills,
+                shared.audit(),
+                archive,
+                servers);
+        HistoryViewModel history = new HistoryDisplay(stage, replays).model();
+        RecordingsViewModel recordings = new RecordingsViewModel(
+                recorder, nanoTime, replays::open, LiveConsole::openInBackground, FxBridge::later);
+        ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
+                shared.settings(),
+                servers,
+                new ServerNames(ReverseDnsCache.ofSystem()),
+                UserFolders.ofThisProcess().forSaving(),
+                this::run,
+                WindowClocks.live(nanoTime),
+                shared.worker(),
+                FxBridge::later,
+                owners::next,
+                new DrillViewModel(drills, shared.secrets().identity(), shared.worker(), FxBridge::later),
+                insights,
+                alarms,
+                shared.audit(),
+                archive,
+                new WindowMode.LiveMode(
+                        recordings, Optional.of(history), new StartServices(shared.statuses(), openInNewWindow))));
+        Ticker ticker = new Ticker(nanoTime);
+        FxBridge bridge = new FxBridge(store, ticker);
+        bridge.addView(window::accept);
+        bridge.addView(frame -> stage.setTitle(titleOf(frame.state())));
+        ConsoleStage.setUp(stage, TITLE, window, ticker);
+        window.restoreBounds(stage);
+        stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
+        parts = new Parts(stage, window, bridge, history, recordings);
+    }
+
+    /** Puts the server first, because a task bar cuts the end of a title. */
+    private static String titleOf(ConsoleState state) {
+        return state.target().isEmpty() ? TITLE : String.join(" - ", new LinkFormatter().server(state), TITLE);
+    }
+
+    /** Opens a recording on its own thread, so that it does not wait for other recordings to be opened or compared. */
+    private static void openInBackground(Runnable opening) {
+        Thread.ofVirtual().name("console-opening").start(opening);
+    }
+
+    void show() {
+        Parts shown = parts();
+        shown.stage().show();
+        shown.window().shownIn(shown.stage());
+        shown.window().enableDesktopNotices(new NotifySend(FxBridge::later));
+    }
+
+    /** Connects if the named parameters of {@link ConsoleApp} specify a server. */
+    void connectAsAsked(Map<String, String> named) {
+        new StartupConnector(
+                        shared.settings().current().profiles(),
+                        servers,
+                        this::run,
+                        shared.secrets().tokens(),
+                        this::showProblem,
+                        parts().history()::follow)
+                .connect(named);
+    }
+
+    private void showProblemLater(Problem problem) {
+        FxBridge.later(() -> showProblem(problem));
+    }
+
+    void showProblem(Problem problem) {
+        LOG.warn("{}", problem);
+        if (parts != null) {
+            parts.window().showNotice(Texts.localized(problem));
+        }
+    }
+
+    /** Ends the connections and any local server, which can take seconds. */
+    @Override
+    public void close() {
+        if (parts != null) {
+            parts.bridge().close();
+        }
+        drills.close();
+        runner.close();
+        recorder.close();
+        backfill.close();
+        insights.close();
+        archive.close();
+        alarms.close();
+        store.close();
+    }
+}

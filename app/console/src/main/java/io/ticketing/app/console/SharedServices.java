@@ -1,0 +1,57 @@
+package io.ticketing.app.console;
+
+import io.ticketing.app.audit.AuditFile;
+import io.ticketing.app.keyring.TokenStore;
+import io.ticketing.app.serverstatus.ServerCheck;
+import io.ticketing.app.serverstatus.StatusBoard;
+import io.ticketing.app.settings.SettingsFile;
+import io.ticketing.app.settings.SettingsStore;
+import io.ticketing.app.state.SerialExecutor;
+import java.time.InstantSource;
+import java.util.concurrent.ExecutorService;
+
+/**
+ * What all windows of one console share.
+ *
+ * @param worker sorts and filters the displayed data
+ * @param reader reads the results of drills and compares recordings. That can take minutes, so it must not share the
+ *     thread that sorts tables
+ * @param slowWork runs tasks that may block on user input or on the keyring
+ */
+record SharedServices(
+        SettingsFile file,
+        SettingsStore settings,
+        ConsoleSecrets secrets,
+        TokenStore tokens,
+        AuditFile audit,
+        StatusBoard statuses,
+        ExecutorService worker,
+        ExecutorService reader,
+        ExecutorService slowWork)
+        implements AutoCloseable {
+
+    static SharedServices of(SettingsFile file, SettingsStore settings, ConsoleSecrets secrets) {
+        TokenStore tokens = TokenStore.beside(file);
+        TokenStore quiet = tokens.forBackground();
+        ServerCheck check = new ServerCheck(server -> quiet.findWithoutPrompt(server.tokens(), server.id()));
+        return new SharedServices(
+                file,
+                settings,
+                secrets,
+                tokens,
+                new AuditFile(file.auditPath()),
+                new StatusBoard(
+                        check, Thread.ofPlatform().name("console-status").daemon()::start, InstantSource.system()),
+                new SerialExecutor("console-worker"),
+                new SerialExecutor("console-reader"),
+                new SerialExecutor("console-slow-work"));
+    }
+
+    @Override
+    public void close() {
+        worker.shutdown();
+        slowWork.shutdownNow();
+        reader.shutdownNow();
+        settings.close();
+    }
+}

@@ -1,0 +1,77 @@
+package io.ticketing.app.ui.shell;
+
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.ConsoleApp;
+import io.ticketing.app.sandbox.Servers;
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
+import io.ticketing.app.settings.Profiles;
+import io.ticketing.app.settings.Settings;
+import io.ticketing.app.settings.SettingsFile;
+import io.ticketing.app.settings.SettingsStore;
+import io.ticketing.app.settings.TokenStorage;
+import io.ticketing.app.state.Target;
+import io.ticketing.server.TicketingServer;
+import java.nio.file.Path;
+import java.util.List;
+import javafx.application.Application;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxToolkit;
+
+/** Runs the real application against a real server. */
+@ExtendWith(UiRobot.class)
+class SecondWindowUiTest {
+    private final UiRobot robot = new UiRobot();
+
+    /** Writes a settings file that has these saved servers. */
+    static void save(Path file, List<Profile> servers) {
+        try (SettingsStore settings = new SettingsStore(new SettingsFile(file), Settings.DEFAULT, _ -> {})) {
+            settings.change(now -> now.with(new Profiles(servers)));
+        }
+    }
+
+    static Target targetOf(String name, TicketingServer server) {
+        return new Target(
+                name,
+                server.addresses().getFirst().address(),
+                server.observerAddress().orElseThrow());
+    }
+
+    private static List<String> titles() {
+        return onFx(() -> Window.getWindows().stream()
+                .filter(window -> window.getScene().getRoot() instanceof ConsoleWindow)
+                .map(window -> ((Stage) window).getTitle())
+                .toList());
+    }
+
+    @Test
+    void aSecondWindowIsNamedAfterItsServerAndOutlivesTheFirst(@TempDir Path folder) throws Exception {
+        try (TicketingServer server = Servers.start()) {
+            Path file = folder.resolve("console.json");
+            save(file, List.of(Profile.of(targetOf("orders", server), "", ProfileMarks.NONE, TokenStorage.NONE)));
+            Stage first = FxToolkit.registerStage(Stage::new);
+            Application console = FxToolkit.setupApplication(ConsoleApp.class, "--settings=" + file);
+            try {
+                await().until(() -> UiRobot.isShown(robot, "Quick check found nothing"));
+
+                robot.clickOn("#start-new-window");
+                await().untilAsserted(() ->
+                        assertThat(titles()).containsExactly("Ticketing Console", "orders - Ticketing Console"));
+
+                robot.interact(first::close);
+                assertThat(titles()).containsExactly("orders - Ticketing Console");
+                await().until(() -> UiRobot.isShown(robot, "No active problems"));
+            } finally {
+                FxToolkit.cleanupStages();
+                FxToolkit.cleanupApplication(console);
+            }
+        }
+    }
+}
