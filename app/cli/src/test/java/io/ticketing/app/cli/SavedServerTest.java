@@ -9,6 +9,7 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
@@ -90,5 +91,16 @@ class SavedServerTest {
                         () -> server(TokenStorage.KEY_RING, ProfileMarks.NONE).clientToken())
                 .hasMessageContaining("locked")
                 .hasMessageContaining("TICKETING_CLIENT_TOKEN");
+    }
+
+    @Test
+    void aTunnelThatWasNotConfirmedIsRefused() {
+        Target target = Target.at(HostPort.DEFAULT).with(Tunnel.parse("command:forward {local}:{port}"));
+        Profile imported =
+                Profile.of(target, "", ProfileMarks.NONE, TokenStorage.NONE).withTunnelConfirmed(false);
+
+        assertThatThrownBy(() -> new SavedServer(
+                        imported, keyring.tokenStore(folder.resolve("none")), this::ask, IllegalArgumentException::new))
+                .hasMessageContainingAll("not confirmed", "forward {local}:{port}");
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.ticketing.app.Observed;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Outage;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
@@ -331,5 +332,23 @@ class ArchiveTest {
 
     private void report(ArchiveWriter files, Problem outage) {
         StoredOutages.signals(NODE, new Outage(outage, 0)).forEach(signal -> files.accept(NODE, signal));
+    }
+
+    @Test
+    void eachTunnelHasItsOwnFilesWithinTheCommonLimit() throws IOException {
+        ArchiveDirectory tunnelled = directory.behind(Tunnel.parse("ssh:db7"));
+        ArchiveWriter files = files(LIMIT);
+        report(files, NODE, 1);
+        files.moveTo(tunnelled);
+        report(files, NODE, 2, 3);
+        files.end();
+
+        assertThat(find(EventLine.OfEvent.class::isInstance, 10).lines()).hasSize(1);
+        directory = tunnelled;
+        assertThat(find(EventLine.OfEvent.class::isInstance, 10).lines()).hasSize(2);
+        assertThat(ArchiveDirectory.sessionStartMillis(tunnelled.newestFirst().getFirst()))
+                .isPositive();
+        tunnelled.behind(Tunnel.NONE).shrink(0);
+        assertThat(tunnelled.newestFirst()).isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.NextHolder;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -135,5 +136,14 @@ class AuditTrailTest {
         trail.close();
 
         assertThat(written).extracting(AuditLine::outcome).containsExactly("", "released");
+    }
+
+    @Test
+    void theNodeIsLoggedWithItsTunnel() {
+        RequestEntry request = forced(new RequestStatus.Running());
+        assertThat(trail.begin(TARGET.with(Tunnel.parse("ssh:ops@db7")), "127.0.0.1:5225", request, KeySet.of(KEY)))
+                .isEmpty();
+
+        assertThat(written).extracting(AuditLine::node).containsExactly("127.0.0.1:5225 via ssh:ops@db7");
     }
 }

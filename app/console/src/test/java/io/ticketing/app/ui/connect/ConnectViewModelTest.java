@@ -14,6 +14,7 @@ import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
@@ -395,5 +396,68 @@ class ConnectViewModelTest {
         assertThat(settings.current().profiles().all())
                 .as("taken away by somebody who saw it")
                 .containsExactly(form.usedAt(NOW));
+    }
+
+    private static Profile behind(String tunnel, TokenStorage storage) {
+        return Profile.of(target(tunnel, 1).with(Tunnel.parse(tunnel)), "", ProfileMarks.NONE, storage);
+    }
+
+    @Test
+    void tokensAreNotSentToTheSameAddressBehindAnotherTunnel() {
+        model.connect(behind("ssh:a", TokenStorage.KEY_RING), BOTH);
+        answer();
+        for (Profile other : List.of(behind("ssh:b", TokenStorage.KEY_RING), profile(TokenStorage.KEY_RING))) {
+            model.connect(other, Tokens.NONE);
+            answer();
+            assertThat(prompt()).isInstanceOf(Prompt.TokensWanted.class);
+        }
+        model.open(behind("ssh:a", TokenStorage.KEY_RING));
+        answer();
+
+        assertThat(connected()).containsExactly(BOTH, BOTH);
+        assertThat(settings.current().profiles().all()).hasSize(3);
+    }
+
+    @Test
+    void anImportedTunnelIsUsedOnlyAfterItWasConfirmedOnce() {
+        Profile imported = behind("ssh:a", TokenStorage.NONE).withTunnelConfirmed(false);
+        assertThat(model.importProfiles(List.of(imported))).isEmpty();
+        model.edit(imported);
+        model.save(imported, Tokens.NONE);
+
+        List<Runnable> ways = List.of(
+                () -> model.test(imported),
+                () -> model.connectToShown(imported),
+                () -> model.connect(imported.target().orElseThrow(), Tokens.NONE),
+                () -> model.open(imported));
+        for (Runnable way : ways) {
+            model.cancel();
+            way.run();
+            assertThat(prompt()).isInstanceOf(Prompt.ConfirmTunnel.class);
+        }
+        assertThat(intents).isEmpty();
+        assertThat(model.connectionTest().reportProperty().get()).isEmpty();
+
+        model.confirmTunnel();
+        model.connectToShown(imported);
+        assertThat(intents).hasSize(2);
+        assertThat(settings.current().profiles().all()).allMatch(Profile::mayStartTunnel);
+    }
+
+    @Test
+    void theTunnelOfALinkIsConfirmedEachTimeAndGetsNoTokens() {
+        model = model(BOTH);
+        Target linked = target("linked", 1).with(Tunnel.parse("ssh:a"));
+        model.openUntrusted(linked);
+        model.cancel();
+        model.confirmTunnel();
+        assertThat(intents).isEmpty();
+
+        model.openUntrusted(linked);
+        model.confirmTunnel();
+        model.openUntrusted(linked);
+
+        assertThat(intents).containsExactly(new Intent.Connect(linked));
+        assertThat(prompt()).isInstanceOf(Prompt.ConfirmTunnel.class);
     }
 }
