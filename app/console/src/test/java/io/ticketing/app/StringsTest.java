@@ -105,7 +105,9 @@ class StringsTest {
     @MethodSource("withProblems")
     void everyPlaceholderIsFilledAndNoCountIsAlwaysPlural(Path bundle) throws IOException {
         for (Path file : List.of(bundle, german(bundle))) {
-            strings(file).forEach((name, text) -> assertThat(Template.fill((String) text, Collections.nCopies(10, "1")))
+            strings(file).forEach((name, text) -> assertThat(Template.fill((String) text, Collections.nCopies(10, "1"))
+                            // The placeholders of a tunnel command are meant to be shown.
+                            .replaceAll("\\{(host|name|port|local)}", ""))
                     .as("%s in %s", name, file)
                     .doesNotContain("{", "}", "''")
                     .doesNotContainPattern(ONE_AS_PLURAL));

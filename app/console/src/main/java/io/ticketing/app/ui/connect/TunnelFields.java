@@ -61,13 +61,12 @@ final class TunnelFields {
     }
 
     private void layOut() {
-        section.addRow(texts.text("via"), kind, hint("via.hint"));
+        section.addRow(texts.text("via"), kind, hint("via.hint"), problem);
         showFor(Kind.SSH, section.addRow(texts.text("ssh.host"), sshHost, hint("ssh.host.hint")));
         showFor(Kind.SSH, section.addRow(texts.text("ssh.jumps"), jumps, hint("ssh.jumps.hint")));
         showFor(Kind.SSH, section.addRow(texts.text("ssh.nodes"), eachNode, hint("ssh.nodes.hint")));
         showFor(Kind.COMMAND, section.addRow(texts.text("command"), command, hint("command.hint")));
         showFor(Kind.SOCKS, section.addRow(texts.text("socks"), proxy, hint("socks.hint")));
-        section.getChildren().add(problem);
     }
 
     private Label hint(String name) {
