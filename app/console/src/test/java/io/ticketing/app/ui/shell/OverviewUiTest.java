@@ -172,7 +172,7 @@ class OverviewUiTest {
                 .anyMatch(sentence -> sentence.contains("has held payment:settle"))
                 .anyMatch(sentence -> sentence.contains("wait for each other")));
         assertThat(onFx(() -> ShownTexts.of(past.lookup("#findings-standing"))))
-                .noneMatch(text -> text.startsWith("Release "));
+                .noneMatch(text -> text.startsWith("Force release "));
         Screenshots.take("overview-past", past);
     }
 
@@ -262,7 +262,7 @@ class OverviewUiTest {
         Node ended = robot.lookup("#findings-ended").query();
         assertThat(onFx(() -> ShownTexts.of(ended)))
                 .anyMatch(text -> text.startsWith("Ended"))
-                .noneMatch(text -> text.startsWith("Release "));
+                .noneMatch(text -> text.startsWith("Force release "));
 
         robot.interact(() -> ((Button) ended.lookup("#finding-back")).fire());
 
