@@ -1,11 +1,13 @@
 package io.ticketing.client;
 
 import io.netty.channel.Channel;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a connection sends a keep-alive, so that a proxy does not close the connection as idle. It also decides
@@ -24,12 +26,16 @@ final class KeepAliveTimer {
     static final ReleaseRequest PROBE = new ReleaseRequest(KeySet.of(Key.of("ticketing:keep-alive")), -1L);
 
     private static final int PROBE_AFTER_SECONDS = 25;
+    /** The number of ticks within which a server that is suspected to be gone must answer. */
+    private static final int SUSPECT_SECONDS = 3;
 
     private final Session session;
     private final int intervalSeconds;
     private final long giveUpAfterSeconds;
     private int secondsSinceWrite;
     private int silentSeconds;
+    private @Nullable Problem suspicion;
+    private int suspectSeconds;
 
     /**
      * Creates the timer for one connection.
@@ -54,12 +60,24 @@ final class KeepAliveTimer {
 
     void recordRead() {
         silentSeconds = 0;
+        suspicion = null;
+    }
+
+    /** Tests at once whether the server is alive, and closes the connection for this reason if it stays silent. */
+    void closeUnlessAlive(Problem reason) {
+        if (suspicion == null) {
+            suspicion = reason;
+            suspectSeconds = 0;
+            session.sendProbe();
+        }
     }
 
     private void tick() {
         secondsSinceWrite++;
         silentSeconds = session.shouldProbeWhenSilent() ? silentSeconds + 1 : 0;
-        if (silentSeconds >= giveUpAfterSeconds) {
+        if (suspicion != null && ++suspectSeconds >= SUSPECT_SECONDS) {
+            session.reset(suspicion);
+        } else if (silentSeconds >= giveUpAfterSeconds) {
             session.closeSilentConnection(ServerName.of(session.channel), silentSeconds);
         } else if (silentSeconds == PROBE_AFTER_SECONDS) {
             session.sendProbe();

@@ -58,6 +58,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  *     period.</td><td>The connection counts as lost.</td></tr>
  * <tr><td>acquire</td><td>The server sends nothing for 50 s, although it was sent a request that tests whether it
  *     is alive.</td><td>The connection counts as lost.</td></tr>
+ * <tr><td>any</td><td>The server's name no longer has the connection's IP address, and the server does not answer a
+ *     test request within 3 s.</td><td>The connection counts as lost.</td></tr>
  * <tr><td>any</td><td>Wire 0.4: the reply is I.</td><td>The outcome is unknown.</td></tr>
  * <tr><td>any</td><td>Wire 0.4: the reply is M, and retries are on.</td><td>It was not executed, and is resent as on
  *     wire 0.3. The old connection closes when its other requests are answered, or after 200 ms.</td></tr>

@@ -7,6 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.ticketing.net.HostMoved;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
@@ -121,8 +122,13 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
      * fails to deliver its late grants and releases them.
      */
     void closeSilentConnection(String server, long silentSeconds) {
+        reset(Problem.of("silent.again", server, silentSeconds));
+    }
+
+    /** Closes the connection with a TCP reset. */
+    void reset(Problem why) {
         channel.config().setOption(ChannelOption.SO_LINGER, 0);
-        endWith(new SessionEnd.Lost(Problem.of("silent.again", server, silentSeconds)));
+        endWith(new SessionEnd.Lost(why));
     }
 
     /**
@@ -147,6 +153,14 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     public void channelRead(ChannelHandlerContext context, Object message) {
         keepAlive.recordRead();
         receive(message);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof HostMoved moved) {
+            keepAlive.closeUnlessAlive(moved.problem());
+        }
+        context.fireUserEventTriggered(event);
     }
 
     @Override

@@ -31,11 +31,15 @@ final class BackgroundResolver {
         this.threads = threads;
     }
 
+    /** Returns whether the host is an IP address, which needs no lookup. */
+    static boolean isNumeric(String host) {
+        return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+    }
+
     /** Finds all addresses of the host, in the order that the system prefers. The future's listeners run on the loop. */
     Future<List<InetAddress>> resolve(String host, EventExecutor loop) {
         Promise<List<InetAddress>> promise = loop.newPromise();
-        boolean isNumeric = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
-        (isNumeric ? (Executor) Runnable::run : threads).execute(() -> {
+        (isNumeric(host) ? (Executor) Runnable::run : threads).execute(() -> {
             Runnable tell;
             try {
                 List<InetAddress> found = List.of(InetAddress.getAllByName(host));

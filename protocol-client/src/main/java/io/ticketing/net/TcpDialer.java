@@ -1,8 +1,10 @@
 package io.ticketing.net;
 
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
@@ -37,7 +39,7 @@ public final class TcpDialer {
      *     first to be tried, so that an address that accepts connections but stays silent cannot hide the others
      * @param timeout how long each address may take to accept
      * @param conversation the protocol handler, which is added to the pipeline of the kept connection before the first
-     *     byte is read
+     *     byte is read. It gets the event {@link HostMoved} if the host's name changes its IP address
      * @return a future that fails with an {@link java.net.UnknownHostException} or with the error of one of the
      *     addresses. Cancel it to stop connecting. Its listeners run on the loop
      */
@@ -46,7 +48,11 @@ public final class TcpDialer {
                 template.clone(loop).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) timeout.toMillis());
         Promise<Object> result = loop.newPromise();
         AddressRace race = new AddressRace(
-                loop, (address, handler) -> bootstrap.clone().handler(handler).connect(address), conversation, result);
+                loop,
+                (address, handler) ->
+                        bootstrap.clone().handler(watched(host.host(), handler)).connect(address),
+                conversation,
+                result);
         Future<List<InetAddress>> lookup = resolver.resolve(host.host(), loop);
         var unused = lookup.addListener(done -> {
             if (done.isSuccess()) {
@@ -56,6 +62,19 @@ public final class TcpDialer {
             }
         });
         return result;
+    }
+
+    private ChannelHandler watched(String host, ChannelHandler handler) {
+        if (BackgroundResolver.isNumeric(host)) {
+            return handler;
+        }
+        return new ChannelInitializer<Channel>() {
+            @Override
+            protected void initChannel(Channel opened) {
+                opened.pipeline()
+                        .addLast(new MovedHostWatch(host, () -> resolver.resolve(host, opened.eventLoop())), handler);
+            }
+        };
     }
 
     static List<InetSocketAddress> inOrder(List<InetAddress> found, int port, int failures) {

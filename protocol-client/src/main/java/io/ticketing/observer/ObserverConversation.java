@@ -2,6 +2,7 @@ package io.ticketing.observer;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.ticketing.net.HostMoved;
 import io.ticketing.observer.ObserverPortCheck.NotAnObserverPort;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.ObserverReply;
@@ -266,6 +267,10 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     public void userEventTriggered(ChannelHandlerContext active, Object event) {
         if (event == VarintFrameDecoder.PartOfFrame.CAME) {
             recordRead();
+        }
+        if (event instanceof HostMoved moved && silent) {
+            end = moved.problem();
+            var unused = active.close();
         }
         isSecured |= TlsFailure.isSuccess(event);
         TlsFailure.problem(options.address(), event).ifPresent(this::refuse);

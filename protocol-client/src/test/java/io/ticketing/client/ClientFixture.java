@@ -1,6 +1,8 @@
 package io.ticketing.client;
 
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalChannel;
@@ -35,6 +37,8 @@ final class ClientFixture implements AutoCloseable {
      */
     final List<Integer> failuresAtDialling = new ArrayList<>();
 
+    private Channel lastChannel;
+
     final List<ConnectionState> states = new ArrayList<>();
     final ManualIoEventLoop loop =
             new ManualIoEventLoop(null, Thread.currentThread(), LocalIoHandler.newFactory(), ticker);
@@ -65,12 +69,14 @@ final class ClientFixture implements AutoCloseable {
                 loop,
                 (loop, address, failures, _, conversation) -> {
                     failuresAtDialling.add(failures);
-                    return new Bootstrap()
+                    ChannelFuture connecting = new Bootstrap()
                             .group(loop)
                             .channel(LocalChannel.class)
                             .handler(conversation)
                             .connect(new LocalAddress(
                                     forwarding.apply(address, failures).toString()));
+                    lastChannel = connecting.channel();
+                    return connecting;
                 },
                 ticker::nanoTime);
         NettyTicketingClient client = NettyTicketingClient.open(
@@ -78,6 +84,12 @@ final class ClientFixture implements AutoCloseable {
         clients.add(client);
         runDueTasks();
         return client;
+    }
+
+    /** Fires a pipeline event on the client's latest connection, as the real dialer can. */
+    void fireEvent(Object event) {
+        lastChannel.pipeline().fireUserEventTriggered(event);
+        runDueTasks();
     }
 
     /** Runs all tasks that are due, without advancing the time. */

@@ -4,10 +4,12 @@ import static io.ticketing.client.ClientFixture.acquire;
 import static io.ticketing.client.ClientFixture.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.net.HostMoved;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.wire.v03.reply.Granted;
 import io.ticketing.wire.v03.reply.KeepAlive;
+import io.ticketing.wire.v03.reply.NotCurrent;
 import io.ticketing.wire.v03.reply.Released;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
@@ -30,6 +32,30 @@ class SilentServerTest {
     private final ScriptedServer server = fixture.serve(address);
     private final NettyTicketingClient client = fixture.open(ClientOptions.to(address));
     private final Peer silent = server.peer();
+
+    @Test
+    void aSilentServerWhoseNameHasMovedIsLeftWithinThreeSeconds() {
+        var waiting = client.acquire(ClientFixture.acquire("k", 600, 1));
+        fixture.runDueTasks();
+        fixture.fireEvent(new HostMoved("server"));
+        fixture.advanceTime(Duration.ofSeconds(3).plus(RECONNECT));
+
+        assertThat(silent.isOpen()).isFalse();
+        assertThat(server.peer().requests()).hasSize(1);
+        assertThat(waiting).isNotDone();
+    }
+
+    @Test
+    void aServerThatStillAnswersKeepsItsWaitersAlthoughItsNameHasMoved() {
+        var _ = client.acquire(ClientFixture.acquire("k", 600, 1));
+        fixture.runDueTasks();
+        fixture.fireEvent(new HostMoved("server"));
+        Release probe = (Release) silent.requests().getLast();
+        silent.reply(new NotCurrent(probe.fencingToken(), probe.key()));
+        fixture.advanceTime(Duration.ofSeconds(10));
+
+        assertThat(silent.isOpen()).isTrue();
+    }
 
     @Test
     void aReleaseIsSentAgainOnANewConnection() {

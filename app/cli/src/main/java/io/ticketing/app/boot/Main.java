@@ -23,6 +23,7 @@ public final class Main {
 
     /** Runs the command line and exits with its exit code. */
     public static void main(String[] arguments) {
+        NameCache.shorten();
         System.exit(run(WindowsArguments.restore(arguments)));
     }
 

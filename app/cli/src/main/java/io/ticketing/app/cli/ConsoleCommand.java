@@ -36,7 +36,7 @@ final class ConsoleCommand extends BaseCommand {
             paramLabel = "HOST:PORT[,...]",
             converter = ClientAddressList.class,
             description = "Connect to the server at this client address on start. For a cluster, give any one node, or"
-                    + " all nodes in slot order.")
+                    + " all nodes.")
     private List<HostPort> servers = List.of();
 
     @Option(

@@ -32,7 +32,7 @@ final class ServerOption extends CommandPart {
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "127.0.0.1:5225",
             converter = ClientAddressList.class,
-            description = "The client address of the server, or the addresses of all nodes of a cluster in slot order"
+            description = "The client address of the server, or the addresses of all nodes of a cluster"
                     + " (default: ${DEFAULT-VALUE}).")
     private List<HostPort> servers = List.of(HostPort.DEFAULT);
 

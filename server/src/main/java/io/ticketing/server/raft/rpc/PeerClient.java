@@ -4,6 +4,7 @@ import io.ticketing.protocol.HostPort;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
@@ -40,6 +41,10 @@ final class PeerClient implements Closeable {
         if (kept != null) {
             try {
                 return sendOn(kept, request, timeoutMillis);
+            } catch (SocketTimeoutException silent) {
+                // The peer may be back at another IP address. Each idle connection would cost one more timeout.
+                dropFree();
+                throw silent;
             } catch (InterruptedIOException | ErrorReplyException notToRepeat) {
                 throw notToRepeat;
             } catch (IOException ended) {

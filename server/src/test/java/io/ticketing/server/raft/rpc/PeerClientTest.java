@@ -100,6 +100,38 @@ class PeerClientTest {
     }
 
     @Test
+    void oneTimeoutClosesAllIdleConnectionsToAPeerThatHasVanished() throws Exception {
+        CompletableFuture<?> first = sending();
+        try (Socket one = port.accept()) {
+            CompletableFuture<?> second = sending();
+            try (Socket other = port.accept()) {
+                for (Socket socket : new Socket[] {one, other}) {
+                    MessageFraming.read(socket.getInputStream());
+                    MessageFraming.write(REPLY, socket.getOutputStream());
+                }
+                CompletableFuture.allOf(first, second).join();
+                assertThatThrownBy(() -> peer.send(REQUEST, 50)).isInstanceOf(SocketTimeoutException.class);
+
+                CompletableFuture<Void> back = answering(1, REPLY);
+                assertThat(peer.send(REQUEST, LONG_MILLIS)).isEqualTo(REPLY);
+                back.join();
+            }
+        }
+    }
+
+    private CompletableFuture<?> sending() {
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        peer.send(REQUEST, LONG_MILLIS);
+                    } catch (IOException failure) {
+                        throw new CompletionException(failure);
+                    }
+                },
+                Thread::startVirtualThread);
+    }
+
+    @Test
     void aPeerThatDoesNotAnswerIsAskedOnce() {
         CompletableFuture<Void> silence = silent();
 
