@@ -37,7 +37,7 @@ public final class UserFolders {
      * Returns the absolute path that a shell uses for {@code ~}: {@code $HOME}, or else the account's home directory.
      */
     public Optional<Path> home() {
-        return variable("HOME").filter(Path::isAbsolute).or(this::ofAccount);
+        return variable("HOME").or(this::ofAccount);
     }
 
     /** Returns the directory to suggest for saving a file: the home directory, or else the working directory. */
@@ -67,7 +67,6 @@ public final class UserFolders {
      */
     public Optional<Path> nodeData() {
         return variable("XDG_STATE_HOME")
-                .filter(Path::isAbsolute)
                 .or(() -> home().map(home -> home.resolve(".local/state")))
                 .map(folder -> folder.resolve(PRODUCT));
     }
@@ -86,18 +85,22 @@ public final class UserFolders {
         return ofAccount().or(this::home).map(home -> home.resolve(below));
     }
 
-    /** Returns the account's home directory. Java reports "?" if there is none, which the filter removes. */
+    /** Returns the account's home directory. Java reports "?" if there is none, which is not absolute. */
     private Optional<Path> ofAccount() {
-        return path(accountHome).filter(Path::isAbsolute);
+        return absolutePath(accountHome);
     }
 
     private Optional<Path> variable(String name) {
-        return path(environment.getOrDefault(name, ""));
+        return absolutePath(environment.getOrDefault(name, ""));
     }
 
-    private static Optional<Path> path(String text) {
+    /**
+     * Ignores a relative path, as the XDG specification demands. With such a path, the settings that mark a server as
+     * read-only would depend on the working directory.
+     */
+    private static Optional<Path> absolutePath(String text) {
         try {
-            return text.isBlank() ? Optional.empty() : Optional.of(Path.of(text));
+            return Optional.of(Path.of(text)).filter(Path::isAbsolute);
         } catch (InvalidPathException expected) {
             return Optional.empty();
         }

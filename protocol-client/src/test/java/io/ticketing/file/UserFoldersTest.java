@@ -50,6 +50,20 @@ class UserFoldersTest {
         assertThat(folders.nodeData()).contains(home.resolve("s/ticketing"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"Linux, relative", "Linux, .", "Linux, ~/config", "Linux, ' '", "Windows 11, relative"})
+    void aVariableWithARelativePathIsIgnored(String system, String path) {
+        UserFolders unset = new UserFolders(system, home.toString(), Map.of());
+        UserFolders folders = new UserFolders(
+                system,
+                home.toString(),
+                Map.of("XDG_CONFIG_HOME", path, "XDG_STATE_HOME", path, "APPDATA", path, "LOCALAPPDATA", path));
+
+        assertThat(folders.settings()).isEqualTo(unset.settings());
+        assertThat(folders.state()).isEqualTo(unset.state());
+        assertThat(folders.nodeData()).isEqualTo(unset.nodeData());
+    }
+
     @Test
     void theHomeVariableDoesNotMoveTheSettings() {
         UserFolders folders = new UserFolders("Linux", home.toString(), Map.of("HOME", home + "/other"));
