@@ -42,6 +42,9 @@ if [ -d /run/systemd/system ]; then systemctl --system daemon-reload || :; fi
 /usr/share/bash-completion/completions/ticketing
 %doc /usr/share/doc/ticketing
 /usr/share/icons/hicolor/*/apps/ticketing.*
+# Unlike documentation, licences are installed on minimal systems too.
+%dir /usr/share/licenses/ticketing
+%license /usr/share/licenses/ticketing/*
 %doc /usr/share/man/man1/ticketing.1.gz
 /usr/share/mime/packages/ticketing.xml
 /usr/share/zsh/site-functions/_ticketing
