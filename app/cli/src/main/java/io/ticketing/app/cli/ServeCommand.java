@@ -36,8 +36,11 @@ import picocli.CommandLine.Option;
 final class ServeCommand extends BaseCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ServeCommand.class);
 
-    /** The timeout for closing the server. With a broken Raft log or a hanging disk, closing may never finish. */
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+    /**
+     * The timeout for closing the server. With a broken Raft log or a hanging disk, closing may never finish. The
+     * service definitions in {@code installer} wait longer than this before they kill the server.
+     */
+    static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     @Option(
             names = "--config",

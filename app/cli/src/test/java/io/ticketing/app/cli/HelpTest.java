@@ -28,8 +28,15 @@ class HelpTest {
     private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--[a-z][a-z0-9-]*");
 
     /** The flags of other programs that the manual mentions. */
-    private static final Set<String> FOREIGN_FLAGS =
-            Set.of("--no-install-recommends", "--cask", "--now", "--secret", "--health-cmd");
+    private static final Set<String> FOREIGN_FLAGS = Set.of(
+            "--no-install-recommends",
+            "--cask",
+            "--now",
+            "--secret",
+            "--health-cmd",
+            "--stop-timeout",
+            "--from-file",
+            "--from-literal");
 
     /** The scripts that list their flags in their first comment. */
     private static final List<String> SCRIPTS = List.of("package", "test", "bench");

@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -23,7 +25,7 @@ import org.w3c.dom.Element;
 
 /**
  * Runs the {@code package} script and the commands in the systemd unit and the container file, and checks the desktop files
- * against the program. {@code installer/smoke-test} tests a real package.
+ * against the program. {@code installer/smoke-test} tests a real package, and {@code .ci/deployment} a real image.
  */
 class PackagingTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -88,7 +90,7 @@ class PackagingTest {
     }
 
     @Test
-    void theContainersCommandBecomesHealthyAndKeepsItsLocksInTheVolume() throws Exception {
+    void theContainersCommandBecomesHealthyAndKeepsItsLocksAndAuditFileInTheVolume() throws Exception {
         List<String> file = lines("installer/container/Containerfile");
         // The server gets a free loopback port, and the test's directory instead of the container's root.
         String environment = "export "
@@ -102,17 +104,21 @@ class PackagingTest {
         String healthCheck = environment + "'"
                 + ROOT.resolve("installer/container").resolve(command(file, "HEALTHCHECK ")) + "'; echo exit $?";
         Shell shell = new Shell(folder);
+        String client = "127.0.0.1:" + TestPorts.next().port();
         Shell probe = new Shell(Files.createDirectory(folder.resolve("probe")));
         assertThat(probe.run(healthCheck)).endsWith("exit 1\n");
 
         Process server = shell.start(environment
                 + command(file, "ENTRYPOINT ").replace(PROGRAM, "exec ticketing ")
                 + command(file, "CMD ")
-                + LOOPBACK_ONLY);
+                + " --observer off --listen 0.3=" + client);
         try {
             await().untilAsserted(() ->
                     assertThat(probe.run(healthCheck)).as("%s", shell.output()).isEqualTo("exit 0\n"));
-            assertThat(Path.of(folder + after(file, "VOLUME "), "single")).isNotEmptyDirectory();
+            Path volume = Path.of(folder + after(file, "VOLUME "));
+            assertThat(volume.resolve("single")).isNotEmptyDirectory();
+            probe.run(environment + "ticketing acquire job --server " + client + " -- true");
+            assertThat(volume.resolve("audit.jsonl")).content().contains("job");
         } finally {
             Shell.kill(server);
             server.waitFor();
@@ -135,6 +141,51 @@ class PackagingTest {
 
         assertThat(after(file, "FROM ")).matches(".+@sha256:[0-9a-f]{64}");
         assertThat(after(file, "LABEL ")).contains("org.opencontainers.image.version=\"" + version + '"');
+    }
+
+    @Test
+    void theManifestsNameTheImageOfThisVersion() throws Exception {
+        assertThat(after(lines("installer/kubernetes/kustomization.yaml"), "    newTag: "))
+                .isEqualTo(firstElement("pom.xml", "version").getTextContent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "installer/systemd/ticketing.service, TimeoutStopSec=",
+        "installer/kubernetes/stateful-set.yaml, terminationGracePeriodSeconds:",
+        "installer/compose/compose.yaml, stop_grace_period:",
+        "docs/containers.md, --stop-timeout"
+    })
+    void aServiceManagerWaitsLongerThanTheServerTakesToStop(String file, String setting) throws Exception {
+        assertThat(Pattern.compile(setting + " ?(\\d+)")
+                        .matcher(Files.readString(ROOT.resolve(file)))
+                        .results()
+                        .map(match -> Duration.ofSeconds(Long.parseLong(match.group(1)))))
+                .singleElement()
+                .satisfies(timeout -> assertThat(timeout).isGreaterThan(ServeCommand.STOP_TIMEOUT));
+    }
+
+    @Test
+    void theRpmContainsTheLicencesAsLicenceFiles() throws Exception {
+        Shell shell = new Shell(folder);
+        shell.needs("rpmbuild");
+
+        String licences = shell.run(
+                """
+                mkdir -p installer/target/dist/ticketing
+                cp -R '%1$s/installer/linux' '%1$s/installer/rpm' '%1$s/installer/systemd' installer
+                cp '%1$s/LICENSE' .
+                for file in doc/ticketing/third-party.txt man/man1/ticketing.1 bash-completion/completions/ticketing \\
+                    zsh/vendor-completions/_ticketing icons/hicolor/scalable/apps/ticketing.svg; do
+                  install -D -m 644 /dev/null installer/target/share/$file
+                done
+                echo 1.0 > installer/target/version
+                rpm --dbpath "$PWD/rpmdb" --query --licensefiles --package "$(installer/rpm/build)"
+                """
+                        .formatted(ROOT));
+
+        assertThat(licences.lines())
+                .contains("/usr/share/licenses/ticketing/LICENSE", "/usr/share/licenses/ticketing/third-party.txt");
     }
 
     @Test

@@ -1,0 +1,92 @@
+# A Ticketing cluster of three nodes on one machine. docs/containers.md explains how to create the files that it needs:
+# .env, observer-token and the folder client-tokens.
+name: ticketing
+
+x-environment: &environment
+  cluster_peers: ticketing-0:5225,ticketing-1:5225,ticketing-2:5225
+  TICKETING_IDENTITY_FINGERPRINT: ${TICKETING_IDENTITY_FINGERPRINT:?write 64 random hex digits into the file .env}
+  TICKETING_CLIENT_TOKENS_DIR: /etc/ticketing/client-tokens
+  TICKETING_OBSERVER_TOKEN_FILE: /run/secrets/observer-token
+  # This is enough for the default limit of one million keys.
+  JAVA_TOOL_OPTIONS: -Xmx1g
+
+x-client-tokens: &client-tokens
+  type: bind
+  source: ./client-tokens
+  target: /etc/ticketing/client-tokens
+  read_only: true
+
+# No node depends on another, because a new cluster becomes healthy only when all its nodes have started.
+x-node: &node
+  image: ${TICKETING_IMAGE:-ticketing}
+  command:
+    - serve
+    - --raft=raft-0:5425,raft-1:5425,raft-2:5425
+    - --observer=0.0.0.0:5325
+    - --data-dir=/var/lib/ticketing/data
+    - --history=/var/lib/ticketing/history
+  secrets: [observer-token]
+  healthcheck:
+    test: [CMD, ticketing-ready]
+    interval: 2s
+    timeout: 3s
+    start_period: 5m
+  restart: unless-stopped
+  # The server gives itself 20 s to stop.
+  stop_grace_period: 30s
+  read_only: true
+  tmpfs: [/tmp]
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+
+services:
+  ticketing-0:
+    <<: *node
+    environment:
+      <<: *environment
+      cluster_self: ticketing-0:5225
+    networks:
+      default:
+      raft:
+        aliases: [raft-0]
+    ports: ["127.0.0.1:5225:5225", "127.0.0.1:5325:5325"]
+    volumes: ["data-0:/var/lib/ticketing", *client-tokens]
+
+  ticketing-1:
+    <<: *node
+    environment:
+      <<: *environment
+      cluster_self: ticketing-1:5225
+    networks:
+      default:
+      raft:
+        aliases: [raft-1]
+    ports: ["127.0.0.1:5226:5225", "127.0.0.1:5326:5325"]
+    volumes: ["data-1:/var/lib/ticketing", *client-tokens]
+
+  ticketing-2:
+    <<: *node
+    environment:
+      <<: *environment
+      cluster_self: ticketing-2:5225
+    networks:
+      default:
+      raft:
+        aliases: [raft-2]
+    ports: ["127.0.0.1:5227:5225", "127.0.0.1:5327:5325"]
+    volumes: ["data-2:/var/lib/ticketing", *client-tokens]
+
+networks:
+  default:
+  # The raft ports have no password. They listen only in this network, which no other container should join.
+  raft:
+    internal: true
+
+volumes:
+  data-0:
+  data-1:
+  data-2:
+
+secrets:
+  observer-token:
+    file: ./observer-token
