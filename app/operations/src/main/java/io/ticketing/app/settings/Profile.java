@@ -214,6 +214,10 @@ public record Profile(
         return with(others.stream().map(Profile::marks).reduce(marks, ProfileMarks::withSafeguardsOf));
     }
 
+    Profile named(String other) {
+        return new Profile(other, folder, access, marks, tokens, used, layout);
+    }
+
     Profile with(ProfileMarks other) {
         return new Profile(name, folder, access, other, tokens, used, layout);
     }

@@ -212,9 +212,20 @@ public record Profiles(@JsonValue List<Profile> all) {
                     .flatMap(tunnel -> settingsFor(theirs.clients(), tunnel))
                     .map(theirs::importedBeside)
                     .orElse(theirs);
-            next.merge(theirs.id(), careful, (ours, _) -> theirs.importedOver(ours));
+            next.merge(theirs.id(), withDistinctName(careful), (ours, _) -> theirs.importedOver(ours));
         }
         return new Profiles(List.copyOf(next.values()));
+    }
+
+    /** Renames an imported profile whose name would otherwise lead commands and links through another tunnel. */
+    private Profile withDistinctName(Profile theirs) {
+        return named(theirs.name())
+                .filter(ours -> !ours.access()
+                        .tunnel()
+                        .text()
+                        .equals(theirs.access().tunnel().text()))
+                .map(_ -> theirs.named(theirs.name() + " (" + theirs.id() + ")"))
+                .orElse(theirs);
     }
 
     /** Returns a copy without the profile that has this identity. */

@@ -178,7 +178,9 @@ class TunnelledProfilesTest {
 
         Profiles after = saved(ours).withImported(imported(ProfileExchange.write(theirs)));
 
-        assertThat(after.all()).hasSize(3);
+        assertThat(after.all())
+                .extracting(Profile::name)
+                .containsExactly("prod", "prod (db7:5225)", "prod (db7:5225 via ssh:b)");
         assertThat(after.named("prod")).contains(ours);
     }
 

@@ -82,6 +82,10 @@ public final class ConnectView extends BorderPane implements View {
                 show(question.server());
             }
         });
+        // The view is created on demand, so the prompt may be the reason why it exists.
+        if (model.promptProperty().get() instanceof Prompt.ConfirmTunnel question) {
+            show(question.server());
+        }
     }
 
     /**

@@ -48,7 +48,6 @@ class TunnelFormUiTest {
     @Start
     void start(Stage stage) {
         console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
-        console.window.open("connect");
         dialogs = new TunnelDialogs(() -> stage, FxBridge::later);
     }
 
@@ -79,6 +78,7 @@ class TunnelFormUiTest {
     }
 
     private void saveBehind(String sshHost) {
+        console.open("connect");
         robot.clickOn("#connect-new").clickOn("#connect-tunnel");
         fill("#connect-address", "127.0.0.1:5225");
         ChoiceBox<?> kind = robot.lookup("#connect-tunnel-kind").query();
@@ -131,6 +131,7 @@ class TunnelFormUiTest {
         Profile imported =
                 Profile.of(target, "", ProfileMarks.NONE, TokenStorage.NONE).withTunnelConfirmed(false);
         robot.interact(() -> console.servers.save(imported, Tokens.NONE));
+        console.open("connect");
         robot.clickOn("theirs");
         fill("#connect-address", "db7:5225");
         robot.clickOn("#connect-button");
@@ -144,6 +145,21 @@ class TunnelFormUiTest {
         robot.clickOn("#connect-button").clickOn("#connect-allow-tunnel");
         await().until(() -> !console.network.targets.isEmpty());
         assertThat(saved()).allMatch(Profile::mayStartTunnel);
+    }
+
+    @Test
+    void theTunnelOfALinkAppearsInTheFormBeforeAnythingIsStarted() {
+        Target linked = Target.at(HostPort.DEFAULT).with(Tunnel.parse("ssh:ada@db7"));
+        robot.interact(() -> console.servers.openUntrusted(linked));
+        UiRobot.settle();
+
+        assertThat(textOf("#connect-tunnel-effect")).contains("ada@db7");
+        assertThat(onFx(() -> robot.lookup("#connect-ssh-host")
+                        .queryTextInputControl()
+                        .getText()))
+                .isEqualTo("ada@db7");
+        assertThat(console.network.targets).isEmpty();
+        assertThat(saved()).isEmpty();
     }
 
     private Optional<Node> dialog() {
