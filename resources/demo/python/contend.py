@@ -3,10 +3,12 @@
 
 Each of TASKS tasks takes the next of KEYS x EACH shuffled turns: acquire the key, read its counter, yield, write the
 counter plus one, release. Without exclusion a counter ends short. Tokens must rise on every key and never repeat.
+If the server asks for a client token, set the environment variable CLIENT_TOKEN.
 """
 
 import argparse
 import asyncio
+import os
 import random
 import sys
 import time
@@ -93,7 +95,7 @@ async def endure(broker: TicketBroker, tasks: int, keys: int, seconds: float) ->
 
 
 async def contend(address: str, tasks: int, keys: int, each: int, seconds: float) -> int:
-    broker = TicketBroker(address.split(","))
+    broker = TicketBroker(address.split(","), token=os.environ.get("CLIENT_TOKEN", ""))
     if not await broker.wait_ready(10):
         print(f"no server at {address}", file=sys.stderr)
         return 2

@@ -53,7 +53,7 @@ async fn main() {
 async fn connect(address: &str) -> TicketBroker {
     let addresses: Vec<&str> = address.split(',').collect();
     let tls = authorities().map_or(TlsMode::Off, TlsMode::Ca);
-    let builder = TicketBroker::builder().addrs(addresses.clone()).tls(tls).allow_loopback_no_auth();
+    let builder = TicketBroker::builder().addrs(addresses.clone()).tls(tls).token(client_token()).allow_loopback_no_auth();
     let broker = match addresses.len() {
         1 => builder,
         _ => builder.mode(BrokerMode::Cluster { identity_fingerprint: fingerprint() }),
@@ -65,6 +65,11 @@ async fn connect(address: &str) -> TicketBroker {
         std::process::exit(2);
     }
     broker
+}
+
+/// The client token, or an empty string for a server without one.
+fn client_token() -> String {
+    std::env::var("CLIENT_TOKEN").unwrap_or_default()
 }
 
 /// The CA file, where TLS is spoken.

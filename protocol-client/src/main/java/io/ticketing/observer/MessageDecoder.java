@@ -58,7 +58,7 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
                 holder.getFencingToken(),
                 holder.getOwner(),
                 holder.getConnection(),
-                holder.getAddress().intern(),
+                ClientAddress.of(holder.getTokenName(), holder.getAddress()).intern(),
                 holder.getLeaseMillis(),
                 ahead(holder.getLeaseRemainingMillis()),
                 ago(holder.getHeldMillis()),
@@ -69,7 +69,7 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
         return new ObservedWaiter(
                 waiter.getOwner(),
                 waiter.getConnection(),
-                waiter.getAddress(),
+                ClientAddress.of(waiter.getTokenName(), waiter.getAddress()),
                 ago(waiter.getWaitedMillis()),
                 ahead(waiter.getWaitRemainingMillis()),
                 waiter.getLeaseMillis(),
@@ -110,7 +110,7 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
                 event.getFencingToken(),
                 event.getPreviousToken(),
                 event.getConnection(),
-                event.getAddress().intern(),
+                ClientAddress.of(event.getTokenName(), event.getAddress()).intern(),
                 event.getWaitSeconds(),
                 event.getLeaseSeconds(),
                 event.getWaitedMillis(),
@@ -120,6 +120,9 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
                 event.getCurrentOwner(),
                 wire(event.getWire()),
                 event.getRequestId(),
+                ClientAddress.of(event.getHolderTokenName(), event.getHolderAddress())
+                        .intern(),
+                event.getForced(),
                 OtherFields.of(event));
     }
 

@@ -8,7 +8,7 @@ import io.ticketing.protocol.WireVersion;
  * @param fencingToken the unsigned token of the grant, never 0
  * @param owner the unsigned owner id
  * @param connection the server's number for the client's connection, or 0 if there is none; see {@link #presence}
- * @param address the client's {@code host:port}, or empty if the server does not know it
+ * @param address the client's {@code host:port}, or empty if the server does not know it. In a {@link Signal}, the name of the client's token may precede it; see {@link ClientAddress}
  * @param leaseMillis the full length of the lease
  * @param leaseEndsNanos when the lease ends, by the local monotonic clock
  * @param grantedNanos when the lock was granted, by the local monotonic clock

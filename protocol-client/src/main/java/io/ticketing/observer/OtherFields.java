@@ -47,6 +47,7 @@ final class OtherFields {
                 .clearOwner()
                 .clearConnection()
                 .clearAddress()
+                .clearTokenName()
                 .clearLeaseMillis()
                 .clearLeaseRemainingMillis()
                 .clearHeldMillis()
@@ -59,6 +60,7 @@ final class OtherFields {
                 .clearOwner()
                 .clearConnection()
                 .clearAddress()
+                .clearTokenName()
                 .clearWaitedMillis()
                 .clearWaitRemainingMillis()
                 .clearLeaseMillis()
@@ -80,6 +82,7 @@ final class OtherFields {
                 .clearPreviousToken()
                 .clearConnection()
                 .clearAddress()
+                .clearTokenName()
                 .clearWaitSeconds()
                 .clearLeaseSeconds()
                 .clearWaitedMillis()
@@ -89,6 +92,9 @@ final class OtherFields {
                 .clearCurrentOwner()
                 .clearWire()
                 .clearRequestId()
+                .clearHolderAddress()
+                .clearHolderTokenName()
+                .clearForced()
                 .build();
         return remaining.getSerializedSize() == 0 ? Event.getDefaultInstance() : remaining;
     }

@@ -1,6 +1,7 @@
 package io.ticketing.observer;
 
 import io.ticketing.problem.ProblemDecoder;
+import java.util.List;
 
 /**
  * Converts between the current notifications of an observer session ({@link Signal}) and their older form
@@ -74,13 +75,39 @@ public final class ReleasedTypes {
         return new ObservedKey(
                 key.key(),
                 key.holding(),
-                key.holder(),
+                key.holder() == null ? null : withoutName(key.holder()),
                 key.waiters(),
                 key.oldestWaiterSinceNanos(),
                 key.changedNanos(),
                 key.lastRow(),
-                key.queue(),
+                key.queue().isEmpty()
+                        ? List.of()
+                        : key.queue().stream().map(ReleasedTypes::withoutName).toList(),
                 key.setKeys());
+    }
+
+    private static ObservedHolder withoutName(ObservedHolder holder) {
+        return new ObservedHolder(
+                holder.fencingToken(),
+                holder.owner(),
+                holder.connection(),
+                ClientAddress.withoutName(holder.address()).intern(),
+                holder.leaseMillis(),
+                holder.leaseEndsNanos(),
+                holder.grantedNanos(),
+                holder.wire());
+    }
+
+    private static ObservedWaiter withoutName(ObservedWaiter waiter) {
+        return new ObservedWaiter(
+                waiter.owner(),
+                waiter.connection(),
+                ClientAddress.withoutName(waiter.address()),
+                waiter.queuedNanos(),
+                waiter.waitEndsNanos(),
+                waiter.leaseMillis(),
+                waiter.setKeys(),
+                waiter.wire());
     }
 
     static ObservedEvent toReleased(ReportedEvent event) {
@@ -96,7 +123,7 @@ public final class ReleasedTypes {
                 event.fencingToken(),
                 event.previousToken(),
                 event.connection(),
-                event.address(),
+                ClientAddress.withoutName(event.address()),
                 event.waitSeconds(),
                 event.leaseSeconds(),
                 event.waitedMillis(),

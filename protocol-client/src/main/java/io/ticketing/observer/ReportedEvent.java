@@ -21,10 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param keys the key, or all keys of a set
  * @param fencingToken the token that was granted, released, expired or offered
  * @param previousToken for a grant, the key's previous token, or 0 if it had none
+ * @param address the client that sent the request, in the form of {@link ClientAddress}, or empty if it is unknown
  * @param queuePosition for a queued request, its position; the first waiter has 1
  * @param currentToken for a release that was not current, the token that holds the key, or 0 if none does
  * @param requestId the id that the client gave its request on wire protocol 0.4; 0 on wire protocol 0.3 and in
  *     recordings of format 1
+ * @param holderAddress for a release, the client that received the grant, in the form of {@link ClientAddress}; empty if
+ *     the server does not know it
+ * @param forced whether the server knows that a release came from another client than the holder
  * @param otherFields the server's message without the fields that the other components cover. A field that is added to
  *     {@code observer.proto} can be read here, and is recorded, without any further code.
  */
@@ -50,8 +54,10 @@ public record ReportedEvent(
         long currentOwner,
         WireVersion wire,
         long requestId,
+        String holderAddress,
+        boolean forced,
         Event otherFields) {
-    /** Creates an event that has no request id and no additional protobuf fields. */
+    /** Creates an event that has no request id, no holder and no additional protobuf fields. */
     public ReportedEvent(
             long sequence,
             Kind kind,
@@ -95,6 +101,8 @@ public record ReportedEvent(
                 currentOwner,
                 wire,
                 0,
+                "",
+                false,
                 Event.getDefaultInstance());
     }
 }

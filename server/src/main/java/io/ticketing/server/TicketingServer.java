@@ -79,7 +79,14 @@ public final class TicketingServer implements AutoCloseable {
         figures = new StatisticsSource(mode.loop(), new FrontEndCounters(), new RowCounts(), mode.facts());
         observerPort = new ObserverPort(figures, clocks, HeapEstimator.of(config), config.observerToken(), tls);
         metricsPort = config.metrics()
-                .map(_ -> new ServerReport(figures, observerPort::observerCount, mode::log, expiry, clocks, version()))
+                .map(_ -> new ServerReport(
+                        figures,
+                        observerPort::observerCount,
+                        mode::log,
+                        expiry,
+                        () -> namedTokens.filter(TokenReloader::isStale).isPresent(),
+                        clocks,
+                        version()))
                 .map(report -> new MetricsPort(report, clocks));
     }
 

@@ -85,8 +85,17 @@ public sealed interface Effect {
     /**
      * The keys were released. If they have no waiters, they are deleted (case R2 of the specification). If they have
      * waiters (R1), a {@link Granted} follows unless all the waiters still need other keys.
+     *
+     * @param holderConnection the connection that asked for the grant, or 0 if an earlier leader or process made it
      */
-    record Released(Requester requester, MatrixRow row, KeySet keys, long owner, long fencingToken, long heldNanos)
+    record Released(
+            Requester requester,
+            MatrixRow row,
+            KeySet keys,
+            long owner,
+            long fencingToken,
+            long heldNanos,
+            long holderConnection)
             implements Reply {}
 
     /**

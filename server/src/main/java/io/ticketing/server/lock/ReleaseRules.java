@@ -55,7 +55,13 @@ final class ReleaseRules {
     private void release(Command.Release request, Grant grant, MatrixRow row, long nowNanos) {
         store.end(grant, row, nowNanos);
         sink.accept(new Effect.Released(
-                request.requester(), row, request.keys(), grant.owner(), grant.token(), grant.heldNanos(nowNanos)));
+                request.requester(),
+                row,
+                request.keys(),
+                grant.owner(),
+                grant.token(),
+                grant.heldNanos(nowNanos),
+                grant.connection()));
         handover.offer(grant.entries(), row, nowNanos);
     }
 

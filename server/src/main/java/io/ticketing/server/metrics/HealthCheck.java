@@ -57,6 +57,13 @@ final class HealthCheck {
         return sorted(notices, CertificateNotice::stopsConnections, CertificateNotice::sentence);
     }
 
+    /** Warns of a failed reload. The warning names no file, because anybody may read it. */
+    static Health clientTokens(boolean areStale) {
+        String warning =
+                "The directory of client tokens is unusable, so the previous tokens are still accepted. The log has the reason.";
+        return new Health(List.of(), areStale ? List.of(warning) : List.of());
+    }
+
     static Health node(List<HealthProblem> findings) {
         return sorted(findings, HealthProblem::isUnready, HealthProblem::sentence);
     }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -29,6 +30,7 @@ public final class ServerReport {
     private final IntSupplier observers;
     private final Supplier<Optional<RaftNode>> log;
     private final CertificateMonitor expiry;
+    private final BooleanSupplier areTokensStale;
     private final Clocks clocks;
     private final String version;
     private final long startedNanos;
@@ -36,7 +38,7 @@ public final class ServerReport {
     private volatile ServerPhase phase = ServerPhase.STARTING;
 
     /**
-     * Creates a report. {@code observers} and {@code log} are called on any thread; {@code log} supplies an empty value
+     * Creates a report. The suppliers are called on any thread; {@code log} supplies an empty value
      * unless a Raft log is open.
      */
     public ServerReport(
@@ -44,12 +46,14 @@ public final class ServerReport {
             IntSupplier observers,
             Supplier<Optional<RaftNode>> log,
             CertificateMonitor expiry,
+            BooleanSupplier areTokensStale,
             Clocks clocks,
             String version) {
         this.sampler = new Sampler(figures);
         this.observers = observers;
         this.log = log;
         this.expiry = expiry;
+        this.areTokensStale = areTokensStale;
         this.clocks = clocks;
         this.version = version;
         this.startedNanos = clocks.nanoTime().getAsLong();
@@ -72,7 +76,8 @@ public final class ServerReport {
     Health ready() {
         return HealthCheck.ready(phase, live(), sampler.before(), sampler.newest())
                 .and(HealthCheck.node(log.get().map(RaftNode::problems).orElse(List.of())))
-                .and(HealthCheck.certificates(expiry.notices()));
+                .and(HealthCheck.certificates(expiry.notices()))
+                .and(HealthCheck.clientTokens(areTokensStale.getAsBoolean()));
     }
 
     MetricSnapshots metrics() {

@@ -2,6 +2,8 @@ package io.ticketing.server.observer;
 
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.loop.ConnectionDirectory;
+import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.LockWatcher;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -13,17 +15,19 @@ import org.jspecify.annotations.Nullable;
 final class EventRing implements LockWatcher {
     private final AtomicReferenceArray<@Nullable RingEntry> slots;
     private final int mask;
+    private final ConnectionDirectory connections;
     private long lastSequence;
     private volatile long published;
     private volatile long firstKept = 1;
 
     /** Creates a ring for this many events, which must be a power of two. */
-    EventRing(int capacity) {
+    EventRing(int capacity, ConnectionDirectory connections) {
         if (Integer.bitCount(capacity) != 1) {
             throw new IllegalArgumentException("The capacity must be a power of two, but is " + capacity + ".");
         }
         this.slots = new AtomicReferenceArray<>(capacity);
         this.mask = capacity - 1;
+        this.connections = connections;
     }
 
     @Override
@@ -38,9 +42,19 @@ final class EventRing implements LockWatcher {
     public void onEffect(Effect effect, long nowNanos) {
         switch (effect) {
             case Effect.Reply _, Effect.Queued _, Effect.Expired _, Effect.WaiterDropped _, Effect.GrantReturned _ ->
-                put(new RingEntry.EffectProduced(++lastSequence, nowNanos, effect));
+                put(new RingEntry.EffectProduced(++lastSequence, nowNanos, effect, holderOf(effect)));
             case Effect.Lapsed _ -> {}
         }
+    }
+
+    /**
+     * Looks up the holder of a released grant. This cannot wait until the event is read, because the server remembers a
+     * connection that closed long ago only while it holds a lock.
+     */
+    private @Nullable ConnectionInfo holderOf(Effect effect) {
+        return effect instanceof Effect.Released released
+                ? connections.find(released.holderConnection()).orElse(null)
+                : null;
     }
 
     private void put(RingEntry recorded) {

@@ -10,6 +10,7 @@ import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionInfo;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the requests and outcomes in the event ring buffer to event messages of the observer protocol. */
 final class EventTranslator {
@@ -27,7 +28,10 @@ final class EventTranslator {
                 Event.newBuilder().setSequence(recorded.sequence()).setMonotonicNanos(recorded.atNanos());
         switch (recorded) {
             case RingEntry.RequestReceived received -> addRequest(received.command(), event);
-            case RingEntry.EffectProduced produced -> addEffect(produced.effect(), event);
+            case RingEntry.EffectProduced produced -> {
+                addEffect(produced.effect(), event);
+                addHolder(produced.holder(), event);
+            }
         }
         return event.build();
     }
@@ -63,6 +67,19 @@ final class EventTranslator {
                         .setOwner(returned.owner())
                         .setFencingToken(returned.fencingToken());
             case Effect.Lapsed _ -> throw new IllegalStateException("Not an event by itself: " + effect);
+        }
+    }
+
+    /**
+     * Adds whose lock a release has ended. Another connection or address is no evidence of force, because clients
+     * reconnect and keep several connections; only the names of the client tokens are.
+     */
+    private void addHolder(@Nullable ConnectionInfo holder, Event.Builder event) {
+        if (holder != null) {
+            ConnectionInfo sender = names.find(event.getConnection());
+            event.setHolderAddress(holder.remote().toString())
+                    .setHolderTokenName(holder.credential().name())
+                    .setForced(sender != null && sender.credential().isOtherClientThan(holder.credential()));
         }
     }
 
@@ -119,7 +136,9 @@ final class EventTranslator {
         event.setConnection(requester.connection());
         ConnectionInfo info = names.find(requester.connection());
         if (info != null) {
-            event.setAddress(info.remote().toString()).setWire(info.wire().label());
+            event.setAddress(info.remote().toString())
+                    .setTokenName(info.credential().name())
+                    .setWire(info.wire().label());
             // On wire 0.3 replies are matched by the owner; only 0.4 has request ids.
             event.setRequestId(info.wire() == WireVersion.V0_4 ? requester.correlation() : 0);
         }

@@ -63,7 +63,7 @@ final class ObserverHub implements StateReader {
         this.lockLoop = lockLoop;
         this.clocks = clocks;
         this.figures = figures;
-        this.ring = new EventRing(ringEvents);
+        this.ring = new EventRing(ringEvents, lockLoop.connections());
         this.live = new LiveObservers(lockLoop, this, ring, names, heap);
     }
 

@@ -68,7 +68,9 @@ final class StateTranslator {
                 .setHeldMillis(age(holder.grantedNanos(), nowNanos));
         ConnectionInfo info = isInherited ? names.find(connection) : row.holderConnection();
         if (info != null && (!isInherited || shown.getConnection() != 0)) {
-            shown.setAddress(info.remote().toString()).setWire(info.wire().label());
+            shown.setAddress(info.remote().toString())
+                    .setTokenName(info.credential().name())
+                    .setWire(info.wire().label());
         }
         state.setHolder(shown);
         addSet(holder.keys(), state);
@@ -103,6 +105,7 @@ final class StateTranslator {
         return info == null
                 ? waiter
                 : waiter.setAddress(info.remote().toString())
+                        .setTokenName(info.credential().name())
                         .setWire(info.wire().label());
     }
 

@@ -10,9 +10,13 @@ import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerConfigReader;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
@@ -24,6 +28,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +85,16 @@ final class TestServer implements AutoCloseable {
     /** Starts a server that requires this client token. */
     static TestServer start(ClientToken token) {
         return new TestServer(bothWires(LockLimits.DEFAULT).withClientToken(token));
+    }
+
+    /** Starts a server with both wires that has these settings and this environment. */
+    static TestServer start(ServerFlags flags, Map<String, String> environment) {
+        ServerFlags all = flags.with(
+                        ServerSettings.LISTEN, List.of("0.3=" + TestPorts.next(), "0.4=" + TestPorts.next()))
+                .with(ServerSettings.OBSERVER, TestPorts.next().toString());
+        ConfigOutcome outcome = ServerConfigReader.read(Optional.empty(), environment, all);
+        assertThat(outcome).isInstanceOf(ConfigOutcome.Valid.class);
+        return new TestServer(((ConfigOutcome.Valid) outcome).config());
     }
 
     /** Starts another server on the same ports. This server must have been closed. */

@@ -227,7 +227,8 @@ public final class ReferenceTable {
                 request.keys(),
                 old.request().owner(),
                 old.token(),
-                now - old.grantedNanos()));
+                now - old.grantedNanos(),
+                old.request().requester().connection()));
         handOver(row, now);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.loop.ConnectionDirectory;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class EventRoundTest {
-    private final EventRing ring = new EventRing(4_096);
+    private final EventRing ring = new EventRing(4_096, new ConnectionDirectory(_ -> false));
 
     /** Overfills the ring buffer, so that it contains the events 905 to 5,000. */
     @BeforeEach

@@ -7,6 +7,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Requester;
+import io.ticketing.server.loop.ConnectionDirectory;
 import io.ticketing.testing.Interleavings;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,7 @@ class ObserverThreadsTest {
     void aPublishedEventIsThereUntilALaterOneTakesItsPlace() {
         Command request = new Command.Release(new Requester(1, 1), KeySet.of(Key.of("k")), 1);
         Interleavings.check(() -> {
-            EventRing ring = new EventRing(2);
+            EventRing ring = new EventRing(2, new ConnectionDirectory(_ -> false));
             ring.onCommand(request, 1);
             together(
                     () -> {

@@ -9,6 +9,7 @@ import io.ticketing.app.insight.client.ClientSnapshot;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.Service;
 import io.ticketing.app.replay.Assessment;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import java.net.URI;
 import java.time.Instant;
@@ -151,8 +152,14 @@ final class FindingPrinter {
         object.put("subject", finding.subject());
         object.put(
                 "clients",
-                finding.clients().stream().map(ClientSnapshot::host).distinct().toList());
-        object.put("addresses", addresses(finding));
+                finding.clients().stream()
+                        .map(ClientSnapshot::host)
+                        .map(ClientAddress::withoutName)
+                        .distinct()
+                        .toList());
+        object.put(
+                "addresses",
+                addresses(finding).stream().map(ClientAddress::withoutName).toList());
         object.put("since", time(finding.sinceNanos()));
         finding.untilNanos().ifPresent(nanos -> object.put("until", time(nanos)));
         object.put("summary", formatter.summary(finding));
@@ -165,6 +172,13 @@ final class FindingPrinter {
             putService(object, "keys", keyServices(finding).findFirst());
             putService(object, "clients", clientServices(finding).findFirst());
         }
+        object.put(
+                "tokenNames",
+                addresses(finding).stream()
+                        .map(ClientAddress::tokenName)
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .toList());
         out.document(object);
     }
 

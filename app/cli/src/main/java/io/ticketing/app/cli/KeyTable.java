@@ -6,6 +6,7 @@ import io.ticketing.app.names.Service;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.table.KeyColumns;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ReportedKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -64,7 +65,7 @@ final class KeyTable {
      * given width. They come last, so that the other columns keep their positions for scripts.
      */
     private void addNames(List<ReportedKey> keys, NameLookup lookup, int columns) {
-        if (lookup.isEmpty()) {
+        if (lookup.isEmpty() && keys.stream().noneMatch(KeyTable::hasNamedHolder)) {
             return;
         }
         for (Column<ReportedKey> column : new ServiceColumns(lookup).inTerminal()) {
@@ -73,6 +74,11 @@ final class KeyTable {
                 widths.remove(column);
             }
         }
+    }
+
+    private static boolean hasNamedHolder(ReportedKey key) {
+        return key.holder() != null
+                && !ClientAddress.tokenName(key.holder().address()).isEmpty();
     }
 
     private int fit(Column<ReportedKey> column, List<ReportedKey> keys, int min, int max) {
@@ -108,12 +114,14 @@ final class KeyTable {
 
     private static final class ServiceColumns extends Columns<ReportedKey> {
         ServiceColumns(NameLookup lookup) {
-            field(
-                            "",
-                            key -> Cell.text(lookup.ofKey(key.key().text())
-                                    .map(Service::name)
-                                    .orElse("")))
-                    .printed("SERVICE", -24);
+            if (!lookup.isEmpty()) {
+                field(
+                                "",
+                                key -> Cell.text(lookup.ofKey(key.key().text())
+                                        .map(Service::name)
+                                        .orElse("")))
+                        .printed("SERVICE", -24);
+            }
             field(
                             "",
                             key -> Cell.text(

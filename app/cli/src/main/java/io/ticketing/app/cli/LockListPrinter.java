@@ -7,6 +7,7 @@ import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
 import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.problem.Problem;
@@ -86,7 +87,17 @@ final class LockListPrinter {
 
     void printDryRun(Printer out, String server) {
         for (SeenLock lock : locks) {
-            out.print(line(lock), fields(lock, "dry run", "address", addressOf(lock), "holder", stateOf(lock)));
+            out.print(
+                    line(lock),
+                    fields(
+                            lock,
+                            "dry run",
+                            "address",
+                            ClientAddress.withoutName(addressOf(lock)),
+                            "holder",
+                            stateOf(lock),
+                            "addressTokenName",
+                            ClientAddress.tokenName(addressOf(lock))));
         }
         errors.line("This was a dry run of " + Formats.counted(locks.size(), "lock") + " on " + server
                 + ", and nothing was released. " + holders());

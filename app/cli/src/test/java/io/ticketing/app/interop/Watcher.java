@@ -1,5 +1,6 @@
 package io.ticketing.app.interop;
 
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
@@ -10,6 +11,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -18,6 +20,7 @@ final class Watcher implements AutoCloseable {
     private final AtomicLong grants = new AtomicLong();
     private final AtomicLong missed = new AtomicLong();
     private final Map<Key, ReportedKey> keys = new ConcurrentHashMap<>();
+    private final Set<String> grantedNames = ConcurrentHashMap.newKeySet();
     private final ObserverClient session;
     private volatile boolean connected;
 
@@ -42,6 +45,10 @@ final class Watcher implements AutoCloseable {
                 grants.addAndGet(batch.events().stream()
                         .filter(event -> event.kind() == ObservedEvent.Kind.GRANTED)
                         .count());
+                batch.events().stream()
+                        .filter(event -> event.kind() == ObservedEvent.Kind.GRANTED)
+                        .forEach(grant -> grantedNames.add(ClientAddress.tokenName(grant.address()) + " on "
+                                + grant.wire().label()));
             }
             default -> {}
         }
@@ -53,6 +60,11 @@ final class Watcher implements AutoCloseable {
 
     long grants() {
         return grants.get();
+    }
+
+    /** Returns the token name and wire of each client that got a grant, such as "billing on 0.3". */
+    Set<String> grantedNames() {
+        return Set.copyOf(grantedNames);
     }
 
     long missed() {

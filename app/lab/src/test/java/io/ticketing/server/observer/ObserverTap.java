@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public final class ObserverTap {
     private final ConnectionNames names = new ConnectionNames();
-    private final EventRing ring = new EventRing(ObserverHub.RING_EVENTS);
+    private final EventRing ring;
     private final StateTranslator states = new StateTranslator(names);
     private final EventTranslator events = new EventTranslator(names);
     /** The keys that changed, and whether the observer knows an older state of each. */
@@ -36,6 +36,7 @@ public final class ObserverTap {
     public ObserverTap(StatisticsSource figures) {
         this.figures = figures;
         AbstractLockLoop loop = figures.loop();
+        ring = new EventRing(ObserverHub.RING_EVENTS, loop.connections());
         feed = new StateFeed(loop);
         names.beginWith(loop.state());
         loop.watch(names);

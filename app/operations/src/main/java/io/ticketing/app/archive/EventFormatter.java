@@ -5,6 +5,7 @@ import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.state.Outage;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
@@ -27,11 +28,22 @@ public final class EventFormatter {
                 event.waitedMillis() == 0
                         ? texts.text("kind.TIMED_OUT")
                         : texts.text("kind.TIMED_OUT.waited", duration(event.waitedMillis()));
-            case RELEASED -> texts.text("kind.RELEASED", duration(event.heldMillis()));
+            case RELEASED -> released(event);
             case EXPIRED -> texts.text("kind.EXPIRED", duration(event.heldMillis()));
             case NOT_CURRENT -> notCurrent(event);
             case RELEASE_REQUESTED, BUSY, WAITER_DROPPED, GRANT_RETURNED -> texts.text("kind." + event.kind());
         };
+    }
+
+    private String released(ReportedEvent event) {
+        String held = duration(event.heldMillis());
+        return event.forced()
+                ? texts.text(
+                        "kind.RELEASED.forced",
+                        ClientAddress.tokenName(event.address()),
+                        ClientAddress.tokenName(event.holderAddress()),
+                        held)
+                : texts.text("kind.RELEASED", held);
     }
 
     private String granted(ReportedEvent event) {
@@ -101,7 +113,7 @@ public final class EventFormatter {
                         keys(event),
                         token(event),
                         Formats.unsigned(event.owner()),
-                        event.address(),
+                        ClientAddress.withoutName(event.address()),
                         describe(event))
                 + NamedFields.extraColumns(event.keys(), event.address(), lookup);
     }

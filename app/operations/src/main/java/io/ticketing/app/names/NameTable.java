@@ -1,5 +1,6 @@
 package io.ticketing.app.names;
 
+import io.ticketing.observer.ClientAddress;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -20,6 +22,7 @@ public final class NameTable implements NameLookup {
     private static final int MAX_REMEMBERED = 20_000;
 
     private final Map<String, Service> byPrefix = new HashMap<>();
+    private final Map<String, Service> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<String> prefixes;
     private final List<Integer> longestFirst;
     private final List<Map.Entry<AddressRange, Service>> narrowestFirst = new ArrayList<>();
@@ -28,6 +31,7 @@ public final class NameTable implements NameLookup {
 
     public NameTable(List<NameRow> rows) {
         for (NameRow row : rows) {
+            byName.putIfAbsent(row.service().name(), row.service());
             if (!row.prefix().isEmpty()) {
                 byPrefix.putIfAbsent(row.prefix(), row.service());
             }
@@ -55,15 +59,20 @@ public final class NameTable implements NameLookup {
 
     @Override
     public Optional<Service> ofAddress(String address) {
-        if (narrowestFirst.isEmpty()) {
+        if (isEmpty()) {
             return Optional.empty();
         }
         if (byAddress.size() >= MAX_REMEMBERED) {
             byAddress.clear();
         }
-        return byAddress.computeIfAbsent(
-                address,
-                _ -> AddressRange.address(address).map(AddressRange::number).flatMap(this::narrowest));
+        return byAddress.computeIfAbsent(address, _ -> namedLike(ClientAddress.tokenName(address))
+                .or(() -> AddressRange.address(ClientAddress.withoutName(address))
+                        .map(AddressRange::number)
+                        .flatMap(this::narrowest)));
+    }
+
+    private Optional<Service> namedLike(String tokenName) {
+        return tokenName.isEmpty() ? Optional.empty() : Optional.ofNullable(byName.get(tokenName));
     }
 
     private Optional<Service> narrowest(BigInteger number) {

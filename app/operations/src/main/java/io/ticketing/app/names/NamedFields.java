@@ -6,6 +6,7 @@ import io.ticketing.app.export.JsonLinesWriter;
 import io.ticketing.app.export.RowSource;
 import io.ticketing.app.export.Sheet;
 import io.ticketing.app.export.TableSnapshot;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import java.net.URI;
 import java.time.ZoneOffset;
@@ -55,7 +56,7 @@ public final class NamedFields {
 
     /**
      * Returns the exports with extra columns appended to each table, such as {@code addressTeam}, which describe the
-     * service that each key or address belongs to. Nothing is added while no names are configured.
+     * client or service that each key or address belongs to.
      */
     public static List<Exportable> addTo(List<Exportable> exports, NameLookup lookup) {
         return exports.stream()
@@ -66,15 +67,15 @@ public final class NamedFields {
     }
 
     private static TableSnapshot named(TableSnapshot table, NameLookup lookup) {
-        return lookup.isEmpty() ? table : () -> addTo(table.sheet(), lookup);
+        return () -> addTo(table.sheet(), lookup);
     }
 
     /**
      * Returns the columns to append to a tab-separated line: the service of its keys and the name of its client.
-     * Returns an empty string if no names are configured.
+     * Returns an empty string if no names are configured and the client's token has no name.
      */
     public static String extraColumns(List<Key> keys, String address, NameLookup lookup) {
-        return lookup.isEmpty()
+        return lookup.isEmpty() && ClientAddress.tokenName(address).isEmpty()
                 ? ""
                 : "\t"
                         + service("keys", Cell.keys(keys), lookup)
@@ -93,40 +94,59 @@ public final class NamedFields {
     }
 
     /**
-     * Returns the table with extra columns (service, team, contact and runbook) for each key or address column, and the
-     * host name for each address. Returns the same table if no names are configured.
+     * Returns the table as it is exported. The name of a client's token moves from each address column into a column of
+     * its own, at the end. If names are configured, each key or address column also gets columns for the service, team,
+     * contact and runbook, and each address column one for the host name.
      */
     public static <R> Sheet<R> addTo(Sheet<R> sheet, NameLookup lookup) {
-        if (lookup.isEmpty()) {
-            return sheet;
-        }
-        List<Sheet.Field<R>> fields = new ArrayList<>(sheet.fields());
+        List<Sheet.Field<R>> fields = new ArrayList<>();
         for (Sheet.Field<R> field : sheet.fields()) {
-            if (isNamed(field.name())) {
-                Function<Cell, Optional<Service>> service = value -> service(field.name(), value, lookup);
-                fields.add(
-                        beside(field, "Service", value -> service.apply(value).map(Service::name)));
-                fields.add(beside(field, "Team", value -> service.apply(value).map(Service::team)));
-                fields.add(
-                        beside(field, "Contact", value -> service.apply(value).map(Service::contact)));
-                fields.add(beside(field, "Runbook", value -> service.apply(value)
-                        .flatMap(Service::runbookLink)
-                        .map(URI::toString)));
-            }
+            fields.add(new Sheet.Field<>(
+                    field.name(),
+                    field.value().andThen(value -> withoutTokenName(field.name(), value)),
+                    field.followsNames()));
+        }
+        if (!lookup.isEmpty()) {
+            sheet.fields().forEach(field -> addServiceFields(field, lookup, fields));
+            fields.sort(Comparator.comparing(Sheet.Field::followsNames));
+        }
+        for (Sheet.Field<R> field : sheet.fields()) {
             if (isAddress(field.name())) {
-                fields.add(
-                        beside(field, "Host", value -> texts(value).findFirst().flatMap(lookup::hostName)));
+                fields.add(beside(
+                        field, "TokenName", value -> texts(value).findFirst().map(ClientAddress::tokenName)));
             }
         }
-        fields.sort(Comparator.comparing(Sheet.Field::followsNames));
         return new Sheet<>(fields, sheet.source());
+    }
+
+    /** Returns the cell with only the {@code host:port} or host if it is an address, which is what scripts expect. */
+    public static Cell withoutTokenName(String field, Cell value) {
+        return isAddress(field) && value instanceof Cell.Text(String address)
+                ? new Cell.Text(ClientAddress.withoutName(address))
+                : value;
+    }
+
+    private static <R> void addServiceFields(Sheet.Field<R> field, NameLookup lookup, List<Sheet.Field<R>> fields) {
+        if (isNamed(field.name())) {
+            Function<Cell, Optional<Service>> service = value -> service(field.name(), value, lookup);
+            fields.add(beside(field, "Service", value -> service.apply(value).map(Service::name)));
+            fields.add(beside(field, "Team", value -> service.apply(value).map(Service::team)));
+            fields.add(beside(field, "Contact", value -> service.apply(value).map(Service::contact)));
+            fields.add(beside(field, "Runbook", value -> service.apply(value)
+                    .flatMap(Service::runbookLink)
+                    .map(URI::toString)));
+        }
+        if (isAddress(field.name())) {
+            fields.add(beside(field, "Host", value -> texts(value).findFirst().flatMap(lookup::hostName)));
+        }
     }
 
     private static <R> Sheet.Field<R> beside(
             Sheet.Field<R> field, String ending, Function<Cell, Optional<String>> text) {
         return new Sheet.Field<>(
                 field.name() + ending,
-                field.value().andThen(value -> Cell.text(text.apply(value).orElse(""))));
+                field.value().andThen(value -> Cell.text(text.apply(value).orElse(""))),
+                field.followsNames());
     }
 
     private static Optional<Service> service(String field, Cell value, NameLookup lookup) {

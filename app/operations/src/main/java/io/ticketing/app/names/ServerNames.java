@@ -1,5 +1,6 @@
 package io.ticketing.app.names;
 
+import io.ticketing.observer.ClientAddress;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,7 +59,9 @@ public final class ServerNames implements NameLookup {
 
     @Override
     public Optional<String> hostName(String address) {
-        return isLookupAllowed ? AddressRange.address(address).flatMap(reverse::of) : Optional.empty();
+        return isLookupAllowed
+                ? AddressRange.address(ClientAddress.withoutName(address)).flatMap(reverse::of)
+                : Optional.empty();
     }
 
     @Override

@@ -64,7 +64,8 @@ final class SecretScrubber {
 
     private static boolean isFileOfSecret(String name) {
         return name.equals(SecretName.CLIENT_TOKEN.fileVariable())
-                || name.equals(SecretName.OBSERVER_TOKEN.fileVariable());
+                || name.equals(SecretName.OBSERVER_TOKEN.fileVariable())
+                || name.equals("TICKETING_CLIENT_TOKENS_DIR");
     }
 
     String scrub(String text) {

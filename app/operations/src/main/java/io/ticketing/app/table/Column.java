@@ -206,14 +206,12 @@ public final class Column<R> {
     }
 
     /**
-     * Returns the cell's text for the screen, with the service or host name added if the column contains keys or
+     * Returns the cell's text for the screen, with the name of the token, service or host added if the column contains keys or
      * addresses.
      */
     public String text(R row, long nowNanos, NameLookup lookup) {
         String plain = text(row, nowNanos);
-        return lookup.isEmpty() || !NamedFields.isNamed(name)
-                ? plain
-                : NamedFields.withName(name, valueAt(row, nowNanos), plain, lookup);
+        return !NamedFields.isNamed(name) ? plain : NamedFields.withName(name, valueAt(row, nowNanos), plain, lookup);
     }
 
     public Optional<Function<R, String>> hint() {
@@ -237,6 +235,6 @@ public final class Column<R> {
 
     /** Returns the cell's text for the terminal, which does not depend on the language. */
     public String printedText(R row, long nowNanos) {
-        return Cells.printed(valueAt(row, nowNanos));
+        return Cells.printed(NamedFields.withoutTokenName(name, valueAt(row, nowNanos)));
     }
 }

@@ -64,6 +64,9 @@ public final class EventColumns extends Columns<EventLine> {
         field("node", EventColumns::node);
         field("missed", line -> line instanceof EventLine.Gap gap ? new Cell.Whole(gap.missed()) : Cell.NOTHING);
         field("requestId", event(event -> Cell.unsigned(event.requestId()))).afterNames();
+        field("holderAddress", event(event -> Cell.textOrBlank(event.holderAddress())))
+                .afterNames();
+        field("forced", event(event -> new Cell.Flag(event.forced()))).afterNames();
         if (isArchived) {
             shown("node", 110, (line, _) -> line instanceof EventLine.OfEvent happened ? happened.node() : "")
                     .optional()

@@ -98,7 +98,7 @@ final class HolderPane extends VBox {
     /** Returns why the holder may not be connected, or an empty string if it is. */
     private String doubtAbout(ObservedHolder holder, boolean isAddressInDoubt) {
         if (isAddressInDoubt && !holder.address().isEmpty()) {
-            return texts.text("connection.other", holder.address());
+            return texts.text("connection.other", lookup.client(holder.address()));
         }
         return switch (holder.presence()) {
             case CONNECTED -> "";

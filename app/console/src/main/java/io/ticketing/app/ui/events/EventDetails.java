@@ -10,6 +10,7 @@ import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
 import java.util.Optional;
@@ -111,7 +112,13 @@ final class EventDetails extends HBox {
         ReportedEvent event = row.latest();
         facts.getChildren().clear();
         event.keys().forEach(key -> addFact("key", KeyText.escaped(key), KeyText.forField(key)));
-        addFact("client", row.client().isEmpty() ? "" : lookup.client(row.client()), row.client());
+        addFact(
+                "client",
+                row.client().isEmpty() ? "" : lookup.client(row.client()),
+                ClientAddress.withoutName(row.client()));
+        if (!event.holderAddress().equals(event.address())) {
+            addFact("holder", lookup.client(event.holderAddress()), ClientAddress.withoutName(event.holderAddress()));
+        }
         addNumber("token", event.fencingToken());
         addNumber("previous", event.previousToken());
         addNumber("owner", event.owner());

@@ -173,6 +173,7 @@ record EventFilter(
         return hasKey(event, word)
                 || (!lookup.isEmpty() && hasService(event, client, word))
                 || within(word, client)
+                || (event.forced() && within(word, event.holderAddress()))
                 || within(word, RequestType.of(event).label())
                 || within(word, FORMATTER.row(event))
                 || within(word, FORMATTER.outcome(event.kind()))

@@ -79,7 +79,7 @@ final class EventTable extends LiveTable<EventRow> {
         table.decorate(
                 "outcome", (cell, row) -> cell.icon(row.isMarker() ? null : iconOf(row.outcome()), "outcome-icon"));
         table.tint("granted", EnumSet.of(Outcome.GRANTED));
-        table.tint("expired", EnumSet.of(Outcome.EXPIRED));
+        table.tint("expired", EnumSet.of(Outcome.EXPIRED, Outcome.FORCED));
         table.tint("waiting", EnumSet.of(Outcome.WAITING));
         table.tint(
                 "failed",
@@ -116,6 +116,7 @@ final class EventTable extends LiveTable<EventRow> {
             case UNKNOWN -> MaterialDesignH.HELP_CIRCLE_OUTLINE;
             case GRANTED -> MaterialDesignL.LOCK;
             case RELEASED -> MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE;
+            case FORCED -> MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE;
             case TIMED_OUT -> MaterialDesignT.TIMER_OFF_OUTLINE;
             case EXPIRED -> MaterialDesignC.CLOCK_ALERT_OUTLINE;
             case DISCONNECTED, UNDELIVERED -> MaterialDesignL.LAN_DISCONNECT;

@@ -15,6 +15,8 @@ enum Outcome {
     BUSY,
     DISCONNECTED,
     RELEASED,
+    /** The server knows that the release came from another client than the holder. */
+    FORCED,
     WRONG_TOKEN,
     /** The release named a current token, but not exactly the set of keys that the token holds. */
     WRONG_KEYS,
@@ -31,7 +33,7 @@ enum Outcome {
             case TIMED_OUT -> TIMED_OUT;
             case BUSY -> BUSY;
             case WAITER_DROPPED -> DISCONNECTED;
-            case RELEASED -> RELEASED;
+            case RELEASED -> event.forced() ? FORCED : RELEASED;
             case NOT_CURRENT ->
                 event.currentToken() == 0
                         ? NOT_HELD

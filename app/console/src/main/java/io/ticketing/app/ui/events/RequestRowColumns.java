@@ -71,12 +71,13 @@ final class RequestRowColumns extends Columns<EventRow> {
             }
             case GRANTED, TIMED_OUT, DISCONNECTED ->
                 EventFormatter.duration(row.latest().waitedMillis());
-            case PENDING, UNKNOWN, BUSY, RELEASED, WRONG_TOKEN, WRONG_KEYS, NOT_HELD, EXPIRED, UNDELIVERED -> "";
+            case PENDING, UNKNOWN, BUSY, RELEASED, FORCED, WRONG_TOKEN, WRONG_KEYS, NOT_HELD, EXPIRED, UNDELIVERED ->
+                "";
         };
     }
 
     private static String held(EventRow row) {
-        return row.outcome() == Outcome.RELEASED || row.outcome() == Outcome.EXPIRED
+        return row.outcome() == Outcome.RELEASED || row.outcome() == Outcome.FORCED || row.outcome() == Outcome.EXPIRED
                 ? EventFormatter.duration(row.latest().heldMillis())
                 : "";
     }

@@ -4,6 +4,7 @@ import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.Service;
 import io.ticketing.app.release.HolderStates;
 import io.ticketing.app.table.KeyStatus;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
@@ -97,10 +98,16 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
                 || matchesHolder(row.state(), matcher);
     }
 
+    private static boolean matchesTokenName(ObservedHolder holder, Predicate<String> matcher) {
+        String name = ClientAddress.tokenName(holder.address());
+        return !name.isEmpty() && matcher.test(name);
+    }
+
     private static boolean matchesHolder(ReportedKey state, Predicate<String> matcher) {
         ObservedHolder holder = state.holder();
         return holder != null
-                && (matcher.test(holder.address())
+                && (matcher.test(ClientAddress.withoutName(holder.address()))
+                        || matchesTokenName(holder, matcher)
                         || matcher.test(Long.toUnsignedString(holder.fencingToken()))
                         || matcher.test(Long.toUnsignedString(holder.owner())));
     }

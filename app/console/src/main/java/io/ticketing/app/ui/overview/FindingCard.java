@@ -16,9 +16,11 @@ import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.ui.names.ContactPane;
 import io.ticketing.app.words.Texts;
+import io.ticketing.observer.ClientAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -117,7 +119,12 @@ final class FindingCard extends Card {
                 .findFirst()
                 .orElse("");
         finding.keys().stream().findFirst().ifPresent(key -> contact.show(named, key));
-        clients.show(FindingContacts.line(finding, lookup), String.join(" ", FindingContacts.addresses(finding)));
+        clients.show(
+                FindingContacts.line(finding, lookup),
+                FindingContacts.addresses(finding).stream()
+                        .map(ClientAddress::withoutName)
+                        .distinct()
+                        .collect(Collectors.joining(" ")));
     }
 
     private void showButtons() {

@@ -10,6 +10,7 @@ import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
@@ -130,7 +131,7 @@ final class TimelineFormatter {
                         span.keys().stream().map(KeyText::escaped).collect(Collectors.joining(" + ")),
                         Formats.unsigned(span.fencingToken()),
                         Formats.unsigned(span.owner()),
-                        span.address(),
+                        ClientAddress.withoutName(span.address()),
                         Formats.timeOfDay(model.wallAt(span.fromNanos())),
                         Formats.timeOfDay(model.wallAt(end)),
                         Long.toString((end - span.fromNanos()) / 1_000),

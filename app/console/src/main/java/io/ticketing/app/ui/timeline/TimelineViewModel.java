@@ -38,7 +38,8 @@ public final class TimelineViewModel {
     private static final double FUTURE_SHARE = 0.1;
 
     /** Matches an IPv4 address, or an IPv6 address in brackets, with an optional port. */
-    private static final Pattern ADDRESS = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3}|\\[[^\\]\\s]+])(?::\\d+)?");
+    private static final Pattern ADDRESS =
+            Pattern.compile("((?:[\\w-]+@)?(?:\\d{1,3}(?:\\.\\d{1,3}){3}|\\[[^\\]\\s]+]))(?::\\d+)?");
 
     private final InsightSource source;
     private final Supplier<ClockMapping> moment;

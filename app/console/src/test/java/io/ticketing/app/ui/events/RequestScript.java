@@ -116,6 +116,8 @@ final class RequestScript {
                     0,
                     requestId == 0 ? WireVersion.V0_3 : WireVersion.V0_4,
                     requestId,
+                    "",
+                    false,
                     Event.getDefaultInstance());
             lines.add(new EventLine.OfEvent(event, "n0"));
             return this;

@@ -19,7 +19,7 @@ public sealed interface Marker {
      * @param key the key, or the first key of a set
      * @param fencingToken the released token, unsigned
      * @param address the {@code host:port} that the release came from
-     * @param isCertain true only if this console forced the release; on the wire, a forced release looks like any other
+     * @param isCertain true if the server reports the release as forced, or if this console forced it
      */
     record ForcedRelease(long atNanos, Key key, long fencingToken, String address, boolean isCertain)
             implements Marker {}

@@ -12,7 +12,7 @@ import java.util.Map;
  * <p>An owner id is a 64-bit number that a client sends with each acquire, and a series is the set of ids that share
  * their upper 32 bits. The published clients open two connections and use a new id for each acquire: a random number
  * whose lower half is changed by a counter (see {@code docs/wire.md}). Forked workers share the random number, so
- * requests from different hosts are never joined by their series.
+ * requests from different hosts, or with different token names, are never joined by their series.
  *
  * <p>The {@value #MAX_REMEMBERED} most recently used connections and series are remembered. This class is not
  * thread-safe.

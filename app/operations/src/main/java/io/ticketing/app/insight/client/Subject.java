@@ -1,5 +1,6 @@
 package io.ticketing.app.insight.client;
 
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -47,10 +48,19 @@ public sealed interface Subject {
      */
     record OfConnection(long number, String address) implements Subject {}
 
-    /** A client's machine, identified by the host part of its address. */
-    record OfAddress(String host) implements Subject {}
+    /**
+     * A client's machine, identified by the host part of its address. The name of the client's token stays before the
+     * host, as in {@code billing@10.0.3.7}, so that clients behind one NAT gateway count as different machines.
+     */
+    record OfAddress(String host) implements Subject {
+        /** Returns whether the address is on this host. A host without a token name includes the clients of all names. */
+        public boolean includes(String address) {
+            String other = hostOf(address).host();
+            return host.equals(other) || host.equals(ClientAddress.withoutName(other));
+        }
+    }
 
-    /** Returns the host part of {@code host:port}. */
+    /** Returns the address without its port. The name of the client's token is kept. */
     static OfAddress hostOf(String address) {
         int colon = address.lastIndexOf(':');
         return new OfAddress(colon < 0 ? address : address.substring(0, colon));

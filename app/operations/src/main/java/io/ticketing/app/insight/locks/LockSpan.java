@@ -48,10 +48,10 @@ public record LockSpan(
     public enum SpanOutcome {
         LASTS,
         RELEASED,
-        /** This console force-released the key. */
+        /** The server reports that another client than the holder released the key, or this console did so. */
         FORCED,
         /**
-         * The key was released from a different host than its holder's, either by an operator or by a client that was
+         * The key was released from a different host or under a different token name than its holder's, either by an operator or by a client that was
          * given the token.
          */
         RELEASED_ELSEWHERE,
@@ -96,13 +96,15 @@ public record LockSpan(
      * reports.
      */
     static LockSpan until(ReportedEvent end, Kind kind, long lastedNanos, SpanOutcome outcome) {
+        boolean isOtherHolder =
+                !end.holderAddress().isEmpty() && !end.holderAddress().equals(end.address());
         return new LockSpan(
                 kind,
                 end.sequence(),
                 end.keys(),
                 end.owner(),
-                end.connection(),
-                end.address(),
+                isOtherHolder ? 0 : end.connection(),
+                isOtherHolder ? end.holderAddress() : end.address(),
                 end.fencingToken(),
                 0,
                 false,
@@ -169,7 +171,7 @@ public record LockSpan(
             case Subject.OfKey(Key key) -> keys.contains(key);
             case Subject.OfOwner wanted -> wanted.equals(new Subject.OfOwner(owner));
             case Subject.OfConnection(long number, String _) -> connection == number;
-            case Subject.OfAddress wanted -> wanted.equals(Subject.hostOf(address));
+            case Subject.OfAddress wanted -> wanted.includes(address);
         };
     }
 }

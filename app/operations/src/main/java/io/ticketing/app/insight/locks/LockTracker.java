@@ -172,8 +172,8 @@ public final class LockTracker {
     }
 
     /**
-     * Sets the predicate that tests whether this console has force-released a fencing token. In the protocol, a forced
-     * release looks like any other.
+     * Sets the predicate that tests whether this console has force-released a fencing token. The server
+     * recognises a forced release only if the operator and the holder have named tokens.
      */
     public void setForcedReleaseTest(LongPredicate isOwn) {
         isOwnForcedRelease = isOwn;
@@ -325,7 +325,7 @@ public final class LockTracker {
 
     private void released(ReportedEvent event) {
         EndedSpan hold = holdEnded(event, client -> {
-            if (isOwnForcedRelease.test(event.fencingToken())) {
+            if (event.forced() || isOwnForcedRelease.test(event.fencingToken())) {
                 return LockSpan.SpanOutcome.FORCED;
             }
             return isFromOtherHost(event, client)
@@ -377,7 +377,8 @@ public final class LockTracker {
             ObservedHolder shown = keys.token(event.keys().getFirst()) == event.fencingToken()
                     ? keys.holder(event.keys().getFirst())
                     : former;
-            Client client = shown == null ? registry.of("", 0, event.owner()) : holds.clientOf(shown);
+            Client client =
+                    shown == null ? registry.of(event.holderAddress(), 0, event.owner()) : holds.clientOf(shown);
             LockSpan span = LockSpan.until(event, LockSpan.Kind.HOLD, held, outcome.apply(client));
             ended = new EndedSpan(
                     span, client, event, event, held, shown == null ? 0 : shown.leaseMillis() * NANOS_PER_MILLI);
