@@ -38,8 +38,8 @@ class KeyAndEventSheetTest {
                 .containsExactly(
                         "time,event,row,cause,keys,owner,fencingToken,previousToken,currentToken,connection,address,"
                                 + "waitSeconds,leaseSeconds,waitedMillis,heldMillis,sequence,node,missed,requestId,holderAddress,forced",
-                        "2025-12-01T13:00:00.018+01:00,NOT_SEEN,,,,,,,,,,,,,,,,17,",
-                        "2025-12-01T13:00:00.018+01:00,ANOTHER_NODE,,,,,,,,,,,,,,,n2,,",
-                        "2025-12-01T13:00:00.018+01:00,GRANTED,A1,,k,5000,5,,,7,10.0.3.1:4000,10,30,0,0,18,n2,,");
+                        "2025-12-01T13:00:00.018+01:00,NOT_SEEN,,,,,,,,,,,,,,,,17,,,",
+                        "2025-12-01T13:00:00.018+01:00,ANOTHER_NODE,,,,,,,,,,,,,,,n2,,,,",
+                        "2025-12-01T13:00:00.018+01:00,GRANTED,A1,,k,5000,5,,,7,10.0.3.1:4000,10,30,0,0,18,n2,,,,false");
     }
 }

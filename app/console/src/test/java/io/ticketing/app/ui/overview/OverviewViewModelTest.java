@@ -193,7 +193,7 @@ class OverviewViewModelTest {
                 new Marker.ForcedRelease(START - SECOND, Key.of("stock"), 1, "10.0.9.9:5000", false)));
 
         assertThat(charts.legend().replace('\u00a0', ' '))
-                .contains("↑ restart", "• release from another host")
+                .contains("↑ restart", "• release by another client")
                 .doesNotContain("force");
         assertThat(charts.notes())
                 .extracting(ActivityCharts.Note::description)
