@@ -593,6 +593,8 @@
                   <include>io.ticketing.client</include>
                   <include>io.ticketing.history</include>
                   <include>io.ticketing.lock</include>
+                  <include>io.ticketing.net.Hop*</include>
+                  <include>io.ticketing.net.Route</include>
                   <include>io.ticketing.observer</include>
                   <include>io.ticketing.problem</include>
                   <include>io.ticketing.protocol</include>

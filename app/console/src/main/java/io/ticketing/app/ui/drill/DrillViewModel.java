@@ -14,6 +14,7 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Texts;
 import io.ticketing.file.WholeFile;
@@ -163,7 +164,14 @@ public final class DrillViewModel {
                 ? Stream.concat(Stream.of(Fault.SIGKILL), Stream.of(Fault.values()))
                         .distinct()
                         .toList()
-                : List.of(Fault.TRANSFER, Fault.BY_HAND);
+                : externalFaults();
+    }
+
+    /** A leadership transfer needs the Raft ports, which a tunnel does not carry. */
+    private List<Fault> externalFaults() {
+        boolean isDirect =
+                state.target().map(Target::tunnel).orElse(Tunnel.NONE).equals(Tunnel.NONE);
+        return isDirect ? List.of(Fault.TRANSFER, Fault.BY_HAND) : List.of(Fault.BY_HAND);
     }
 
     void type(DrillForm next) {

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.status;
 
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.client.ConnectionState;
@@ -65,7 +66,8 @@ public final class LinkFormatter {
         return switch (connection) {
             case ConnectionState.Connected connected ->
                 texts.text("client.connected", connected.wire().label());
-            case ConnectionState.Waiting waiting -> texts.text("client.waiting", waiting.problem());
+            case ConnectionState.Waiting waiting ->
+                texts.text("client.waiting", AppProblem.restored(waiting.problem()));
             case ConnectionState.Connecting _ -> texts.text("client.connecting");
             case ConnectionState.Rejected rejected ->
                 texts.text("client.rejected", rejected.refusal().problem());
