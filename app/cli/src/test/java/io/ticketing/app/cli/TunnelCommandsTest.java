@@ -15,12 +15,17 @@ import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.tunnel.Tunnel;
+import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ConnectionState;
+import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.TicketingClient;
+import io.ticketing.net.Route;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.TlsFiles;
@@ -39,6 +44,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +128,22 @@ class TunnelCommandsTest {
     }
 
     @Test
+    @Tag("slow")
+    void aSuggestedReleaseKeepsTheTunnel() {
+        assertWorks("acquire orders --wait 60 --lease 600");
+        try (NettyTicketingClient waiter =
+                NettyTicketingClient.open(target().clientOptions(), Route.socks(proxy.address()))) {
+            var _ = waiter.acquire(new AcquireRequest(KeySet.of(Key.of("orders")), 200, 10, 7));
+
+            await().untilAsserted(() -> {
+                throughProxy("diagnose --server " + FAR);
+                assertThat(output.toString())
+                        .containsPattern("ticketing force-release orders .*--socks " + proxy.address());
+            });
+        }
+    }
+
+    @Test
     void aSavedServerBringsItsTunnel() {
         Profile saved = Profile.of(target().named("prod"), "", ProfileMarks.NONE, TokenStorage.NONE);
         assertThat(settings.save(Settings.DEFAULT.with(new Profiles(List.of(saved)))))
@@ -164,7 +186,7 @@ class TunnelCommandsTest {
                 .isZero();
         assertThat(output.toString())
                 .containsPattern("ok +tunnel")
-                .containsPattern("ok +TLS")
+                .containsPattern("TLS +TLSv1.*CN=server")
                 .containsPattern("ok +observer")
                 .containsPattern("ok +ports");
     }

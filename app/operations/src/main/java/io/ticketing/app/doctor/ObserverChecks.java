@@ -1,6 +1,7 @@
 package io.ticketing.app.doctor;
 
 import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.Signal;
@@ -94,7 +95,7 @@ final class ObserverChecks {
 
     private boolean isClosed(HostPort address, Problem refusal) {
         return request.isTunnelled()
-                ? TunnelChecks.isClosedPort(refusal)
+                ? SharedTunnel.isServerDown(refusal)
                 : PortProbe.of(address, request.timeout()) instanceof PortProbe.Closed;
     }
 

@@ -20,10 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class TunnelChecks {
     private static final String TUNNEL = "tunnel";
 
-    /** The problems which mean that the far end got no connection. OpenSSH does not report why. */
-    private static final Set<String> CLOSED = Set.of("socks.refused", "socks.failed");
-
-    /** The other problems which show that the tunnel itself works. */
+    /** The problems which show that the tunnel itself works, although the server may be running. */
     private static final Set<String> BLOCKED = Set.of("socks.forbidden", "socks.slow");
 
     private final HostPort address;
@@ -36,11 +33,6 @@ final class TunnelChecks {
         this.tunnel = request.tunnel();
         this.timeout = request.timeout();
         this.results = results;
-    }
-
-    /** Returns whether a connection through the tunnel failed as it does if nothing listens on the server's port. */
-    static boolean isClosedPort(Problem problem) {
-        return CLOSED.contains(problem.code());
     }
 
     boolean isReached() throws InterruptedException {
@@ -61,7 +53,7 @@ final class TunnelChecks {
     }
 
     private static boolean isOfTunnel(Problem problem) {
-        return !isClosedPort(problem) && !BLOCKED.contains(problem.code());
+        return !SharedTunnel.isServerDown(problem) && !BLOCKED.contains(problem.code());
     }
 
     private Optional<Problem> connect() throws InterruptedException {

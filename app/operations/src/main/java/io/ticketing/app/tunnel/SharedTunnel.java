@@ -7,6 +7,7 @@ import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,6 +28,9 @@ public final class SharedTunnel implements AutoCloseable {
 
     /** Stands for no tunnel. It need not be closed. */
     public static final SharedTunnel DIRECT = new SharedTunnel(Running.of(Tunnel.NONE, TunnelPrompts.NONE));
+
+    /** The codes which mean that the far end got no connection. A bare SOCKS reply or a hang-up does not say why. */
+    private static final Set<String> SERVER_DOWN = Set.of("socks.refused", "socks.failed", "tunnel.ssh.forward.failed");
 
     private final Running running;
 
@@ -87,6 +91,13 @@ public final class SharedTunnel implements AutoCloseable {
         }
     }
 
+    /** Returns whether the problem means that the tunnel works, but that the server does not answer its far end. */
+    public static boolean isServerDown(Problem problem) {
+        return problem.code().equals("tunnel.output") && problem.parts().getFirst() instanceof Problem explained
+                ? isServerDown(explained)
+                : SERVER_DOWN.contains(problem.code());
+    }
+
     private static Optional<Running> find(Tunnel tunnel, Predicate<Running> condition) {
         return SHARES.stream()
                 .map(share -> share.running)
@@ -118,7 +129,7 @@ public final class SharedTunnel implements AutoCloseable {
 
     /**
      * Starts the way to each of these client ports, and blocks until one is ready and no question is open. It does not
-     * wait for the others, because their nodes may be down.
+     * wait for the others, because their nodes may be down. A server that is down behind a working tunnel counts as ready, so that the caller handles it as it does without a tunnel.
      *
      * @return the problem of the first address if no way can be opened
      */
@@ -137,7 +148,8 @@ public final class SharedTunnel implements AutoCloseable {
                 .toList();
         BlockingQueue<Boolean> successes = new LinkedBlockingQueue<>();
         for (CompletableFuture<Hop> hop : hops) {
-            var _ = hop.whenComplete((_, failure) -> successes.add(failure == null));
+            var _ = hop.whenComplete(
+                    (_, failure) -> successes.add(failure == null || isServerDown(Problem.from(failure))));
         }
         for (int left = hops.size(); left > 0; left--) {
             if (successes.take()) {

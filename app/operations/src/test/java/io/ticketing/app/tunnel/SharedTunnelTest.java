@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class SharedTunnelTest {
     /** The problem of this tunnel's observer route shows whether the tunnel is open, and no process ever starts. */
-    private static final Tunnel TUNNEL = new Tunnel.Command("ticketing-no-such-program {local} {port}");
+    private static final Tunnel TUNNEL = new Tunnel.Command("ticketing-no-such-program {local} {host} {port}");
 
     private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
     private final TunnelPrompts prompts = new TunnelPrompts() {
@@ -58,7 +58,9 @@ class SharedTunnelTest {
     @Test
     void aNewAttemptDoesNotInheritATunnelThatHasGivenUp() throws InterruptedException {
         try (SharedTunnel failed = SharedTunnel.open(TUNNEL, prompts)) {
-            assertThat(failed.awaitClientRoute(List.of(HostPort.DEFAULT))).isPresent();
+            // An unsafe host is refused for good, as a declined login is.
+            assertThat(failed.awaitClientRoute(List.of(new HostPort("-v", 5225))))
+                    .isPresent();
             try (SharedTunnel next = SharedTunnel.open(TUNNEL, prompts)) {
                 assertThat(next.observerRoute()).isNotSameAs(failed.observerRoute());
             }
@@ -73,6 +75,19 @@ class SharedTunnelTest {
 
             assertThat(AppProblem.restored(reported).in(Locale.GERMAN)).isEqualTo(reason.in(Locale.GERMAN));
         }
+    }
+
+    @Test
+    void aClosedPortBehindSshIsNotAFailureOfTheTunnel() {
+        SshHost host = SshHost.parse("bastion");
+        String refused = "channel 2: open failed: connect failed: Connection refused";
+        String prohibited = "channel 2: open failed: administratively prohibited: open failed";
+
+        assertThat(SharedTunnel.isServerDown(SshMessages.explainForwarding(host, HostPort.DEFAULT, List.of(refused))))
+                .isTrue();
+        assertThat(SharedTunnel.isServerDown(
+                        SshMessages.explainForwarding(host, HostPort.DEFAULT, List.of(prohibited))))
+                .isFalse();
     }
 
     @Test
