@@ -103,7 +103,8 @@ public final class RoutedDialer {
                 var unused = connect(
                         socks.proxy(),
                         new SocksHandshake(socks, timeout, conversation, result),
-                        cause -> explained("socks.unreachable", socks.proxy(), cause));
+                        cause -> new ProblemException(
+                                Problem.of("socks.unreachable", socks.proxy(), why(socks.proxy(), cause)), cause));
             } else {
                 connectWithoutProxy(((Hop.Direct) hop).address());
             }
@@ -113,7 +114,10 @@ public final class RoutedDialer {
             var unused = connect(
                             address,
                             conversation,
-                            cause -> address.equals(server) ? cause : explained("forward.unreachable", address, cause))
+                            cause -> address.equals(server)
+                                    ? cause
+                                    : new ProblemException(
+                                            Problem.of("forward.unreachable", address, why(address, cause)), cause))
                     .addListener(done -> {
                         if (done.isSuccess()) {
                             result.trySuccess(done.getNow());
@@ -133,10 +137,7 @@ public final class RoutedDialer {
         }
     }
 
-    private static ProblemException explained(String code, HostPort address, Throwable cause) {
-        Problem why = cause instanceof UnknownHostException
-                ? Problem.of("host.unknown", address.host())
-                : Problem.from(cause);
-        return new ProblemException(Problem.of(code, address, why), cause);
+    private static Problem why(HostPort address, Throwable cause) {
+        return cause instanceof UnknownHostException ? Problem.of("host.unknown", address.host()) : Problem.from(cause);
     }
 }

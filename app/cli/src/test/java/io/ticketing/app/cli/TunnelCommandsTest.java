@@ -15,6 +15,7 @@ import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.tunnel.Tunnel;
+import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.NettyTicketingClient;
@@ -37,6 +38,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,17 +132,28 @@ class TunnelCommandsTest {
     @Test
     @Tag("slow")
     void aSuggestedReleaseKeepsTheTunnel() {
-        assertWorks("acquire orders --wait 60 --lease 600");
-        try (NettyTicketingClient waiter =
-                NettyTicketingClient.open(target().clientOptions(), Route.socks(proxy.address()))) {
-            var _ = waiter.acquire(new AcquireRequest(KeySet.of(Key.of("orders")), 200, 10, 7));
+        // A client that leaves with more than one grant is diagnosed as a dead holder.
+        try (NettyTicketingClient holder = openClient()) {
+            assertThat(holder.acquire(request("orders", 1)).join()).isInstanceOf(AcquireOutcome.Granted.class);
+            assertThat(holder.acquire(request("stock", 2)).join()).isInstanceOf(AcquireOutcome.Granted.class);
+        }
+        try (NettyTicketingClient waiter = openClient()) {
+            var _ = waiter.acquire(request("orders", 3));
 
-            await().untilAsserted(() -> {
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 throughProxy("diagnose --server " + FAR);
                 assertThat(output.toString())
                         .containsPattern("ticketing force-release orders .*--socks " + proxy.address());
             });
         }
+    }
+
+    private NettyTicketingClient openClient() {
+        return NettyTicketingClient.open(target().clientOptions(), Route.socks(proxy.address()));
+    }
+
+    private static AcquireRequest request(String key, long owner) {
+        return new AcquireRequest(KeySet.of(Key.of(key)), 200, 200, owner);
     }
 
     @Test
