@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javafx.beans.binding.Bindings;
+import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -73,7 +74,8 @@ final class ServerList extends VBox {
                 Panes.row(12, Labels.uncut(texts.text("servers"), "strip-title"), summary, Panes.spacer(), checkAgain);
         List.of(filters, scope).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
         getChildren().addAll(heading, filters, list, scope, new FlowPane(8, 4, offers));
-        model.servers().subscribe(this::showServers);
+        // An invalidation listener would run before the list has cleared its selection.
+        model.servers().addListener((ListChangeListener<Profile>) _ -> showServers());
         showServers();
         Focus.whenShown(this, list::requestFocus);
     }
@@ -99,11 +101,8 @@ final class ServerList extends VBox {
         list.prefHeightProperty()
                 .bind(Bindings.createDoubleBinding(
                         this::heightOfAllRows, model.servers(), list.fixedCellSizeProperty(), list.insetsProperty()));
-        list.getSelectionModel().selectedItemProperty().subscribe(selected -> {
-            if (selected != null && list.isFocused()) {
-                chosen = Optional.of(selected);
-            }
-        });
+        list.setOnKeyReleased(
+                _ -> chosen = Optional.ofNullable(list.getSelectionModel().getSelectedItem()));
         list.setOnKeyPressed(event -> {
             Profile selected = list.getSelectionModel().getSelectedItem();
             if (event.getCode() == KeyCode.ENTER && selected != null) {

@@ -14,6 +14,10 @@ import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.server.TicketingServer;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +71,13 @@ class SecondWindowUiTest {
 
                 robot.interact(first::close);
                 assertThat(titles()).containsExactly("orders - Ticketing Console");
-                await().until(() -> UiRobot.isShown(robot, "No active problems"));
+                ConsoleWindow second = robot.lookup(".console-window").query();
+                robot.interact(() -> second.open("keys"));
+                try (NettyTicketingClient client = Servers.client(server)) {
+                    var _ = client.acquire(new AcquireRequest(KeySet.of(Key.of("order:1")), 10, 600, 1))
+                            .join();
+                    await().until(() -> UiRobot.isShown(robot, "order:1"));
+                }
             } finally {
                 FxToolkit.cleanupStages();
                 FxToolkit.cleanupApplication(console);

@@ -96,7 +96,7 @@ class StartUiTest {
 
         robot.clickOn("#start-new-window");
         robot.interact(() -> console.window.lookup("#start-servers").requestFocus());
-        robot.press(KeyCode.SHIFT).type(KeyCode.ENTER).release(KeyCode.SHIFT);
+        robot.push(KeyCode.SHIFT, KeyCode.ENTER);
 
         assertThat(console.newWindows).extracting(Profile::name).containsExactly("orders-000", "orders-000");
         assertThat(console.network.targets).isEmpty();
@@ -123,7 +123,7 @@ class StartUiTest {
                 .hasSize(200)
                 .isSorted();
 
-        robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
+        robot.push(KeyCode.CONTROL, KeyCode.K);
         robot.write("orders-150\n");
         await().untilAsserted(() ->
                 assertThat(console.network.targets).extracting(Target::name).containsExactly("orders-150"));
