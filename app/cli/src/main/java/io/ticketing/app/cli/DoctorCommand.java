@@ -36,7 +36,7 @@ final class DoctorCommand extends BaseCommand {
             arity = "0..1",
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "127.0.0.1:5225",
-            description = "The client address of the server, or the addresses of all nodes of a cluster in slot order"
+            description = "The client address of the server, or the addresses of all nodes of a cluster"
                     + " (default: ${DEFAULT-VALUE}).")
     private String typedAddresses = "";
 

@@ -59,9 +59,14 @@ record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
         List<String> named = given.stream().map(HostPort::toString).toList();
         if (lists.containsValue(named)) {
             diagnosis.passed(STEP, AppProblem.of("doctor.members"));
+            return;
+        }
+        Problem other = AppProblem.of("doctor.members.other", lists, named);
+        if (lists.values().stream().anyMatch(list -> list.size() == named.size())) {
+            // Ticketing's own client finds the leader at any addresses, so only the published clients are affected.
+            diagnosis.warned(STEP, other, AppProblem.of("doctor.members.order"));
         } else {
-            diagnosis.failed(
-                    STEP, AppProblem.of("doctor.members.other", lists, named), AppProblem.of("doctor.members.order"));
+            diagnosis.failed(STEP, other, AppProblem.of("doctor.members.order"));
         }
     }
 }

@@ -51,13 +51,17 @@ class NodeListCheckTest {
     }
 
     @Test
-    void anotherOrderAnotherPortAndAMissingNodeFail() {
+    void anotherOrderAndAnotherPortAreWarnings() {
         assertThat(Stream.of(
                                 compared(List.of(NODE), "db8", "db7", "db9"),
-                                compared(List.of(NODE), "db7", "db8", "db9:5226"),
-                                compared(List.of(NODE), "db7", "db8"))
+                                compared(List.of(NODE), "db7", "db8", "db9:5226"))
                         .map(CheckResult::verdict))
-                .containsOnly(CheckStatus.FAILED);
+                .containsOnly(CheckStatus.WARNED);
+    }
+
+    @Test
+    void aMissingNodeFails() {
+        assertThat(compared(List.of(NODE), "db7", "db8").verdict()).isEqualTo(CheckStatus.FAILED);
     }
 
     @Test
