@@ -7,11 +7,12 @@ import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,24 +39,15 @@ class ForwardedClusterTest {
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
             cluster.awaitCaughtUp(ObserverToken.NONE, RunningCommand.TIMEOUT);
-            String balancer = forward(plan.clients());
+            HostPort balancer = TestPorts.next();
+            forwarders.add(new Forwarder(balancer, plan.clients()));
             // Each node is the first once, so at least two rounds start at a follower.
             for (int first = 0; first < 3; first++) {
                 String key = "key" + first;
-                String clients = tunnels(first, plan::client);
+                String clients = tunnels(plan, first);
                 String token = acquire(key, clients);
-                new RunningCommand(
-                                "force-release",
-                                key,
-                                "--yes",
-                                "--token",
-                                token,
-                                "-s",
-                                clients,
-                                "--observer",
-                                tunnels(first, plan::observer))
-                        .assertExitCode(0);
-                acquire(key, balancer);
+                new RunningCommand("force-release", key, "--yes", "--token", token, "-s", clients).assertExitCode(0);
+                acquire(key, balancer.toString());
                 acquire("other" + first, plan.addressList().replace("127.0.0.1", "localhost"));
             }
         }
@@ -69,17 +61,27 @@ class ForwardedClusterTest {
                 .strip();
     }
 
-    /** Returns the addresses of one tunnel for each node, in descending order of slots. */
-    private String tunnels(int first, IntFunction<HostPort> port) throws IOException {
+    /** Forwards both ports of each node, and returns the client addresses in descending order of slots. */
+    private String tunnels(ClusterPlan plan, int first) throws IOException {
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            addresses.add(forward(List.of(port.apply(Math.floorMod(first - i, 3)))));
+            int slot = Math.floorMod(first - i, 3);
+            HostPort near = freePair();
+            forwarders.add(new Forwarder(near, List.of(plan.client(slot))));
+            forwarders.add(new Forwarder(near.observerByConvention(), List.of(plan.observer(slot))));
+            addresses.add(near.toString());
         }
         return String.join(",", addresses);
     }
 
-    private String forward(List<HostPort> targets) throws IOException {
-        forwarders.add(new Forwarder(targets));
-        return forwarders.getLast().address().toString();
+    private static HostPort freePair() {
+        return Stream.generate(TestPorts::next)
+                .limit(TestPorts.COUNT)
+                .filter(client -> {
+                    int observer = client.observerByConvention().port();
+                    return observer < TestPorts.first() + TestPorts.COUNT && TestPorts.isFree(observer);
+                })
+                .findFirst()
+                .orElseThrow();
     }
 }

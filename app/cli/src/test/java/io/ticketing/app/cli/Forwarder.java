@@ -9,16 +9,13 @@ import java.util.List;
 
 /** A hand-made tunnel on loopback. With several targets it is a load balancer that takes them in turn. */
 final class Forwarder implements AutoCloseable {
-    private final ServerSocket port = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
+    private final ServerSocket port;
     private final List<HostPort> targets;
 
-    Forwarder(List<HostPort> targets) throws IOException {
+    Forwarder(HostPort address, List<HostPort> targets) throws IOException {
+        this.port = new ServerSocket(address.port(), 50, InetAddress.ofLiteral(address.host()));
         this.targets = List.copyOf(targets);
         Thread.startVirtualThread(this::accept);
-    }
-
-    HostPort address() {
-        return HostPort.DEFAULT.withPort(port.getLocalPort());
     }
 
     private void accept() {
