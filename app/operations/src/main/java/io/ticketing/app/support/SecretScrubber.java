@@ -25,6 +25,10 @@ final class SecretScrubber {
             "(?i)([\\w.-]*(?:token|secret|password|passwd|api[_-]?key|credential)(?![\\w.-]*(?:file|path))[\\w.-]*"
                     + "[\"']?\\s*[=:]\\s*[\"']?)([^\\s\"',;}]+)");
 
+    /** Matches a saved server's tunnel command in JSON. Any argument could be a secret, so only the program is kept. */
+    private static final Pattern TUNNEL_COMMAND =
+            Pattern.compile("( via command:[^\\s\"\\\\]*+)(?=[ \\\\])(?:[^\"\\\\\\n]|\\\\.)*+");
+
     private final List<String> secrets;
 
     private SecretScrubber(List<String> secrets) {
@@ -69,7 +73,7 @@ final class SecretScrubber {
     }
 
     String scrub(String text) {
-        String clean = text;
+        String clean = TUNNEL_COMMAND.matcher(text).replaceAll("$1 " + REMOVED);
         for (String secret : secrets) {
             clean = clean.replace(secret, REMOVED);
         }

@@ -94,4 +94,12 @@ class SupportBundleTest {
         write();
         assertThatThrownBy(this::write).isInstanceOf(FileAlreadyExistsException.class);
     }
+
+    @Test
+    void theArgumentsOfATunnelCommandAreRemoved() {
+        String saved = "\"client\" : \"db7:5225 via command:forward -p \\\"s3cret\\\" {local}:{port}\",";
+
+        assertThat(SecretScrubber.of(Map.of()).scrub(saved))
+                .isEqualTo("\"client\" : \"db7:5225 via command:forward [removed]\",");
+    }
 }
