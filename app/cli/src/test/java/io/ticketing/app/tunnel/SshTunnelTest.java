@@ -9,6 +9,7 @@ import io.ticketing.net.Route;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -157,6 +158,20 @@ class SshTunnelTest {
     }
 
     @Test
+    void aNodeThatIsDownIsRetriedWithoutAskingForThePasswordAgain() throws Exception {
+        user.secrets.add(RemoteSite.PASSWORD);
+        Route route =
+                open("ssh:ops@gate,each-node", site.ssh("", PASSWORDS_ONLY)).observerRoute();
+
+        for (int attempt = 0; attempt < 4; attempt++) {
+            assertThat(reason(route, new HostPort("gone.inner", 5325))).isEqualTo("tunnel.ssh.jump.failed");
+            nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+        }
+
+        assertThat(user.asked).hasSize(1);
+    }
+
+    @Test
     void closingWithdrawsAQuestionAndEndsTheLogin() throws Exception {
         user.isAway = true;
         OpenTunnel tunnel = open("ssh:ops@gate", site.ssh("", PASSWORDS_ONLY));
@@ -263,8 +278,8 @@ class SshTunnelTest {
 
     private static void assertReaches(Route route, HostPort address) throws IOException {
         Hop.Socks hop = (Hop.Socks) route.hopTo(address).toCompletableFuture().join();
-        InetSocketAddress proxy =
-                new InetSocketAddress(hop.proxy().host(), hop.proxy().port());
+        InetSocketAddress proxy = new InetSocketAddress(
+                InetAddress.ofLiteral(hop.proxy().host()), hop.proxy().port());
         try (Socket socket = new Socket(new Proxy(Proxy.Type.SOCKS, proxy))) {
             socket.connect(InetSocketAddress.createUnresolved(
                     hop.destination().host(), hop.destination().port()));

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
@@ -16,13 +17,16 @@ import java.util.regex.Pattern;
  * This class is thread-safe.
  */
 final class Answers {
-    private static final Pattern REUSABLE = Pattern.compile(
-            "Enter passphrase for key '.*':|[^\\s(]\\S*'s password:|\\(\\S+\\) Password:|The authenticity of host (?s:.*)");
+    /** The prompts whose answers {@code ssh} checks itself. */
+    private static final Pattern LOCAL =
+            Pattern.compile("Enter passphrase for key '.*':|The authenticity of host (?s:.*)");
+
+    private static final Pattern PASSWORD = Pattern.compile("[^\\s(]\\S*'s password:|\\(\\S+\\) Password:");
 
     private final TunnelPrompts prompts;
     private final BooleanSupplier marksServerPrompts;
     private final ReentrantLock oneAtATime = new ReentrantLock(true);
-    private final Map<String, String> remembered = new HashMap<>();
+    private final Map<String, String> remembered = new ConcurrentHashMap<>();
     private final Set<String> declined = new HashSet<>();
 
     /**
@@ -53,6 +57,8 @@ final class Answers {
         private record Asked(String asker, String text) {}
 
         private final Map<Asked, String> given = new HashMap<>();
+        private final Map<String, String> passwords = new HashMap<>();
+        private boolean hasAskedUser;
 
         private Dialogue() {}
 
@@ -63,10 +69,11 @@ final class Answers {
                 String text = question.text();
                 Asked asked = new Asked(question.asker(), text);
                 // A process repeats a question only if the answer was wrong.
-                remembered.remove(text, given.get(asked));
+                Optional.ofNullable(given.get(asked)).ifPresent(wrong -> remembered.remove(text, wrong));
                 if (declined.contains(text)) {
                     return Optional.empty();
                 }
+                hasAskedUser |= !remembered.containsKey(text);
                 Optional<String> answer =
                         Optional.ofNullable(remembered.get(text)).or(() -> ask(question));
                 answer.ifPresentOrElse(value -> keep(asked, value), () -> declined.add(text));
@@ -78,9 +85,23 @@ final class Answers {
 
         private void keep(Asked asked, String answer) {
             given.put(asked, answer);
-            if (REUSABLE.matcher(asked.text()).matches() && marksServerPrompts.getAsBoolean()) {
-                remembered.put(asked.text(), answer);
+            if (!marksServerPrompts.getAsBoolean()) {
+                return;
             }
+            if (LOCAL.matcher(asked.text()).matches()) {
+                remembered.put(asked.text(), answer);
+            } else if (PASSWORD.matcher(asked.text()).matches()) {
+                passwords.put(asked.text(), answer);
+            }
+        }
+
+        /** Remembers the passwords. Until the login has worked, they may be wrong and must not be sent again. */
+        void succeeded() {
+            remembered.putAll(passwords);
+        }
+
+        boolean hasAskedUser() {
+            return hasAskedUser;
         }
     }
 }

@@ -12,6 +12,8 @@ import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /** The loopback port on which a tunnel's program listens. */
 record LocalPort(int number) {
@@ -24,9 +26,26 @@ record LocalPort(int number) {
     /** SOCKS5, connect, a reserved byte, and "a name follows". The reply of {@code ssh} has ten bytes. */
     private static final byte[] SOCKS_CONNECT = {5, 1, 0, 3};
 
-    static LocalPort free() throws IOException {
+    private static final int MAX_RECENT = 128;
+    private static final int MAX_TRIES = 20;
+    /** A port stays free until its program listens, so the system could offer it for a second program meanwhile. */
+    private static final Deque<Integer> RECENT = new ArrayDeque<>();
+
+    static synchronized LocalPort free() throws IOException {
+        int number = offeredBySystem();
+        for (int tries = 1; tries < MAX_TRIES && RECENT.contains(number); tries++) {
+            number = offeredBySystem();
+        }
+        if (RECENT.size() == MAX_RECENT) {
+            RECENT.removeFirst();
+        }
+        RECENT.addLast(number);
+        return new LocalPort(number);
+    }
+
+    private static int offeredBySystem() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, LOOPBACK)) {
-            return new LocalPort(socket.getLocalPort());
+            return socket.getLocalPort();
         }
     }
 

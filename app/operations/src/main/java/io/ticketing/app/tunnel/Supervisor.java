@@ -21,7 +21,7 @@ final class Supervisor implements AutoCloseable {
     private static final int MAX_DOUBLINGS = 6;
     /** A program that has worked for this long is restarted after the shortest delay again. */
     private static final Duration STABLE = Duration.ofSeconds(10);
-    /** Some servers hang up on a wrong password without saying why, which looks like a failure that may pass. */
+    /** Limits the failed attempts in which the user is asked. Some servers hang up on a wrong password without a reason. */
     private static final int MAX_FAILED_LOGINS = 3;
 
     private final TunnelProgram program;
@@ -80,7 +80,7 @@ final class Supervisor implements AutoCloseable {
         try {
             process.awaitListening(options.startTimeout());
         } catch (TunnelFailure failure) {
-            return process.hasAsked() ? countFailedLogin(failure) : failure;
+            return process.hasAskedUser() ? countFailedLogin(failure) : failure;
         }
         long since = now();
         attempt.complete(process);

@@ -22,13 +22,14 @@ final class TunnelProcess implements AutoCloseable {
     private final LocalPort port;
     private final Optional<Askpass> askpass;
     private final ProgramOutput output = new ProgramOutput();
-    private boolean hasAsked;
+    private final Optional<Answers.Dialogue> dialogue;
 
     private TunnelProcess(TunnelProgram program, GuardedProcess guarded, LocalPort port, Optional<Askpass> askpass) {
         this.program = program;
         this.guarded = guarded;
         this.port = port;
         this.askpass = askpass;
+        dialogue = program.answers().map(Answers::newDialogue);
     }
 
     static TunnelProcess start(TunnelProgram program) throws TunnelFailure {
@@ -65,7 +66,6 @@ final class TunnelProcess implements AutoCloseable {
 
     /** Answers the program's questions until it listens. The timeout starts again after each answer. */
     void awaitListening(Duration timeout) throws TunnelFailure, InterruptedException {
-        Optional<Answers.Dialogue> dialogue = program.answers().map(Answers::newDialogue);
         long since = System.nanoTime();
         while (!port.isListening()) {
             if (guarded.process().waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -73,18 +73,18 @@ final class TunnelProcess implements AutoCloseable {
             }
             Optional<Question> question = askpass.flatMap(Askpass::poll);
             if (question.isPresent()) {
-                answer(question.get(), dialogue.orElseThrow());
+                answer(question.get());
                 since = System.nanoTime();
             } else if (System.nanoTime() - since > timeout.toNanos()) {
                 throw TunnelFailure.temporary(program.notListening(timeout.toSeconds(), output.lines()));
             }
         }
+        dialogue.ifPresent(Answers.Dialogue::succeeded);
     }
 
     /** If the user declines, {@code ssh} gets no reply and is ended. It would try an empty password otherwise. */
-    private void answer(Question question, Answers.Dialogue dialogue) throws TunnelFailure, InterruptedException {
-        hasAsked = true;
-        Optional<String> answer = dialogue.answer(question);
+    private void answer(Question question) throws TunnelFailure, InterruptedException {
+        Optional<String> answer = dialogue.orElseThrow().answer(question);
         if (answer.isEmpty()) {
             throw TunnelFailure.permanent(
                     question.isYesOrNo()
@@ -105,8 +105,8 @@ final class TunnelProcess implements AutoCloseable {
         return program.ended(exitCode, output.await(0, _ -> false, LAST_WORDS));
     }
 
-    boolean hasAsked() {
-        return hasAsked;
+    boolean hasAskedUser() {
+        return dialogue.filter(Answers.Dialogue::hasAskedUser).isPresent();
     }
 
     LocalPort port() {
