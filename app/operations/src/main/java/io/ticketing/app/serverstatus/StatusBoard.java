@@ -91,7 +91,7 @@ public final class StatusBoard {
 
     /** Returns the server's latest status, or empty before its first check has ended. */
     public synchronized Optional<Result> resultOf(Profile server) {
-        return Optional.ofNullable(entries.get(server.access())).map(entry -> entry.result);
+        return Optional.ofNullable(entries.get(server.access())).flatMap(entry -> Optional.ofNullable(entry.result));
     }
 
     /** Returns the time to which the ages of results refer. */
@@ -185,18 +185,18 @@ public final class StatusBoard {
 
     private void run(Profile server, Entry entry) {
         try {
-            record(entry, check.of(server));
+            keep(entry, check.of(server));
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException bug) {
             LOG.warn("The check of {} failed.", server.name(), bug);
-            record(entry, new ServerStatus.Refused(Problem.from(bug)));
+            keep(entry, new ServerStatus.Refused(Problem.from(bug)));
         } finally {
             release(entry);
         }
     }
 
-    private synchronized void record(Entry entry, ServerStatus status) {
+    private synchronized void keep(Entry entry, ServerStatus status) {
         entry.result = new Result(status, clock.instant());
         if (entry.tunnel.startsProgram() && status.isTunnelFailure()) {
             failedTunnels.add(entry.tunnel);
