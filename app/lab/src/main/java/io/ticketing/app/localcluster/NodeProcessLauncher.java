@@ -55,6 +55,7 @@ final class NodeProcessLauncher {
                     ServerSettings.RAFT_LISTEN,
                     ServerSettings.RAFT_VIA,
                     ServerSettings.DATA_DIRECTORY,
+                    ServerSettings.CLIENT_TOKENS_DIRECTORY,
                     ServerSettings.HISTORY,
                     ServerSettings.METRICS)
             .map(Setting::variable)

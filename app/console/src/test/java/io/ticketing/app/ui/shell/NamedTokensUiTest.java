@@ -50,7 +50,7 @@ class NamedTokensUiTest {
 
     @Start
     void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_280, 800);
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.DARK, 1_024, 700);
     }
 
     @AfterEach
