@@ -91,15 +91,14 @@ class TunnelledClusterTest {
         int leader = leaderReportedByDoctor();
         int follower = (leader + 1) % 3;
         Command watch = start(THROUGH_SSH, follower, "watch", "--events");
-        start(THROUGH_A_COMMAND, follower, "acquire", "stuck", "--lease=250", "--wait=60")
-                .awaitSuccess();
-        awaitEventsIn(watch, follower, "before");
+        acquire(THROUGH_A_COMMAND, "stuck", 250);
+        awaitEventsIn(watch, "before");
 
         assertThat(RemoteSite.loginsOf(watch.process().toHandle()))
                 .hasSizeGreaterThan(1)
                 .allMatch(ProcessHandle::destroyForcibly);
         nodes.get(leader).process().destroyForcibly().waitFor();
-        awaitEventsIn(watch, follower, "after");
+        awaitEventsIn(watch, "after");
 
         Command release = start(THROUGH_SSH, follower, "force-release", "stuck");
         try (OutputStream answer = release.process().getOutputStream()) {
@@ -125,11 +124,17 @@ class TunnelledClusterTest {
     }
 
     /** Repeats a request until it is seen, because events from before the observer has connected are not shown. */
-    private void awaitEventsIn(Command watch, int node, String key) {
+    private void awaitEventsIn(Command watch, String key) {
         SOON.untilAsserted(() -> {
-            start(THROUGH_SSH, node, "acquire", key, "--lease=1", "--wait=60").awaitSuccess();
+            acquire(THROUGH_SSH, key, 1);
             assertThat(watch.output()).contains(" " + key);
         });
+    }
+
+    /** On wire 0.4, a redirect names only the leader's slot, so a client needs the addresses of all nodes. */
+    private void acquire(List<String> tunnel, String key, int leaseSeconds) throws Exception {
+        start(tunnel, List.of("acquire", key, "--lease=" + leaseSeconds, "--wait=60", "--server=" + PEERS))
+                .awaitSuccess();
     }
 
     private void assertNothingOutlivesKill9(Command watch) {
