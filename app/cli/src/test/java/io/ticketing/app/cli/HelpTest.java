@@ -33,6 +33,8 @@ class HelpTest {
             "--cask",
             "--now",
             "--secret",
+            "--context",
+            "--name",
             "--health-cmd",
             "--stop-timeout",
             "--from-file",
