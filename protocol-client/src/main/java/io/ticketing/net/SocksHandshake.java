@@ -63,7 +63,7 @@ final class SocksHandshake extends ChannelInboundHandlerAdapter {
         var unused = result.addListener(done -> {
             timer.cancel(false);
             if (!done.isSuccess()) {
-                var closing = context.close();
+                var unusedClose = context.close();
             }
         });
         context.pipeline().addBefore(context.name(), null, Socks5ClientEncoder.DEFAULT);

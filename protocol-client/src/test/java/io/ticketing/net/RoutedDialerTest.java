@@ -43,13 +43,13 @@ class RoutedDialerTest {
 
     @BeforeEach
     void listen() throws IOException {
-        port = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
+        port = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"));
         near = new HostPort("127.0.0.1", port.getLocalPort());
     }
 
     @AfterEach
     void stop() throws IOException {
-        var unused = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        var _ = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         port.close();
     }
 
@@ -144,7 +144,7 @@ class RoutedDialerTest {
     @Test
     void aForwardedPortThatOpensLaterIsUsedUnderTheServersName() throws Exception {
         CompletableFuture<Hop> hop = new CompletableFuture<>();
-        var unused = dial(address -> hop, LONG);
+        var _ = dial(address -> hop, LONG);
         hop.complete(new Hop.Direct(near));
         try (Socket client = port.accept()) {
             exchange(client, 0, "6869");

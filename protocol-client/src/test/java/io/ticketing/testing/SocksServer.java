@@ -27,7 +27,7 @@ public final class SocksServer implements AutoCloseable {
     public SocksServer(Map<HostPort, HostPort> table) {
         this.table = table;
         try {
-            port = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+            port = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
         } catch (IOException cannot) {
             throw new UncheckedIOException(cannot);
         }

@@ -93,7 +93,7 @@ public final class SharedTunnel implements AutoCloseable {
 
     /** Returns whether the problem means that the tunnel works, but that the server does not answer its far end. */
     public static boolean isServerDown(Problem problem) {
-        return problem.code().equals("tunnel.output") && problem.parts().getFirst() instanceof Problem explained
+        return (problem.code().equals("tunnel.output") && problem.parts().getFirst() instanceof Problem explained)
                 ? isServerDown(explained)
                 : SERVER_DOWN.contains(problem.code());
     }

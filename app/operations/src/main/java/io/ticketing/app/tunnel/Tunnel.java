@@ -31,15 +31,18 @@ public sealed interface Tunnel {
     Problem description();
 
     /** Returns whether opening this tunnel starts a program, so that a tunnel from others needs the user's consent. */
-    default boolean startsProgram() {
-        return this instanceof Ssh || this instanceof Command;
-    }
+    boolean startsProgram();
 
     /** No tunnel. */
     record None() implements Tunnel {
         @Override
         public String text() {
             return "";
+        }
+
+        @Override
+        public boolean startsProgram() {
+            return false;
         }
 
         @Override
@@ -76,6 +79,11 @@ public sealed interface Tunnel {
         }
 
         @Override
+        public boolean startsProgram() {
+            return true;
+        }
+
+        @Override
         public Problem description() {
             return jumps.isEmpty()
                     ? AppProblem.of("tunnel.kind.ssh", destination)
@@ -101,6 +109,11 @@ public sealed interface Tunnel {
         }
 
         @Override
+        public boolean startsProgram() {
+            return true;
+        }
+
+        @Override
         public Problem description() {
             return AppProblem.of("tunnel.kind.command", CommandTemplate.program(template));
         }
@@ -118,6 +131,11 @@ public sealed interface Tunnel {
         @Override
         public String text() {
             return "socks:" + proxy;
+        }
+
+        @Override
+        public boolean startsProgram() {
+            return false;
         }
 
         @Override

@@ -46,7 +46,7 @@ public final class TunnelIdentity {
 
     /** Returns whether both tunnels end on the same host. Two SSH logins may differ in their users and jump hosts. */
     public static boolean haveSameEnd(Tunnel one, Tunnel other) {
-        return one instanceof Tunnel.Ssh first && other instanceof Tunnel.Ssh second
+        return (one instanceof Tunnel.Ssh first && other instanceof Tunnel.Ssh second)
                 ? endOf(first).equals(endOf(second))
                 : one.equals(other);
     }
