@@ -127,7 +127,7 @@ class TunnelledClusterTest {
     private void awaitEventsIn(Command watch, String key) {
         SOON.untilAsserted(() -> {
             acquire(THROUGH_SSH, key, 1);
-            assertThat(watch.output()).contains(" " + key);
+            assertThat(watch.output()).contains("\t" + key + "\t");
         });
     }
 
