@@ -79,13 +79,20 @@ class ConsoleUiTest {
 
     private Tooltip tooltipWith(String key) throws Exception {
         await().until(() -> isShown(robot, key));
-        robot.moveTo(onFx(() -> robot.lookup(".key-cell").lookup(key).<Labeled>query()));
-        Labeled whole = await().until(
-                        () -> onFx(() -> robot.lookup("#whole-text").lookup(key).<Labeled>tryQuery()),
-                        Optional::isPresent)
+        Labeled whole = await().until(() -> wholeTextAfterPointingAt(key), Optional::isPresent)
                 .orElseThrow();
         assertThat(onFx(whole::isTextTruncated)).isFalse();
         return (Tooltip) onFx(() -> whole.getScene().getWindow());
+    }
+
+    /** Points at the key again only if its row has moved away, because each move restarts the tooltip's delay. */
+    private Optional<Labeled> wholeTextAfterPointingAt(String key) {
+        UiRobot.settle();
+        Labeled cell = onFx(() -> robot.lookup(".key-cell").lookup(key).query());
+        if (onFx(() -> cell.isTextTruncated() && !cell.isHover())) {
+            robot.moveTo(cell);
+        }
+        return onFx(() -> robot.lookup("#whole-text").lookup(key).tryQuery());
     }
 
     @Test

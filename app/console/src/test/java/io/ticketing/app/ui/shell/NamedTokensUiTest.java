@@ -75,7 +75,7 @@ class NamedTokensUiTest {
                     onFx(() -> console.window.keys().row(KEYS.first()).isPresent()));
             UiRobot.settle();
             awaitText(console.window, "billing (127.0.0.1:");
-            robot.clickOn("invoice:7");
+            robot.interact(() -> console.window.keys().selectedKeyProperty().set(KEYS.first()));
             awaitText(console.window, "search (127.0.0.1:");
             Screenshots.save("named-keys", console.window);
 
