@@ -10,12 +10,10 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The routes of an SSH tunnel: one login to the SSH host, and optionally one to each node. It is thread-safe. */
 final class SshRoutes {
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d+){1,3}|::1");
     private static final Duration REASON_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_PROBES = 256;
 
@@ -46,7 +44,7 @@ final class SshRoutes {
     }
 
     CompletionStage<Hop> toObserverPort(HostPort address) {
-        if (!tunnel.logsInToNodes() || LOOPBACK.matcher(address.host()).matches()) {
+        if (!tunnel.logsInToNodes() || TunnelIdentity.isLoopback(address)) {
             return toClientPort(address);
         }
         HostPort onLoopback = new HostPort("localhost", address.port());
