@@ -1,17 +1,27 @@
 package io.ticketing.app.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +45,7 @@ class ForwardedClusterTest {
 
     @Test
     void acquireAndForceReleaseFindTheLeaderThroughTunnelsAndALoadBalancer() throws Exception {
-        ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, directory);
+        ClusterPlan plan = FreePorts.planOn(List.of(WireVersion.V0_3, WireVersion.V0_4), directory);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
             cluster.awaitCaughtUp(ObserverToken.NONE, RunningCommand.TIMEOUT);
@@ -49,6 +59,23 @@ class ForwardedClusterTest {
                 new RunningCommand("force-release", key, "--yes", "--token", token, "-s", clients).assertExitCode(0);
                 acquire(key, balancer.toString());
                 acquire("other" + first, plan.addressList().replace("127.0.0.1", "localhost"));
+            }
+            acquireOnWire04ThroughALoadBalancer(plan);
+        }
+    }
+
+    /** Uses the library, because a command would take the fingerprint from the environment of this process. */
+    private void acquireOnWire04ThroughALoadBalancer(ClusterPlan plan) throws IOException {
+        for (int first = 0; first < 3; first++) {
+            List<HostPort> nodes = new ArrayList<>(plan.clients(WireVersion.V0_4));
+            Collections.rotate(nodes, first);
+            HostPort balancer = TestPorts.next();
+            forwarders.add(new Forwarder(balancer, nodes));
+            try (NettyTicketingClient client = NettyTicketingClient.open(
+                    ClientOptions.to(balancer).withIdentity(Optional.of(plan.fingerprint())))) {
+                assertThat(client.acquire(new AcquireRequest(KeySet.of(Key.of("balanced" + first)), 20, 200, 1)))
+                        .succeedsWithin(RunningCommand.TIMEOUT)
+                        .isInstanceOf(AcquireOutcome.Granted.class);
             }
         }
     }
