@@ -117,6 +117,11 @@ public record Target(
         return TunnelIdentity.qualify(clientText(), tunnel);
     }
 
+    /** Returns whether both have the same endpoints behind the same tunnel, whatever their names and other settings. */
+    public boolean isSameServerAs(Target other) {
+        return endpoints.equals(other.endpoints) && tunnel.equals(other.tunnel);
+    }
+
     /** Returns a copy with another name. */
     public Target named(String other) {
         return new Target(other, endpoints, tokens, tls, wire, safeguards, tunnel, identity);

@@ -3,7 +3,6 @@ package io.ticketing.app.ui.incident;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.fx.Browser;
 import io.ticketing.app.fx.FxBridge;
-import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.ThemeColours;
@@ -37,7 +36,7 @@ public final class SaveIncidentPane extends HBox {
             Buttons.of("incident-save", texts.text("save"), MaterialDesignF.FILE_DOCUMENT_OUTLINE, this::save);
 
     /** The endpoints of the server whose page the link opens. */
-    private final ObjectProperty<Optional<List<Endpoint>>> savedServer = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<Target>> savedServer = new SimpleObjectProperty<>(Optional.empty());
 
     private final OverviewViewModel model;
     private final Supplier<List<EventLine>> events;
@@ -65,10 +64,10 @@ public final class SaveIncidentPane extends HBox {
         open.setMinWidth(USE_PREF_SIZE);
         open.visibleProperty()
                 .bind(Bindings.createBooleanBinding(
-                        () -> savedServer.get().isPresent()
-                                && savedServer
-                                        .get()
-                                        .equals(model.target().getValue().map(Target::endpoints)),
+                        () -> savedServer
+                                .get()
+                                .flatMap(saved -> model.target().getValue().filter(saved::isSameServerAs))
+                                .isPresent(),
                         savedServer,
                         model.target()));
         open.managedProperty().bind(open.visibleProperty());
@@ -106,7 +105,7 @@ public final class SaveIncidentPane extends HBox {
     }
 
     private void show(IncidentFiles.Saved saved, Target server) {
-        savedServer.set(Optional.of(server.endpoints()));
+        savedServer.set(Optional.of(server));
         open.setTooltip(new Tooltip(saved.page().toString()));
         open.setOnAction(_ -> Browser.open(saved.page().toUri()));
         showNotice.accept(saved.unrecorded()

@@ -9,7 +9,6 @@ import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.state.Target;
 import io.ticketing.app.support.SupportBundle;
 import io.ticketing.app.ui.alarms.ThresholdsForm;
 import io.ticketing.app.ui.drill.InjectedFaults;
@@ -194,9 +193,10 @@ public final class ConsoleWindow extends BorderPane {
     /** Shows the state changes that have arrived since the previous call. */
     public void accept(Frame frame) {
         if (state.target().isPresent()
-                && !state.target()
-                        .map(Target::endpoints)
-                        .equals(frame.state().target().map(Target::endpoints))) {
+                && frame.state()
+                        .target()
+                        .filter(state.target().get()::isSameServerAs)
+                        .isEmpty()) {
             navigation.leaveServer();
         }
         state = frame.state();

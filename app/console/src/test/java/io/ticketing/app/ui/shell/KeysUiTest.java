@@ -12,6 +12,7 @@ import io.ticketing.app.names.NameRow;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Service;
 import io.ticketing.app.settings.Settings;
+import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ReportedKey;
@@ -154,6 +155,20 @@ class KeysUiTest {
                 onFx(() -> console.window.keys().selectedKeyProperty().get() == null));
         assertThat(onFx(() -> key.getText())).isEmpty();
         assertThat(onFx(() -> subject.getText())).isEmpty();
+    }
+
+    @Test
+    void theSameAddressBehindAnotherTunnelStartsClean() {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        fill();
+        goToKey();
+        robot.type(KeyCode.A);
+        TextField key = robot.lookup("#acquire-key").query();
+        await().until(() -> onFx(() -> key.getText()).equals(SETTLE.text()));
+
+        console.connectAtKeys(ConsoleFixture.TARGET.with(new Tunnel.Command("never-run {local} {port}")));
+
+        await().until(() -> onFx(() -> key.getText()).isEmpty());
     }
 
     @Test
