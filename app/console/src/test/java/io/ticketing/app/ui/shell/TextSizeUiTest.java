@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.Language;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.List;
@@ -219,6 +220,7 @@ class TextSizeUiTest {
                 .filter(ButtonBase.class::isInstance)
                 .map(ButtonBase.class::cast)
                 .filter(ButtonBase::isTextTruncated)
+                .filter(button -> !button.getStyleClass().contains(Labels.CUT_AT_END))
                 .forEach(button -> cut.add(button.getId() + " " + button.getText()));
         return cut;
     }
