@@ -1,0 +1,19 @@
+package io.ticketing.server.relay;
+
+/**
+ * Receives what passes through a {@link Relay}. All methods run on the relay's thread, and must not block. The relay
+ * does not report keep-alives of wire 0.3, invalid requests and their errors, or bytes that it cannot parse.
+ */
+public interface RelayListener {
+    /** Called when the handshake has shown the connection's wire, before its first request. */
+    void opened(RelayedConnection connection, long atNanos);
+
+    /** Called when the relay has read a request, before the server can answer it. */
+    void requested(RelayedConnection connection, RelayedRequest request);
+
+    /** Called when the relay has read a reply, before a {@link ReplyGate} decides whether the client gets it. */
+    void replied(RelayedConnection connection, RelayedReply reply);
+
+    /** Called once for each opened connection. Its unanswered requests will never get a reply. */
+    void closed(RelayedConnection connection, long atNanos);
+}
