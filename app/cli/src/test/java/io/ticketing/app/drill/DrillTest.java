@@ -7,14 +7,15 @@ import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.app.tunnel.SharedTunnel;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,12 +39,28 @@ final class DrillTest {
         drill(fault);
     }
 
+    @Test
+    void aDrillFindsTheOldAndTheNewLeaderWithoutObserverPorts() throws Exception {
+        ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, directory);
+        try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
+            cluster.start();
+            cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
+            // A client port never answers as an observer port.
+            DrillResult result = drill(
+                            plan, plan.clients(), new LocalFaults(cluster, DrillTest::noTransfer), Fault.SIGKILL)
+                    .run();
+
+            assertThat(result.newLeaderMillis()).isPresent();
+            assertThat(result.violations()).isEmpty();
+        }
+    }
+
     private void drill(Fault fault) throws Exception {
         ClusterPlan plan = planFor(fault);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
             cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
-            DrillResult result = drill(plan, new LocalFaults(cluster, DrillTest::noTransfer), fault)
+            DrillResult result = drill(plan, plan.observers(), new LocalFaults(cluster, DrillTest::noTransfer), fault)
                     .run();
 
             DrillReportFormatter.ENGLISH
@@ -62,14 +79,11 @@ final class DrillTest {
                 : FreePorts.planOn(WireVersion.V0_4, directory);
     }
 
-    private static Drill drill(ClusterPlan plan, FaultInjector faults, Fault fault) {
-        ClientOptions clients = ClientOptions.to(plan.client(0))
-                .withAddresses(plan.clients())
-                .withIdentity(Optional.of(plan.fingerprint()));
+    private static Drill drill(ClusterPlan plan, List<HostPort> observers, FaultInjector faults, Fault fault) {
         return new Drill(
-                clients,
+                plan.clientOptions(),
                 SharedTunnel.DIRECT,
-                plan.observers(),
+                observers,
                 ObserverToken.NONE,
                 faults,
                 new DrillPlan(fault, 8, 4, 10, 2, Duration.ofSeconds(1), Duration.ofSeconds(6), Duration.ofSeconds(3)),

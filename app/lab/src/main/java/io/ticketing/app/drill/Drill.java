@@ -23,6 +23,7 @@ import java.util.function.Consumer;
  */
 public final class Drill {
     private static final long STEP_MILLIS = 100;
+    private static final long PROBE_MILLIS = 50;
 
     private final ClientOptions cluster;
     private final SharedTunnel tunnel;
@@ -31,7 +32,7 @@ public final class Drill {
     private final FaultInjector faults;
     private final DrillPlan plan;
     private final Consumer<DrillProgress> progress;
-    private final LeaderLog nodes = new LeaderLog();
+    private final LeaderLog nodes;
     private volatile DrillPhase phase = DrillPhase.LOAD;
     private volatile Optional<Injection> begun = Optional.empty();
 
@@ -58,6 +59,7 @@ public final class Drill {
         this.faults = faults;
         this.plan = plan;
         this.progress = progress;
+        this.nodes = new LeaderLog(observers.size());
     }
 
     /**
@@ -75,15 +77,15 @@ public final class Drill {
      */
     public DrillResult run(Consumer<History> checked) throws IOException, InterruptedException {
         Optional<Problem> noRoute = tunnel.awaitClientRoute(cluster.addresses());
-        if (noRoute.isEmpty()) {
-            noRoute = tunnel.awaitObserverRoute(observers);
-        }
         if (noRoute.isPresent()) {
             throw new ProblemException(noRoute.get());
         }
+        // The drill can do without the observer ports, so it only waits for their logins.
+        var _ = tunnel.awaitObserverRoute(observers);
         try (LeaderWatch _ = LeaderWatch.open(observers, tunnel.observerRoute(), observerToken, cluster.tls(), nodes);
                 NettyTicketingClient once = NettyTicketingClient.open(cluster.withoutRetry(), tunnel.clientRoute());
-                NettyTicketingClient queueClient = NettyTicketingClient.open(cluster, tunnel.clientRoute())) {
+                NettyTicketingClient queueClient = NettyTicketingClient.open(cluster, tunnel.clientRoute());
+                RepeatingTask _ = probeLeader(queueClient)) {
             nodes.awaitLeader();
             Random random = new Random();
             QueueProbe queue = new QueueProbe(queueClient, QueueProbe.BETWEEN, random);
@@ -92,6 +94,16 @@ public final class Drill {
             checked.accept(load.history());
             return result;
         }
+    }
+
+    private RepeatingTask probeLeader(NettyTicketingClient client) {
+        LeaderProbe probe =
+                new LeaderProbe(client, cluster.addresses(), slot -> nodes.onAnswer(slot, System.nanoTime()));
+        return new RepeatingTask(PROBE_MILLIS, () -> {
+            if (nodes.needsProbe()) {
+                probe.run();
+            }
+        });
     }
 
     /**

@@ -26,7 +26,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private final TemporaryCluster processes;
     private final ClusterPlan plan;
     private final LocalFaults faults;
-    private final LeaderLog nodes = new LeaderLog();
+    private final LeaderLog nodes;
     private final LeaderWatch watch;
     private final SteadyLoad load;
     private final RepeatingTask ticks;
@@ -39,6 +39,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     LabCluster(TemporaryCluster processes, DrillResults results) {
         this.processes = processes;
         this.plan = processes.cluster().plan();
+        this.nodes = new LeaderLog(plan.size());
         this.faults = new LocalFaults(processes.cluster(), LeadershipTransfers.forPlan(plan)::transferFrom);
         this.watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), nodes);
         DrillRecord.Setup setup = DrillRecord.Setup.of(LocalLab.NAME, plan.size(), SteadyLoad.PLAN);

@@ -1,8 +1,8 @@
 package io.ticketing.app.drill;
 
 /**
- * The first report from a node that it is the leader in this term.
+ * The first sign that a node has become the leader.
  *
  * @param slot the node's index in the cluster
  */
-public record LeaderSighting(int slot, long term, long atNanos) {}
+public record LeaderSighting(int slot, long atNanos) {}

@@ -96,8 +96,8 @@ final class MeasurementsTest {
     @Test
     void theNewLeaderIsTheFirstToReportLeadershipAfterTheFault() {
         held("a", 900);
-        leaders.add(new LeaderSighting(0, 1, 100 * MILLI));
-        leaders.add(new LeaderSighting(2, 2, 1_640 * MILLI));
+        leaders.add(new LeaderSighting(0, 100 * MILLI));
+        leaders.add(new LeaderSighting(2, 1_640 * MILLI));
 
         assertThat(resultOfAFaultAt(1_000).newLeaderMillis()).hasValue(640);
     }

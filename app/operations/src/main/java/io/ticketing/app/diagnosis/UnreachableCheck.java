@@ -1,6 +1,7 @@
 package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.state.Link;
+import io.ticketing.app.state.MissingObserverPort;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
 import java.util.List;
@@ -56,10 +57,14 @@ final class UnreachableCheck implements Check {
                 .max()
                 .orElseThrow();
         if (now.nanos() - sinceNanos >= RESTART_NANOS || nodes.link() instanceof Link.Refused) {
-            Symptom symptom = symptom("", Severity.WARNING, sinceNanos, now)
-                    .addSentence(
-                            nodes.isCluster() ? "unreachable.cluster" : "unreachable.server",
-                            FindingMessage.time(sinceNanos));
+            Symptom symptom = symptom("", Severity.WARNING, sinceNanos, now);
+            MissingObserverPort.adviceFor(now.state())
+                    .ifPresentOrElse(
+                            advice -> symptom.addSentence("unreachable.observer")
+                                    .withAdvice(new NextStep.CheckConnection(), "unreachable.observer.advice", advice),
+                            () -> symptom.addSentence(
+                                    nodes.isCluster() ? "unreachable.cluster" : "unreachable.server",
+                                    FindingMessage.time(sinceNanos)));
             absences.stream()
                     .flatMap(absence -> absence.reason().stream())
                     .findFirst()

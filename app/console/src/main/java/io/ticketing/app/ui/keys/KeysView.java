@@ -5,6 +5,7 @@ import io.ticketing.app.export.Exportable;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
+import io.ticketing.app.state.MissingObserverPort;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
@@ -311,7 +312,11 @@ public final class KeysView extends BorderPane {
             case Link.Refused refused ->
                 empty.showMessage(texts.text("empty.unseen.title"), texts.text("empty.blind.text", refused.problem()));
             case Link.Lost lost ->
-                empty.showMessage(texts.text("empty.unseen.title"), texts.text("empty.unseen.text", lost.reason()));
+                empty.showMessage(
+                        texts.text("empty.unseen.title"),
+                        MissingObserverPort.adviceFor(state)
+                                .map(advice -> texts.text("empty.unobserved.text", lost.reason(), advice))
+                                .orElseGet(() -> texts.text("empty.unseen.text", lost.reason())));
             case Link.NoLeader _ ->
                 empty.showMessage(
                         texts.text("empty.leaderless.title"),
