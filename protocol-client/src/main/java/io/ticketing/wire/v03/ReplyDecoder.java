@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.ticketing.protocol.Field;
 import io.ticketing.protocol.Key;
+import io.ticketing.wire.FrameReader;
 import io.ticketing.wire.FrameType;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.ErrorReply;
@@ -27,7 +28,7 @@ import java.util.function.Function;
  * whose text is over 192 bytes without buffering it. Like the published Python and Rust clients, it skips a frame with
  * an unknown opcode up to the next LF.
  */
-public final class ReplyDecoder extends ByteToMessageDecoder {
+public final class ReplyDecoder extends ByteToMessageDecoder implements FrameReader {
     private static final byte LF = '\n';
     private static final ReplyType[] TYPES = ReplyType.values();
 
@@ -36,6 +37,11 @@ public final class ReplyDecoder extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        readNext(in, out);
+    }
+
+    @Override
+    public void readNext(ByteBuf in, List<Object> out) {
         if (skipping) {
             skipToLf(in, out);
             return;

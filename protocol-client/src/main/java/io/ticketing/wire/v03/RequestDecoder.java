@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.ticketing.protocol.Key;
+import io.ticketing.wire.FrameReader;
 import io.ticketing.wire.FrameType;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Malformed;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Keep-alives are not passed on. If a read contained only keep-alives, the decoder answers with one keep-alive,
  * which shows the client that the server is alive.
  */
-public final class RequestDecoder extends ByteToMessageDecoder {
+public final class RequestDecoder extends ByteToMessageDecoder implements FrameReader {
     private static final byte LF = '\n';
     private static final RequestType[] TYPES = RequestType.values();
 
@@ -31,6 +32,11 @@ public final class RequestDecoder extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        readNext(in, out);
+    }
+
+    @Override
+    public void readNext(ByteBuf in, List<Object> out) {
         if (lost) {
             in.skipBytes(in.readableBytes());
             return;

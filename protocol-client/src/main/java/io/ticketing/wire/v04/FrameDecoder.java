@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.ticketing.problem.Problem;
+import io.ticketing.wire.FrameReader;
 import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  * header before it waits for the body, so it never buffers more than one valid frame. An invalid frame causes a
  * {@link ProtocolException}, and all further input is discarded.
  */
-abstract class FrameDecoder extends ByteToMessageDecoder {
+abstract class FrameDecoder extends ByteToMessageDecoder implements FrameReader {
     private final FrameType[] table;
     private boolean lost;
 
@@ -30,6 +31,11 @@ abstract class FrameDecoder extends ByteToMessageDecoder {
 
     @Override
     protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        readNext(in, out);
+    }
+
+    @Override
+    public final void readNext(ByteBuf in, List<Object> out) {
         if (lost) {
             in.skipBytes(in.readableBytes());
         } else if (in.readableBytes() >= WireLimits.HEADER_BYTES) {

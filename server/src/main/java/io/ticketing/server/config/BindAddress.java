@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 
 /** Parses and classifies listen addresses without any DNS lookup. */
-final class BindAddress {
+public final class BindAddress {
     private BindAddress() {}
 
     /**
@@ -23,7 +23,7 @@ final class BindAddress {
                 .equalsIgnoreCase("localhost"));
     }
 
-    static boolean isWildcard(HostPort address) {
+    public static boolean isWildcard(HostPort address) {
         return literal(address).filter(InetAddress::isAnyLocalAddress).isPresent();
     }
 

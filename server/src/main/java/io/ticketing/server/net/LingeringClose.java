@@ -38,7 +38,7 @@ public final class LingeringClose {
      * Shuts down the output. With TLS it sends close_notify first, or the peer would have to treat the data as
      * truncated.
      */
-    private static void endOutput(Channel channel) {
+    public static void endOutput(Channel channel) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null) {
             endBelow(channel);

@@ -1,15 +1,33 @@
 package io.ticketing.server.relay;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.ticketing.net.TcpDialer;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.net.Ports;
+import io.ticketing.server.net.RateLimitedLog;
+import io.ticketing.tls.TlsSetup;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
-/** Passes client connections one to one to a server or to the nodes of a cluster, on one thread. */
+/**
+ * Passes client connections one to one to a server or to the nodes of a cluster, on one thread. It forwards the
+ * original bytes, except for the addresses in the redirects of wire 0.3. Open and close it from a thread other than its
+ * own.
+ */
 public final class Relay implements AutoCloseable {
     private final Ports ports = new Ports("ticketing-relay");
+    private final TcpDialer dialer = new TcpDialer();
+    private final Map<Long, ConnectionPair> pairs = new HashMap<>();
     private final LongSupplier nanoTime;
+    private long lastConnectionId;
 
     /** Creates the relay's thread. No port is open until {@link #open} is called. */
     public Relay(LongSupplier nanoTime) {
@@ -21,18 +39,78 @@ public final class Relay implements AutoCloseable {
         return ports.thread();
     }
 
-    /** Opens the ports, and returns the routes with port 0 replaced by the actual ports. */
+    /**
+     * Opens the ports, and returns the routes with port 0 replaced by the actual ports. Call it once.
+     *
+     * @throws IOException with a message for the user, if a port cannot be bound or TLS cannot be set up
+     */
     public List<RelayRoute> open(RelayOptions options, RelayListener listener) throws IOException {
-        return open(options, listener, (_, _) -> ReplyGate.PASS);
+        return openPorts(options, listener, null);
     }
 
-    /** Opens the ports of a relay that injects faults. */
+    /** Opens the ports of a relay that injects faults. See {@link #open(RelayOptions, RelayListener)}. */
     public List<RelayRoute> open(RelayOptions options, RelayListener listener, ReplyGate gate) throws IOException {
-        throw new IOException("The relay cannot pass connections yet.");
+        return openPorts(options, listener, gate);
+    }
+
+    private List<RelayRoute> openPorts(RelayOptions options, RelayListener listener, @Nullable ReplyGate gate)
+            throws IOException {
+        TlsSetup serverSideTls = TlsSetup.of(options.serverSideTls());
+        if (serverSideTls instanceof TlsSetup.Broken broken) {
+            throw new IOException(broken.sentence());
+        }
+        // Clients can connect to the first port while the later ports are still being bound.
+        List<RelayRoute> routes = new CopyOnWriteArrayList<>(options.routes());
+        RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(Relay.class), nanoTime);
+        RelayContext context = new RelayContext(
+                nanoTime,
+                new GuardedListener(listener, log),
+                gate,
+                new NodeDirectory(routes),
+                new RequestBudget(),
+                log);
+        for (int i = 0; i < routes.size(); i++) {
+            int route = i;
+            HostPort bound = ports.open(
+                    routes.get(route).listen(),
+                    "the relay",
+                    "--listen HOST:PORT",
+                    client -> accept(client, route, options, serverSideTls, context));
+            routes.set(route, routes.get(route).boundTo(bound));
+        }
+        return List.copyOf(routes);
+    }
+
+    private void accept(Channel client, int route, RelayOptions options, TlsSetup serverSideTls, RelayContext context) {
+        if (pairs.size() >= options.maxConnections()) {
+            context.log()
+                    .line(
+                            "{}: connection closed because the limit of {} connections is reached",
+                            Ports.remoteOf(client),
+                            options.maxConnections());
+            var _ = client.close();
+            return;
+        }
+        long id = ++lastConnectionId;
+        ConnectionPair pair = new ConnectionPair(context, id, route, client, () -> pairs.remove(id));
+        pairs.put(id, pair);
+        ports.connections().add(client);
+        pair.connect(dialer, options.clientSideTls(), serverSideTls);
     }
 
     /** Closes both sides of the connection, unless it is already closed. Any thread may call this. */
-    public void cut(RelayedConnection connection) {}
+    public void cut(RelayedConnection connection) {
+        try {
+            thread().execute(() -> {
+                ConnectionPair pair = pairs.get(connection.id());
+                if (pair != null) {
+                    pair.cut();
+                }
+            });
+        } catch (RejectedExecutionException relayIsClosed) {
+            // Closing the relay has closed every connection.
+        }
+    }
 
     @Override
     public void close() {

@@ -1,6 +1,7 @@
 package io.ticketing.server.relay;
 
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.config.BindAddress;
 
 /**
  * One port of the relay, and the server's port behind it. A node that serves both wires has two routes.
@@ -15,6 +16,11 @@ public record RelayRoute(int node, HostPort listen, HostPort server, HostPort ad
     /** Creates a route whose clients spell the relay's address as {@code listen} does. */
     public RelayRoute(int node, HostPort listen, HostPort server) {
         this(node, listen, server, listen);
+    }
+
+    /** Returns the address under which the client of this connection knows the route. */
+    HostPort advertisedTo(RelayedConnection connection) {
+        return BindAddress.isWildcard(advertised) ? connection.relay().withPort(advertised.port()) : advertised;
     }
 
     RelayRoute boundTo(HostPort bound) {

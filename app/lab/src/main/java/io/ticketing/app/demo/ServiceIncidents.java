@@ -34,7 +34,7 @@ final class ServiceIncidents {
     }
 
     static void unreachable(StoryRun play) throws IOException {
-        Relay tunnel = play.tunnel();
+        DemoProxy tunnel = play.tunnel();
         play.after(CALM_SECONDS, tunnel::close);
     }
 }

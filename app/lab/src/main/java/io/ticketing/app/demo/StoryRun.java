@@ -56,8 +56,8 @@ final class StoryRun implements AutoCloseable {
      * Routes the console's monitoring connection through a TCP proxy, which the demo script can close to simulate a
      * broken tunnel. Call this method before the script's start method returns.
      */
-    Relay tunnel() throws IOException {
-        Relay tunnel = closeLater(new Relay(target.observer(), server.host()));
+    DemoProxy tunnel() throws IOException {
+        DemoProxy tunnel = closeLater(new DemoProxy(target.observer(), server.host()));
         target = new Target(target.name(), server, tunnel.address());
         return tunnel;
     }

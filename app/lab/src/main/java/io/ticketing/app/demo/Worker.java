@@ -21,13 +21,13 @@ import java.util.concurrent.ExecutionException;
  * may share it.
  */
 final class Worker implements AutoCloseable {
-    private final Relay relay;
+    private final DemoProxy proxy;
     private final TicketingClient client;
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
 
     Worker(HostPort server, String host) throws IOException {
-        relay = new Relay(server, host);
-        client = NettyTicketingClient.open(ClientOptions.to(relay.address()));
+        proxy = new DemoProxy(server, host);
+        client = NettyTicketingClient.open(ClientOptions.to(proxy.address()));
     }
 
     /** Acquires the key. Returns the request that releases it, or empty if the key was not granted. */
@@ -55,7 +55,7 @@ final class Worker implements AutoCloseable {
 
     /** Drops the server's next reply and breaks the connection. */
     void loseNextReply() {
-        relay.loseNextReply();
+        proxy.loseNextReply();
     }
 
     private static <T> T await(CompletableFuture<T> outcome) throws InterruptedException {
@@ -70,6 +70,6 @@ final class Worker implements AutoCloseable {
     @Override
     public void close() throws IOException {
         client.close();
-        relay.close();
+        proxy.close();
     }
 }

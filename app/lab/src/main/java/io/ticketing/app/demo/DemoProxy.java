@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * A TCP proxy on loopback that connects to a server from a chosen source address. It lets the demo's clients appear as
  * different machines, and it can fail as a proxy or a tunnel does. This class is thread-safe.
  */
-final class Relay implements AutoCloseable {
+final class DemoProxy implements AutoCloseable {
     private static final int BUFFER_BYTES = 8_192;
 
     private final ServerSocket port = new ServerSocket();
@@ -29,7 +29,7 @@ final class Relay implements AutoCloseable {
      *
      * @param source an address in 127/8; if the system lacks it, as macOS does, connections come from 127.0.0.1
      */
-    Relay(HostPort server, String source) throws IOException {
+    DemoProxy(HostPort server, String source) throws IOException {
         this.server = server;
         this.source = isOfThisMachine(source) ? source : HostPort.DEFAULT.host();
         port.bind(new InetSocketAddress(HostPort.DEFAULT.host(), 0));
@@ -61,7 +61,7 @@ final class Relay implements AutoCloseable {
                 Thread.startVirtualThread(() -> serve(client));
             }
         } catch (IOException closed) {
-            // The relay was closed.
+            // The proxy was closed.
         }
     }
 

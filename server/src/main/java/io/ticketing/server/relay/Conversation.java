@@ -1,0 +1,188 @@
+package io.ticketing.server.relay;
+
+import io.netty.buffer.ByteBuf;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the bytes of one connection in both directions, and reports them to the listener. It also passes the server's
+ * bytes on to the client, because a redirect or a gate can change them.
+ */
+final class Conversation {
+    private final RelayContext context;
+    private final long id;
+    private final int route;
+    private final HostPort client;
+    private final HostPort relay;
+    private final ClientOutput output;
+    private final HandshakeWatcher handshake = new HandshakeWatcher();
+    private final FrameStream requests = new FrameStream();
+    private final FrameStream replies = new FrameStream();
+    private final List<RelayedReply> unreported = new ArrayList<>();
+    private @Nullable Opened opened;
+    private boolean isEnded;
+
+    private record Opened(RelayedConnection connection, WireTranslator translator) {}
+
+    Conversation(RelayContext context, long id, int route, HostPort client, HostPort relay, ClientOutput output) {
+        this.context = context;
+        this.id = id;
+        this.route = route;
+        this.client = client;
+        this.relay = relay;
+        this.output = output;
+    }
+
+    /** Reports the requests in bytes that were already sent to the server, and releases the buffer. */
+    void fromClient(ByteBuf received) {
+        ByteBuf in = requests.joined(received);
+        try {
+            if (!isEnded && handshake.skipClientPart(in)) {
+                reportRequests(open(), in);
+            }
+            endIfUnknown();
+        } finally {
+            in.release();
+        }
+    }
+
+    private void reportRequests(Opened open, ByteBuf in) {
+        long nowNanos = context.nanoTime().getAsLong();
+        WireTranslator translator = open.translator();
+        for (Object message; (message = requests.next(translator.requestReader(), in)) != null; ) {
+            RelayedRequest request = translator.request(message, nowNanos);
+            if (request != null) {
+                context.listener().requested(open.connection(), request);
+            }
+        }
+    }
+
+    /**
+     * Passes the server's bytes to the client, reports the replies, and releases the buffer. Returns false if the gate
+     * wants the connection to be cut.
+     */
+    boolean fromServer(ByteBuf received) {
+        ByteBuf in = replies.joined(received);
+        try {
+            int start = in.readerIndex();
+            if (!isEnded && handshake.skipServerPart(in) && in.isReadable()) {
+                return passReplies(open(), in, start);
+            }
+            pass(in, start, in.writerIndex());
+            output.flush();
+            endIfUnknown();
+            return true;
+        } finally {
+            in.release();
+        }
+    }
+
+    /** Writes each run of unchanged frames as one slice of the original buffer. */
+    private boolean passReplies(Opened open, ByteBuf in, int start) {
+        long nowNanos = context.nanoTime().getAsLong();
+        WireTranslator translator = open.translator();
+        int unsent = start;
+        for (Object message; (message = replies.next(translator.replyReader(), in)) != null; ) {
+            ReplyGate.Verdict verdict = verdictOn(open.connection(), translator.reply(message, nowNanos));
+            ByteBuf replacement = translator.replacement(message);
+            if (verdict instanceof ReplyGate.Pass && replacement == null) {
+                continue;
+            }
+            pass(in, unsent, replies.frameStart());
+            unsent = in.readerIndex();
+            ByteBuf frame = replacement != null ? replacement : slice(in, replies.frameStart(), unsent);
+            if (!carryOut(verdict, frame)) {
+                return false;
+            }
+        }
+        pass(in, unsent, in.readerIndex());
+        output.flush();
+        for (RelayedReply reply : unreported) {
+            context.listener().replied(open.connection(), reply);
+        }
+        unreported.clear();
+        return true;
+    }
+
+    /** Without a gate, the reply is reported after it is sent, so that the listener's work does not delay it. */
+    private ReplyGate.Verdict verdictOn(RelayedConnection connection, @Nullable RelayedReply reply) {
+        if (reply == null) {
+            return ReplyGate.PASS;
+        }
+        ReplyGate gate = context.gate();
+        if (gate == null) {
+            unreported.add(reply);
+            return ReplyGate.PASS;
+        }
+        context.listener().replied(connection, reply);
+        return gate.decide(connection, reply);
+    }
+
+    private boolean carryOut(ReplyGate.Verdict verdict, ByteBuf frame) {
+        switch (verdict) {
+            case ReplyGate.Pass _ -> output.write(frame);
+            case ReplyGate.Delay delay -> output.writeAfter(delay.time(), frame);
+            case ReplyGate.Drop _, ReplyGate.Cut _ -> frame.release();
+        }
+        return !(verdict instanceof ReplyGate.Cut);
+    }
+
+    private void pass(ByteBuf in, int from, int to) {
+        if (from < to) {
+            output.write(slice(in, from, to));
+        }
+    }
+
+    private static ByteBuf slice(ByteBuf in, int from, int to) {
+        return in.retainedSlice(from, to - from);
+    }
+
+    private Opened open() {
+        if (opened == null) {
+            WireVersion wire = Objects.requireNonNull(handshake.wire());
+            RelayedConnection connection =
+                    new RelayedConnection(id, context.nodes().route(route).node(), client, relay, wire);
+            opened = new Opened(connection, translatorFor(connection));
+            context.listener().opened(connection, context.nanoTime().getAsLong());
+        }
+        return opened;
+    }
+
+    private WireTranslator translatorFor(RelayedConnection connection) {
+        return switch (connection.wire()) {
+            case V0_3 -> new Translator03(context, connection, route);
+            case V0_4 -> {
+                context.nodes().greeted04(route, handshake.slot());
+                yield new Translator04(context, connection);
+            }
+        };
+    }
+
+    private void endIfUnknown() {
+        if (handshake.isUnknown() && !isEnded) {
+            context.log()
+                    .line(
+                            "{}: the connection is passed on but not shown, because it speaks neither wire 0.3 nor 0.4;"
+                                    + " if it uses TLS, give the relay --tls-cert and --tls-key",
+                            client);
+            end();
+        }
+    }
+
+    /** Stops reporting, and passes on an incomplete last reply. Later bytes are passed on without being read. */
+    void end() {
+        if (isEnded) {
+            return;
+        }
+        isEnded = true;
+        output.write(replies.takeIncomplete());
+        if (opened != null) {
+            opened.translator().close();
+            context.listener().closed(opened.connection(), context.nanoTime().getAsLong());
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.ticketing.server.relay;
+
+import io.ticketing.server.net.RateLimitedLog;
+
+/** Logs a listener's exceptions, so that a bug in the listener cannot disturb a client's connection. */
+record GuardedListener(RelayListener listener, RateLimitedLog log) implements RelayListener {
+    @Override
+    public void opened(RelayedConnection connection, long atNanos) {
+        guard(() -> listener.opened(connection, atNanos));
+    }
+
+    @Override
+    public void requested(RelayedConnection connection, RelayedRequest request) {
+        guard(() -> listener.requested(connection, request));
+    }
+
+    @Override
+    public void replied(RelayedConnection connection, RelayedReply reply) {
+        guard(() -> listener.replied(connection, reply));
+    }
+
+    @Override
+    public void closed(RelayedConnection connection, long atNanos) {
+        guard(() -> listener.closed(connection, atNanos));
+    }
+
+    private void guard(Runnable call) {
+        try {
+            call.run();
+        } catch (RuntimeException bug) {
+            log.line("the relay passed a message on, but could not record it", bug);
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package io.ticketing.server.relay;
+
+import io.ticketing.server.net.RateLimitedLog;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** What all connections of a relay share. Use it only on the relay's thread. */
+record RelayContext(
+        LongSupplier nanoTime,
+        RelayListener listener,
+        @Nullable ReplyGate gate,
+        NodeDirectory nodes,
+        RequestBudget budget,
+        RateLimitedLog log) {}

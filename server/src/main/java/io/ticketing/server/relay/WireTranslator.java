@@ -1,0 +1,27 @@
+package io.ticketing.server.relay;
+
+import io.netty.buffer.ByteBuf;
+import io.ticketing.wire.FrameReader;
+import org.jspecify.annotations.Nullable;
+
+/** Translates the messages of one connection from its wire to the relay's values, and matches replies to requests. */
+interface WireTranslator {
+    FrameReader requestReader();
+
+    FrameReader replyReader();
+
+    /** Translates a message of the request reader, or returns null if there is nothing to report. */
+    @Nullable
+    RelayedRequest request(Object message, long nowNanos);
+
+    /** Translates a message of the reply reader, or returns null if there is nothing to report. */
+    @Nullable
+    RelayedReply reply(Object message, long nowNanos);
+
+    /** Returns the frame that the client gets in place of this reply, or null if it gets the original bytes. */
+    @Nullable
+    ByteBuf replacement(Object message);
+
+    /** Forgets the unanswered requests. */
+    void close();
+}
