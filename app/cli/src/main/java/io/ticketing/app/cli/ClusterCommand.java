@@ -33,7 +33,7 @@ final class ClusterCommand extends BaseCommand {
         Optional<IdentityFingerprint> given = environmentTokens().identity();
         ClusterPlan plan = CertificateOptions.applyTo(option.plan(given), serverFlags());
         CountDownLatch living = new CountDownLatch(plan.size());
-        LocalCluster cluster = new LocalCluster(plan, new NodePrinter(living));
+        LocalCluster cluster = option.cluster(plan, new NodePrinter(living));
         try {
             cluster.start();
         } catch (IOException refused) {

@@ -198,7 +198,7 @@ final class DrillCommand extends BaseCommand {
         Fault what = fault == null ? Fault.SIGKILL : fault;
         ClusterPlan plan = planFor(what);
         List<DrillResult> results = new ArrayList<>();
-        LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
+        LocalCluster cluster = local.cluster(plan, new NodeEvents() {});
         Thread atInterrupt = new Thread(() -> end(cluster), "ticketing-stop");
         Runtime.getRuntime().addShutdownHook(atInterrupt);
         try (cluster) {
@@ -253,7 +253,10 @@ final class DrillCommand extends BaseCommand {
                 switch (what) {
                     case BY_HAND -> FaultInjector.byHand(this::promptForFault);
                     case TRANSFER ->
-                        new ConfirmedTransfer(this::mayTransfer, attach.transfers(serverFlags())::transferFrom);
+                        new ConfirmedTransfer(
+                                this::mayTransfer,
+                                attach.transfers(serverFlags())
+                                        .withIdentity(attach.target().identityOr(tokens.identity()))::transferFrom);
                     case SIGTERM,
                             SIGKILL,
                             PAUSE,

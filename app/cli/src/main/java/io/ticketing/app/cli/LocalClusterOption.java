@@ -3,6 +3,8 @@ package io.ticketing.app.cli;
 import io.ticketing.app.localcluster.ClusterIdentity;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.DataRemoval;
+import io.ticketing.app.localcluster.LocalCluster;
+import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
@@ -66,6 +68,15 @@ final class LocalClusterOption extends CommandPart {
         Path data = directory();
         return new ClusterPlan(
                 nodes, wires.stream().distinct().toList(), port, data, identity.orElseGet(() -> identityOf(data)));
+    }
+
+    /** Creates the cluster without starting it. Temporary data is deleted even if this process is killed. */
+    LocalCluster cluster(ClusterPlan plan, NodeEvents events) {
+        LocalCluster cluster = new LocalCluster(plan, events);
+        if (isTemporary()) {
+            cluster.deleteDataIfKilled();
+        }
+        return cluster;
     }
 
     private Path directory() {

@@ -105,7 +105,7 @@ final class ChaosRun implements AutoCloseable {
                 Fault.BY_HAND, workers, KEYS, WAIT_SECONDS, LEASE_SECONDS, Duration.ZERO, Duration.ZERO, Duration.ZERO);
         NettyTicketingClient client = NettyTicketingClient.open(optionsTo(nodes).withoutRetry());
         clients.add(client);
-        Load load = new Load(what, client, random);
+        Load load = new Load(what, client, random, "", _ -> {});
         loads.add(load);
         load.start();
     }

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 public final class Drill {
     private static final long STEP_MILLIS = 100;
     private static final long PROBE_MILLIS = 50;
+    private static final Duration FIRST_GRANT_TIMEOUT = Duration.ofSeconds(30);
 
     private final ClientOptions cluster;
     private final SharedTunnel tunnel;
@@ -33,6 +34,7 @@ public final class Drill {
     private final DrillPlan plan;
     private final Consumer<DrillProgress> progress;
     private final LeaderLog nodes;
+    private final RecentGaps gaps = new RecentGaps();
     private volatile DrillPhase phase = DrillPhase.LOAD;
     private volatile Optional<Injection> begun = Optional.empty();
 
@@ -86,10 +88,9 @@ public final class Drill {
                 NettyTicketingClient once = NettyTicketingClient.open(cluster.withoutRetry(), tunnel.clientRoute());
                 NettyTicketingClient queueClient = NettyTicketingClient.open(cluster, tunnel.clientRoute());
                 RepeatingTask _ = probeLeader(queueClient)) {
-            nodes.awaitLeader();
             Random random = new Random();
             QueueProbe queue = new QueueProbe(queueClient, QueueProbe.BETWEEN, random);
-            Load load = new Load(plan, once, random);
+            Load load = new Load(plan, once, random, "", gaps);
             DrillResult result = underLoad(load, queue);
             checked.accept(load.history());
             return result;
@@ -126,8 +127,11 @@ public final class Drill {
         long endNanos;
         try (load;
                 RepeatingTask _ = new RepeatingTask(
-                        STEP_MILLIS, () -> progress.accept(new DrillProgress(phase, load.grants(), begun)))) {
+                        STEP_MILLIS,
+                        () -> progress.accept(new DrillProgress(phase, load.grants(), begun, gaps.all())))) {
             load.start();
+            load.awaitFirstGrant(FIRST_GRANT_TIMEOUT);
+            nodes.awaitLeader();
             sleep(plan.before());
             queue.queueUp();
             phase = plan.fault() == Fault.BY_HAND ? DrillPhase.WAITING : DrillPhase.FAULT;
@@ -138,6 +142,8 @@ public final class Drill {
             faults.repair();
             long repairedNanos = System.nanoTime();
             if (plan.fault().isUndone()) {
+                injection = injection.undoneAt(repairedNanos);
+                begun = Optional.of(injection);
                 phase = DrillPhase.UNDONE;
                 sleep(plan.undone());
             }

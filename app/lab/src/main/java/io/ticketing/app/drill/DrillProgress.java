@@ -1,5 +1,6 @@
 package io.ticketing.app.drill;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -7,5 +8,6 @@ import java.util.Optional;
  *
  * @param grants the number of grants since the load began
  * @param injection the fault, once it has begun
+ * @param gaps the latest gaps between the grants to the drill's clients
  */
-public record DrillProgress(DrillPhase phase, long grants, Optional<Injection> injection) {}
+public record DrillProgress(DrillPhase phase, long grants, Optional<Injection> injection, List<GrantGap> gaps) {}

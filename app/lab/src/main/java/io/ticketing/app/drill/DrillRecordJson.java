@@ -16,6 +16,7 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts a stored drill result to and from JSON. The descriptions of violations are stored with their message codes,
@@ -52,7 +53,12 @@ final class DrillRecordJson {
      * @throws JacksonException if the text is not a valid result
      */
     static DrillRecord read(String text) {
-        return JSON.treeToValue(JSON.readTree(text).requireNonNull(), DrillRecord.class);
+        JsonNode stored = JSON.readTree(text).requireNonNull();
+        // Earlier releases stored only the first fault.
+        if (stored.path("result") instanceof ObjectNode result && !result.has("otherFaults")) {
+            result.putArray("otherFaults");
+        }
+        return JSON.treeToValue(stored, DrillRecord.class);
     }
 
     private static Violation violation(JsonNode node) {

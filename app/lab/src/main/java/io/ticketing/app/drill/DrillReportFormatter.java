@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
@@ -49,6 +50,8 @@ public final class DrillReportFormatter {
     public List<Line> lines(DrillResult result) {
         List<Line> lines = new ArrayList<>();
         lines.add(line("fault", fault(result.injection())));
+        undoLine(result).ifPresent(lines::add);
+        result.otherFaults().forEach(other -> lines.add(line("other", otherFault(other, result.injection()))));
         lines.add(line("outage", millis(result.outageMillis())));
         lines.add(line("keyoutage", millis(result.worstKeyOutageMillis())));
         result.lockedKeys().ifPresent(count -> lines.add(line("locked", Integer.toString(count))));
@@ -72,6 +75,32 @@ public final class DrillReportFormatter {
             lines.add(line("after", order(result)));
         }
         return lines;
+    }
+
+    /** Returns nothing for a fault that needs no undoing, or if an earlier release did not store the instant. */
+    private Optional<Line> undoLine(DrillResult result) {
+        Injection first = result.injection();
+        boolean isKnown = first.undoneNanos().isPresent()
+                || (first.lasts() && result.undoneTenth().isEmpty());
+        return isKnown ? Optional.of(line("undoneafter", undoneAfter(first))) : Optional.empty();
+    }
+
+    private String undoneAfter(Injection fault) {
+        return fault.lasts()
+                ? texts.text("undone.not")
+                : millis((fault.undoneNanos().orElseThrow() - fault.atNanos()) / 1e6);
+    }
+
+    private String otherFault(Injection other, Injection first) {
+        double offsetMillis = (other.atNanos() - first.atNanos()) / 1e6;
+        String begun = texts.text(
+                offsetMillis < 0 ? "other.earlier" : "other.later", fault(other), millis(Math.abs(offsetMillis)));
+        if (!other.fault().isUndone()) {
+            return begun;
+        }
+        return other.lasts()
+                ? texts.text("other.lasting", begun)
+                : texts.text("other.undone", begun, undoneAfter(other));
     }
 
     private String order(DrillResult result) {
@@ -105,6 +134,11 @@ public final class DrillReportFormatter {
 
     private Line line(String id, String value) {
         return new Line(id, texts.text("figure." + id), value);
+    }
+
+    /** Describes each fault of the result and the node that it affected. */
+    String faults(DrillResult result) {
+        return result.faults().stream().map(this::fault).collect(Collectors.joining("; "));
     }
 
     /** Describes the fault and the node that it affected. */

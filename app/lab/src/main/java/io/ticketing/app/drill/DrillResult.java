@@ -7,11 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The measurements of one drill. Durations are in milliseconds, as seen by clients on this machine. The result is
  * stored as part of a {@link DrillRecord}.
  *
+ * @param injection the fault that started the measurement
+ * @param otherFaults the other faults that were active during the measurement; empty in results of earlier releases
  * @param outageMillis the longest gap between grants that began before the fault was undone
  * @param undoneOutageMillis the longest gap between grants after the fault was undone; 0 if it was not undone
  * @param keyOutageMillis for each key, the longest gap between its grants from the fault on
@@ -32,6 +36,7 @@ import java.util.OptionalLong;
  */
 public record DrillResult(
         Injection injection,
+        List<Injection> otherFaults,
         double outageMillis,
         double undoneOutageMillis,
         Map<String, Double> keyOutageMillis,
@@ -48,6 +53,29 @@ public record DrillResult(
         List<Integer> grantsPerTenth,
         int faultTenth,
         OptionalInt undoneTenth) {
+    /** Returns all faults, beginning with the one that started the measurement. */
+    public List<Injection> faults() {
+        return Stream.concat(Stream.of(injection), otherFaults.stream()).toList();
+    }
+
+    /** Returns the tenths of the measurement in which a fault began. */
+    public IntStream beginTenths() {
+        return faults().stream().mapToInt(fault -> tenthOf(fault.atNanos())).filter(tenth -> tenth >= 0);
+    }
+
+    /** Returns the tenths in which a fault was undone. */
+    public IntStream undoneTenths() {
+        return otherFaults.isEmpty()
+                ? undoneTenth.stream()
+                : faults().stream()
+                        .flatMapToLong(fault -> fault.undoneNanos().stream())
+                        .mapToInt(this::tenthOf);
+    }
+
+    private int tenthOf(long nanos) {
+        return faultTenth + (int) Math.round((nanos - injection.atNanos()) / 1e8);
+    }
+
     /** Returns whether the replies violated a lock guarantee, were all correct, or could not all be checked. */
     public DrillVerdict verdict() {
         if (!violations.isEmpty()) {

@@ -67,7 +67,15 @@ public final class DrillRunner implements Drills {
         // minutes, and an external cluster has real work to do.
         boolean isAutomatic = local.isPresent() && request.fault() != Fault.BY_HAND;
         DrillPlan plan = isAutomatic ? full : full.light();
-        return isAutomatic ? inLab(local.get(), cluster, plan, listener) : withOperator(cluster, plan, listener);
+        if (isAutomatic) {
+            return inLab(local.get(), cluster, plan, listener);
+        }
+        local.ifPresent(there -> there.setManualDrillRunning(true));
+        try {
+            return withOperator(cluster, plan, listener);
+        } finally {
+            local.ifPresent(there -> there.setManualDrillRunning(false));
+        }
     }
 
     private static DrillRecord inLab(
@@ -86,8 +94,9 @@ public final class DrillRunner implements Drills {
     private DrillRecord withOperator(DrillRequest.Cluster cluster, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
         if (plan.fault() == Fault.TRANSFER) {
-            LeadershipTransfers transfers =
-                    LeadershipTransfers.forAddresses(cluster.clients().addresses());
+            LeadershipTransfers transfers = LeadershipTransfers.forAddresses(
+                            cluster.clients().addresses())
+                    .withIdentity(cluster.clients().identity());
             return drill(
                     cluster,
                     new ConfirmedTransfer(leader -> confirm(leader, listener), transfers::transferFrom),

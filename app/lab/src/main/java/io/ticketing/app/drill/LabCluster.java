@@ -9,7 +9,7 @@ import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +30,10 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private final LeaderWatch watch;
     private final SteadyLoad load;
     private final RepeatingTask ticks;
-    private final ArrayDeque<Injection> injections = new ArrayDeque<>();
+    private final List<Injection> injections = new ArrayList<>();
     private Optional<Problem> problem = Optional.empty();
     private boolean isClosed;
+    private volatile boolean isManualDrillRunning;
     private volatile LabStatus status = LabStatus.NONE;
 
     /** Starts light, continuous lock traffic on nodes that are already serving. Closing this object stops the nodes. */
@@ -46,8 +47,12 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         this.load = new SteadyLoad(
                 NettyTicketingClient.open(plan.clientOptions().withoutRetry()),
                 nodes,
-                (result, combined) -> results.add(
-                        new DrillRecord(System.currentTimeMillis(), nodes.release(), setup, combined, result)));
+                result -> results.add(new DrillRecord(
+                        System.currentTimeMillis(),
+                        nodes.release(),
+                        setup,
+                        !result.otherFaults().isEmpty(),
+                        result)));
         this.ticks = new RepeatingTask(TICK_MILLIS, this::tick);
         tick();
     }
@@ -64,14 +69,24 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         processes.awaitCaughtUp();
     }
 
+    /** Sets whether a drill measures the faults that the user injects, so that they do not get a second result. */
+    void setManualDrillRunning(boolean isRunning) {
+        isManualDrillRunning = isRunning;
+    }
+
     private synchronized void tick() {
         if (!isClosed) {
-            load.tick(System.nanoTime());
+            long nowNanos = System.nanoTime();
+            injections.replaceAll(each ->
+                    each.lasts() && !faults.of(each.slot()).contains(each.fault()) ? each.undoneAt(nowNanos) : each);
+            load.tick(nowNanos, injections, slot -> node(slot).isRunning());
             status = new LabStatus(
                     plan.observers(),
                     plan.slots().mapToObj(this::faultsOf).toList(),
                     List.copyOf(injections),
                     load.spans().all(),
+                    load.gaps(),
+                    processes.cluster().failures(),
                     load.isMeasuring(),
                     problem);
         }
@@ -112,9 +127,10 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     synchronized void injectAndMeasure(Fault fault, int slot) {
         attempt(() -> {
             if (!faultsOf(slot).contains(Fault.SIGKILL) && !faultsOf(slot).contains(fault)) {
-                boolean besideOthers =
-                        plan.slots().anyMatch(each -> !faultsOf(each).isEmpty());
-                load.measure(inject(fault, slot), besideOthers);
+                Injection injection = inject(fault, slot);
+                if (!isManualDrillRunning) {
+                    load.measure(injection);
+                }
                 tick();
             }
             if (fault == Fault.SIGTERM) {

@@ -13,6 +13,8 @@ import java.util.Set;
  * @param faults the active faults of each node; a process that has exited for any reason has {@link Fault#SIGKILL}
  * @param injections the most recent faults, oldest first
  * @param clients for each load-generating client, the recent periods in which its requests succeeded or failed
+ * @param gaps the latest gaps between the grants to those clients
+ * @param failures the reason of each node that has exited by itself
  * @param problem why the last attempt to inject or undo a fault failed
  */
 public record LabStatus(
@@ -20,9 +22,11 @@ public record LabStatus(
         List<Set<Fault>> faults,
         List<Injection> injections,
         List<List<ClientSpans.Span>> clients,
+        List<GrantGap> gaps,
+        List<Problem> failures,
         boolean isMeasuring,
         Optional<Problem> problem) {
     /** The status while no cluster runs. */
     public static final LabStatus NONE =
-            new LabStatus(List.of(), List.of(), List.of(), List.of(), false, Optional.empty());
+            new LabStatus(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false, Optional.empty());
 }

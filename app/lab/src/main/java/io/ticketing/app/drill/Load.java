@@ -1,8 +1,10 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.OwnerSource;
+import io.ticketing.client.Refusal;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
@@ -12,13 +14,21 @@ import io.ticketing.history.HistoryRecorder;
 import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
 import io.ticketing.history.Request;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -39,6 +49,14 @@ final class Load implements AutoCloseable {
 
     private static final int FRESH_KEY_WORKERS = 2;
 
+    /** The refusals that no retry can overcome. */
+    private static final Set<Refusal.Reason> FINAL_REFUSALS = Set.of(
+            Refusal.Reason.AUTH_FAILED,
+            Refusal.Reason.TLS,
+            Refusal.Reason.NOT_TICKETING,
+            Refusal.Reason.OTHER_WIRE,
+            Refusal.Reason.BAD_REQUEST);
+
     private final DrillPlan plan;
     private final String keyTag;
     private final TicketingClient client;
@@ -48,20 +66,14 @@ final class Load implements AutoCloseable {
     private final HistoryRecorder recorder;
     private final List<Thread> workers = new ArrayList<>();
     private final AtomicLong grants = new AtomicLong();
+    private final CompletableFuture<Optional<Problem>> firstAnswer = new CompletableFuture<>();
+    private volatile Problem lastFailure = Problem.verbatim("");
     private volatile boolean ending;
-
-    /**
-     * Creates the workers, with no extra tag in the names of their keys.
-     *
-     * @param client a client that never retries on its own
-     */
-    Load(DrillPlan plan, TicketingClient client, Random random) {
-        this(plan, client, random, "", _ -> {});
-    }
 
     /**
      * Creates the workers without starting them.
      *
+     * @param client a client that never retries on its own
      * @param keyTag a text that is inserted into every key, which separates loads that overlap in time but are checked
      *     individually
      * @param watcher receives each operation when its request is sent and again when its reply arrives
@@ -124,10 +136,40 @@ final class Load implements AutoCloseable {
                         request.owner(),
                         TimeUnit.SECONDS.toNanos(request.waitSeconds()),
                         TimeUnit.SECONDS.toNanos(request.leaseSeconds())));
-        Outcome outcome = outcomeOf(client.acquire(request).join());
+        AcquireOutcome reply = client.acquire(request).join();
+        Outcome outcome = outcomeOf(reply);
         call.returned(outcome);
+        noteStart(reply);
         pauseUnlessServed(outcome);
         return outcome;
+    }
+
+    private void noteStart(AcquireOutcome reply) {
+        switch (reply) {
+            case AcquireOutcome.Granted _ -> firstAnswer.complete(Optional.empty());
+            case AcquireOutcome.Refused(Refusal refusal)
+            when FINAL_REFUSALS.contains(refusal.reason()) -> firstAnswer.complete(Optional.of(refusal.problem()));
+            case AcquireOutcome.Refused(Refusal refusal) -> lastFailure = refusal.problem();
+            case AcquireOutcome.Unknown unknown -> lastFailure = unknown.problem();
+            case AcquireOutcome.TimedOut _, AcquireOutcome.Busy _, AcquireOutcome.Moved _ -> {}
+        }
+    }
+
+    /**
+     * Waits until a worker has been granted a key, because a fault without load would measure nothing.
+     *
+     * @throws IOException with the client's reason, on timeout or as soon as the cluster refuses the client for good
+     */
+    void awaitFirstGrant(Duration timeout) throws IOException, InterruptedException {
+        Optional<Problem> refusal;
+        try {
+            refusal = firstAnswer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException unserved) {
+            throw new ProblemException(AppProblem.of("drill.unserved", timeout.toSeconds(), lastFailure), unserved);
+        }
+        if (refusal.isPresent()) {
+            throw new ProblemException(AppProblem.of("drill.refused", refusal.get()));
+        }
     }
 
     private static Outcome outcomeOf(AcquireOutcome outcome) {

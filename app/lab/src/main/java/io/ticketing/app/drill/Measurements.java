@@ -27,19 +27,17 @@ record Measurements(
         List<LeaderSighting> leaders) {
     private static final double NANOS_PER_MILLI = 1_000_000.0;
 
-    /** A period without a grant. */
-    private record Gap(long fromNanos, long toNanos) {
-        double millis() {
-            return (toNanos - fromNanos) / NANOS_PER_MILLI;
-        }
+    DrillResult result(QueueProbe.Order queue) {
+        return result(queue, List.of());
     }
 
-    DrillResult result(QueueProbe.Order queue) {
+    DrillResult result(QueueProbe.Order queue, List<Injection> otherFaults) {
         Verdict verdict = HistoryChecker.STRICT.check(history);
-        Gap outage = sinceFault(counts.grants(), undoneNanos);
+        GrantGap outage = sinceFault(counts.grants(), undoneNanos);
         Map<String, Double> keyOutages = keyOutages();
         return new DrillResult(
                 injection,
+                otherFaults,
                 outage.millis(),
                 undoneOutageMillis(),
                 keyOutages,
@@ -67,7 +65,7 @@ record Measurements(
     }
 
     /** Returns the longest period without a grant, starting the search at the last grant before the fault. */
-    private Gap sinceFault(GrantTimestamps grants, long untilNanos) {
+    private GrantGap sinceFault(GrantTimestamps grants, long untilNanos) {
         return longest(grants, grants.lastUpTo(injection.atNanos(), counts.startNanos()), untilNanos);
     }
 
@@ -75,8 +73,8 @@ record Measurements(
      * Returns the longest period without a grant that began between these instants. The period after the last grant
      * lasts until the end of the drill.
      */
-    private Gap longest(GrantTimestamps grants, long fromNanos, long untilNanos) {
-        Gap longest = new Gap(fromNanos, fromNanos);
+    private GrantGap longest(GrantTimestamps grants, long fromNanos, long untilNanos) {
+        GrantGap longest = new GrantGap(fromNanos, fromNanos);
         long lastNanos = fromNanos;
         for (long atNanos : grants.after(fromNanos)) {
             longest = longer(longest, lastNanos, atNanos, untilNanos);
@@ -85,8 +83,8 @@ record Measurements(
         return longer(longest, lastNanos, Math.max(endNanos, lastNanos), untilNanos);
     }
 
-    private static Gap longer(Gap longest, long fromNanos, long toNanos, long untilNanos) {
-        Gap next = new Gap(fromNanos, toNanos);
+    private static GrantGap longer(GrantGap longest, long fromNanos, long toNanos, long untilNanos) {
+        GrantGap next = new GrantGap(fromNanos, toNanos);
         return fromNanos <= untilNanos && next.millis() > longest.millis() ? next : longest;
     }
 
@@ -122,7 +120,7 @@ record Measurements(
                 .findFirst();
     }
 
-    private OptionalLong firstGrantMillis(Gap outage) {
+    private OptionalLong firstGrantMillis(GrantGap outage) {
         return outage.toNanos() >= endNanos
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, Math.round((outage.toNanos() - injection.atNanos()) / NANOS_PER_MILLI)));

@@ -41,8 +41,8 @@ final class ReportChart {
         DrawingBuilder builder = new DrawingBuilder(WIDTH, BASELINE + LABEL_HEIGHT, FONT_SIZE);
         drawBars(builder);
         result.firstGrantMillis().ifPresent(endMillis -> drawOutage(builder, endMillis));
-        drawMarker(builder, result.faultTenth(), ThemeColour.ALARM);
-        result.undoneTenth().ifPresent(tenth -> drawMarker(builder, tenth, ThemeColour.HELD));
+        result.beginTenths().forEach(tenth -> drawMarker(builder, tenth, ThemeColour.ALARM));
+        result.undoneTenths().forEach(tenth -> drawMarker(builder, tenth, ThemeColour.HELD));
         drawAxis(builder);
         return builder.build();
     }

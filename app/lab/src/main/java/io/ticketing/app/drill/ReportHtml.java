@@ -58,7 +58,7 @@ public final class ReportHtml {
     }
 
     private void run(DrillResult result) {
-        html.text("h2", formatter.fault(result.injection()));
+        html.text("h2", formatter.faults(result));
         chart(result);
         table(formatter.lines(result));
         result.violations().forEach(this::violation);
@@ -70,9 +70,16 @@ public final class ReportHtml {
             html.drawing(chart.draw());
             html.within("figcaption", () -> {
                 html.text("span", texts.text("page.strip", chart.peak()));
-                html.text("span", texts.text(result.undoneTenth().isPresent() ? "page.undone" : "page.fault"));
+                html.text("span", markerLegend(result));
             });
         });
+    }
+
+    private String markerLegend(DrillResult result) {
+        if (!result.otherFaults().isEmpty()) {
+            return texts.text("page.several");
+        }
+        return texts.text(result.undoneTenth().isPresent() ? "page.undone" : "page.fault");
     }
 
     private void table(List<DrillReportFormatter.Line> lines) {

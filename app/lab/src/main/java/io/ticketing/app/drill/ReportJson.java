@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -56,6 +57,11 @@ public final class ReportJson {
         Map<String, @Nullable Object> run = new LinkedHashMap<>();
         run.put("fault", result.injection().fault().label());
         run.put("slot", result.injection().slot());
+        run.put(
+                "faults",
+                result.faults().stream()
+                        .map(each -> fault(each, result.injection().atNanos()))
+                        .toList());
         run.put("outageMillis", result.outageMillis());
         run.put("undoneOutageMillis", result.undoneOutageMillis());
         run.put("keyOutageMillis", result.keyOutageMillis());
@@ -75,6 +81,20 @@ public final class ReportJson {
         run.put("faultTenth", result.faultTenth());
         run.put("undoneTenth", result.undoneTenth());
         return run;
+    }
+
+    private static Map<String, @Nullable Object> fault(Injection injection, long originNanos) {
+        Map<String, @Nullable Object> fault = new LinkedHashMap<>();
+        fault.put("fault", injection.fault().label());
+        fault.put("slot", injection.slot());
+        fault.put("onLeader", injection.onLeader());
+        fault.put("beganMillis", TimeUnit.NANOSECONDS.toMillis(injection.atNanos() - originNanos));
+        fault.put(
+                "undoneMillis",
+                injection.undoneNanos().stream()
+                        .map(at -> TimeUnit.NANOSECONDS.toMillis(at - originNanos))
+                        .findFirst());
+        return fault;
     }
 
     private static Map<String, Object> violation(Violation violation) {

@@ -49,7 +49,9 @@ public final class ReportJunit {
         DrillReportFormatter words = DrillReportFormatter.ENGLISH;
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", SUITE);
-        xml.writeAttribute("name", result.injection().fault().label() + ", run " + run);
+        List<String> faults =
+                result.faults().stream().map(each -> each.fault().label()).toList();
+        xml.writeAttribute("name", String.join(" + ", faults) + ", run " + run);
         xml.writeAttribute("time", seconds(result.outageMillis()));
         if (result.verdict() != DrillVerdict.SOUND) {
             xml.writeStartElement(result.verdict() == DrillVerdict.WRONG ? "failure" : "error");

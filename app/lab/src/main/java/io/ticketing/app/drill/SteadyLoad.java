@@ -4,7 +4,8 @@ import io.ticketing.client.TicketingClient;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,30 +17,25 @@ final class SteadyLoad implements AutoCloseable {
     static final DrillPlan PLAN =
             DrillPlan.of(Fault.BY_HAND, 2, 1, DrillPlan.AFTER_SECONDS).light();
 
-    /**
-     * The minimum length of a measurement. It is longer than an election, a lease, and the time for which a leader
-     * tolerates a slow disk.
-     */
-    private static final long MIN_NANOS = TimeUnit.SECONDS.toNanos(6);
-
     private static final long RECOVERED_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long ROUND_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final long MAX_MEASUREMENT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final TicketingClient client;
     private final LeaderLog nodes;
-    private final BiConsumer<DrillResult, Boolean> measured;
+    private final Consumer<DrillResult> measured;
     private final ClientSpans spans = new ClientSpans();
+    private final RecentGaps gaps = new RecentGaps();
     private int round;
     private Load load;
     private @Nullable Injection measuring;
-    private boolean isCombined;
 
     /**
      * Starts the load.
      *
-     * @param measured called on another thread with each result and with whether other faults were active too
+     * @param measured called on another thread with each result
      */
-    SteadyLoad(TicketingClient client, LeaderLog nodes, BiConsumer<DrillResult, Boolean> measured) {
+    SteadyLoad(TicketingClient client, LeaderLog nodes, Consumer<DrillResult> measured) {
         this.client = client;
         this.nodes = nodes;
         this.measured = measured;
@@ -47,14 +43,13 @@ final class SteadyLoad implements AutoCloseable {
     }
 
     private Load nextRound() {
-        Load next = new Load(PLAN, client, new Random(), "r" + ++round + "-", spans);
+        Load next = new Load(PLAN, client, new Random(), "r" + ++round + "-", spans.andThen(gaps));
         next.start();
         return next;
     }
 
     /** Starts to measure a fault. A fault that is injected during a measurement becomes part of that measurement. */
-    void measure(Injection injection, boolean besideOthers) {
-        isCombined = besideOthers || measuring != null;
+    void measure(Injection injection) {
         if (measuring == null) {
             measuring = injection;
         }
@@ -68,31 +63,51 @@ final class SteadyLoad implements AutoCloseable {
         return spans;
     }
 
+    List<GrantGap> gaps() {
+        return gaps.all();
+    }
+
     /**
-     * Starts a new round of traffic and measures the old one, once clients are served again after a fault or after two
-     * minutes.
+     * Starts a new round of traffic when that is due. A round with a fault is measured once its faults have settled
+     * and clients are served again, or after ten minutes.
+     *
+     * @param injections the recent faults in their current state
+     * @param isRunning whether the process of the node at a slot is alive
      */
-    void tick(long nowNanos) {
-        Injection fault = measuring;
-        long ageNanos = nowNanos - (fault == null ? load.counts().startNanos() : fault.atNanos());
+    void tick(long nowNanos, List<Injection> injections, IntPredicate isRunning) {
+        if (measuring == null) {
+            if (nowNanos - load.counts().startNanos() > ROUND_NANOS) {
+                endRound(_ -> {});
+            }
+            return;
+        }
+        MeasuredFaults faults = MeasuredFaults.of(measuring, injections);
         boolean hasRecovered =
-                fault != null && ageNanos > MIN_NANOS && spans.wasServed(nowNanos - RECOVERED_NANOS, nowNanos);
-        if (hasRecovered || ageNanos > ROUND_NANOS) {
-            Load ended = load;
-            boolean combined = isCombined;
-            load = nextRound();
+                faults.haveSettled(nowNanos, isRunning) && spans.wasServed(nowNanos - RECOVERED_NANOS, nowNanos);
+        if (hasRecovered || nowNanos - faults.first().atNanos() > MAX_MEASUREMENT_NANOS) {
             measuring = null;
-            Thread.ofPlatform().daemon().name("lab-check").start(() -> check(ended, fault, combined, nowNanos));
+            endRound(ended -> check(ended, faults, nowNanos));
         }
     }
 
-    private void check(Load ended, @Nullable Injection fault, boolean combined, long endNanos) {
-        ended.close();
-        if (fault != null) {
-            Measurements figures =
-                    new Measurements(ended.history(), ended.counts(), endNanos, endNanos, fault, nodes.changes());
-            measured.accept(figures.result(new QueueProbe.Order(List.of(), List.of())), combined);
-        }
+    private void endRound(Consumer<Load> afterLastReply) {
+        Load ended = load;
+        load = nextRound();
+        Thread.ofPlatform().daemon().name("lab-check").start(() -> {
+            ended.close();
+            afterLastReply.accept(ended);
+        });
+    }
+
+    private void check(Load ended, MeasuredFaults faults, long endNanos) {
+        Measurements measurements = new Measurements(
+                ended.history(),
+                ended.counts(),
+                faults.undoneNanos(endNanos),
+                endNanos,
+                faults.first(),
+                nodes.changes());
+        measured.accept(measurements.result(new QueueProbe.Order(List.of(), List.of()), faults.others()));
     }
 
     /** Closes the client first, because that completes the requests that workers are waiting for. */

@@ -68,6 +68,15 @@ final class CaughtUpCheck implements LeaderWatch.Listener {
                 : node.getRole() == Role.ROLE_FOLLOWER && node.getLeaderSlot() == leader.orElse(-1);
     }
 
+    /** Returns the node whose output best explains the delay: the first that is silent, or else that is behind. */
+    synchronized int firstMissing() {
+        return IntStream.concat(
+                        IntStream.range(0, size).filter(slot -> !nodes.containsKey(slot)),
+                        IntStream.range(0, size).filter(slot -> !hasCaughtUp(slot)))
+                .findFirst()
+                .orElse(0);
+    }
+
     /** Describes what the check is still waiting for. */
     synchronized Problem missing() {
         if (leader.isEmpty()) {

@@ -65,6 +65,13 @@ public final class LeadershipTransfers {
         return new LeadershipTransfers(flags.with(ServerSettings.PEERS, peers), System.getenv());
     }
 
+    /** Returns a copy that uses this fingerprint, if there is one, instead of the one in the environment. */
+    public LeadershipTransfers withIdentity(Optional<IdentityFingerprint> identity) {
+        Map<String, String> changed = new HashMap<>(environment);
+        identity.ifPresent(fingerprint -> changed.put(IdentityFingerprint.VARIABLE, fingerprint.toString()));
+        return new LeadershipTransfers(flags, changed);
+    }
+
     /**
      * Moves leadership from the node at this slot to the next follower that responds. It first locates the leader and
      * then sends the transfer request.

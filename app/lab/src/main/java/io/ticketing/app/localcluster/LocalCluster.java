@@ -1,13 +1,16 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.app.process.CleanupGuard;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +19,13 @@ import java.util.stream.Collectors;
 /** Runs all nodes of a cluster as processes on this machine. This class is thread-safe. */
 public final class LocalCluster implements AutoCloseable {
     private static final long STOP_SECONDS = 10;
+    private static final Duration EXIT_POLL = Duration.ofMillis(100);
 
     private final ClusterPlan plan;
     private final List<LocalNode> nodes;
     private volatile Optional<LocalNetwork> network = Optional.empty();
+    private volatile Optional<Path> temporaryData = Optional.empty();
+    private volatile Optional<CleanupGuard> guard = Optional.empty();
 
     /** Creates the cluster without starting it. */
     public LocalCluster(ClusterPlan plan, NodeEvents events) {
@@ -56,9 +62,25 @@ public final class LocalCluster implements AutoCloseable {
         if (plan.cuttable()) {
             openNetwork();
         }
+        CleanupGuard cleanup = guard.orElseGet(() -> CleanupGuard.start(temporaryData));
+        guard = Optional.of(cleanup);
         for (LocalNode node : nodes) {
+            node.useGuard(cleanup);
             node.start();
         }
+    }
+
+    /**
+     * Has the data directory deleted if this process is killed while the cluster runs. The nodes end in that case
+     * anyway, even if they are paused. Call it before {@link #start}.
+     */
+    public void deleteDataIfKilled() {
+        temporaryData = Optional.of(plan.directory());
+    }
+
+    /** Returns the reason of each node that has exited without being asked to. */
+    public List<Problem> failures() {
+        return nodes.stream().flatMap(node -> node.failure().stream()).toList();
     }
 
     /** Gives each node a disk that can be made slow or full. Call it before {@link #start}. */
@@ -99,14 +121,24 @@ public final class LocalCluster implements AutoCloseable {
     /**
      * Waits until all nodes follow one leader and have caught up with it.
      *
-     * @throws IOException with a message for the user, on timeout
+     * @throws IOException with a message for the user, on timeout or as soon as a node has failed
      */
     public void awaitCaughtUp(ObserverToken token, Duration patience) throws IOException, InterruptedException {
         CaughtUpCheck check = new CaughtUpCheck(plan.size());
         try (LeaderWatch _ = LeaderWatch.open(plan.observers(), token, plan.tls(), check)) {
-            if (!check.await(patience)) {
-                throw new ProblemException(
-                        AppProblem.of("cluster.late", patience.toSeconds(), check.missing(), plan.directory()));
+            long startNanos = System.nanoTime();
+            while (!check.await(EXIT_POLL)) {
+                List<Problem> failures = failures();
+                if (!failures.isEmpty()) {
+                    throw new ProblemException(failures.getFirst());
+                }
+                if (System.nanoTime() - startNanos >= patience.toNanos()) {
+                    throw new ProblemException(AppProblem.of(
+                            "cluster.late",
+                            patience.toSeconds(),
+                            check.missing(),
+                            node(check.firstMissing()).lastOutput()));
+                }
             }
         }
     }
@@ -127,6 +159,8 @@ public final class LocalCluster implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             network.ifPresent(LocalNetwork::close);
+            guard.ifPresent(CleanupGuard::close);
+            guard = Optional.empty();
         }
     }
 

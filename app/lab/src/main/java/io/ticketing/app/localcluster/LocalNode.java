@@ -1,5 +1,8 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.app.process.CleanupGuard;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ServerSettings;
@@ -7,7 +10,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +26,6 @@ import org.slf4j.LoggerFactory;
 public final class LocalNode {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
     private static final String LAST_PORT_OPEN = "observers on ";
-    private static final int KEPT_LINES = 12;
 
     private final ClusterPlan plan;
     private final int slot;
@@ -33,7 +34,11 @@ public final class LocalNode {
     private List<HostPort> raftProxyAddresses = List.of();
     private List<String> javaFlags = List.of();
     private Optional<FaultyDisk> disk = Optional.empty();
+    private Optional<CleanupGuard> guard = Optional.empty();
     private @Nullable Process process;
+    private NodeOutput output = new NodeOutput();
+    private boolean isExitRequested;
+    private Optional<Problem> failure = Optional.empty();
 
     LocalNode(ClusterPlan plan, int slot, NodeEvents events, Signals signals) {
         this.plan = plan;
@@ -52,6 +57,10 @@ public final class LocalNode {
      */
     synchronized void reachOthersVia(List<HostPort> addresses) {
         raftProxyAddresses = addresses;
+    }
+
+    synchronized void useGuard(CleanupGuard cleanup) {
+        guard = Optional.of(cleanup);
     }
 
     synchronized void useFaultyDisk() throws IOException {
@@ -84,17 +93,22 @@ public final class LocalNode {
                             raftProxyAddresses.stream().map(HostPort::toString).collect(Collectors.joining(",")));
         }
         Process started = builder.start();
+        guard.ifPresent(cleanup -> cleanup.watch(started));
+        NodeOutput last = new NodeOutput();
         process = started;
+        output = last;
+        isExitRequested = false;
+        failure = Optional.empty();
         // Use a platform thread: reading a pipe blocks the carrier of a virtual thread, and a machine may have fewer
         // carriers than nodes.
-        Thread.ofPlatform().daemon().name("node-" + slot + "-words").start(() -> readOutput(started));
+        Thread.ofPlatform().daemon().name("node-" + slot + "-words").start(() -> readOutput(started, last));
     }
 
-    private void readOutput(Process started) {
-        ArrayDeque<String> last = new ArrayDeque<>();
+    private void readOutput(Process started, NodeOutput last) {
         try (BufferedReader lines = started.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                recordLine(line, last);
+                last.add(line);
+                writeToLog(line);
                 if (line.startsWith(LAST_PORT_OPEN)) {
                     events.onServing(slot, started.pid());
                 }
@@ -102,14 +116,27 @@ public final class LocalNode {
         } catch (IOException closed) {
             last.add(closed.toString());
         }
-        events.onExit(slot, exitCodeOf(started), List.copyOf(last));
+        int exitCode = exitCodeOf(started);
+        recordExit(started.pid(), exitCode);
+        events.onExit(slot, exitCode, last.lastLines());
     }
 
-    private void recordLine(String line, ArrayDeque<String> last) {
-        if (last.size() == KEPT_LINES) {
-            last.remove();
+    private synchronized void recordExit(long pid, int exitCode) {
+        if (process != null && process.pid() == pid && !isExitRequested) {
+            failure = Optional.of(AppProblem.of("cluster.exited", slot, exitCode, output.summary()));
         }
-        last.add(line);
+    }
+
+    /** Returns why the process exited, unless it runs or was ended by {@link #stop} or {@link #kill}. */
+    public synchronized Optional<Problem> failure() {
+        return failure;
+    }
+
+    synchronized Problem lastOutput() {
+        return AppProblem.of("cluster.output", slot, output.summary());
+    }
+
+    private void writeToLog(String line) {
         try {
             Files.writeString(
                     plan.logFile(slot),
@@ -139,6 +166,7 @@ public final class LocalNode {
     /** Asks the process to stop, as SIGTERM does. */
     public synchronized void stop() {
         if (process != null) {
+            isExitRequested = true;
             process.toHandle().destroy();
         }
     }
@@ -146,6 +174,7 @@ public final class LocalNode {
     /** Kills the process, as SIGKILL does. */
     public synchronized void kill() {
         if (process != null) {
+            isExitRequested = true;
             process.toHandle().destroyForcibly();
         }
     }

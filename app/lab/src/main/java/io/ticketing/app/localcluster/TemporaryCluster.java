@@ -13,8 +13,7 @@ import java.util.List;
 
 /** A local cluster on free ports, whose data is deleted when it is closed. */
 public final class TemporaryCluster implements AutoCloseable {
-    private static final Duration ROUND = Duration.ofSeconds(10);
-    private static final int ROUNDS = 9;
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(90);
     private static final int FIRST_PORT = 15_225;
     private static final int LAST_PORT = 20_000;
     private static final int PORTS = 10;
@@ -24,6 +23,7 @@ public final class TemporaryCluster implements AutoCloseable {
 
     private TemporaryCluster(LocalCluster cluster) {
         this.cluster = cluster;
+        cluster.deleteDataIfKilled();
     }
 
     /**
@@ -75,18 +75,7 @@ public final class TemporaryCluster implements AutoCloseable {
      * @throws IOException with a message for the user, if that takes more than 90 seconds or a node has exited
      */
     public void awaitCaughtUp() throws IOException, InterruptedException {
-        for (int round = 1; ; round++) {
-            try {
-                cluster.awaitCaughtUp(ObserverToken.NONE, ROUND);
-                return;
-            } catch (IOException late) {
-                if (round == ROUNDS
-                        || !cluster.plan().slots().allMatch(slot -> cluster.node(slot)
-                                .isRunning())) {
-                    throw late;
-                }
-            }
-        }
+        cluster.awaitCaughtUp(ObserverToken.NONE, CATCH_UP_TIMEOUT);
     }
 
     /** Stops the nodes, waits for them to exit, and deletes their data. */

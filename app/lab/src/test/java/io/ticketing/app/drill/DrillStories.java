@@ -84,6 +84,7 @@ public final class DrillStories {
         List<String> queue = List.of("owner 1", "owner 2", "owner 3", "owner 4", "owner 5");
         return new DrillResult(
                 new Injection(Fault.SIGKILL, 0, faultNanos),
+                List.of(),
                 outageMillis,
                 31,
                 Map.of("drill-0", 1_180.0, "drill-1", 3_340.0),

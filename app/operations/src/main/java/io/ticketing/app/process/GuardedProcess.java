@@ -74,9 +74,12 @@ public final class GuardedProcess implements AutoCloseable {
         if (!hasShell()) {
             return startOnWindows(command, variables);
         }
-        List<String> newGroup =
-                find("setsid").map(setsid -> List.of(setsid.toString())).orElse(JOB_CONTROL);
-        return startInGroup(newGroup, command, variables, scratch);
+        return startInGroup(newGroup(), command, variables, scratch);
+    }
+
+    /** Returns the prefix that makes a command run in a new process group. */
+    static List<String> newGroup() {
+        return find("setsid").map(setsid -> List.of(setsid.toString())).orElse(JOB_CONTROL);
     }
 
     static GuardedProcess startInGroup(
@@ -137,7 +140,7 @@ public final class GuardedProcess implements AutoCloseable {
         }
     }
 
-    private static void rememberSession(Process leader) {
+    static void rememberSession(Process leader) {
         SESSIONS.add(leader.pid());
         var _ = leader.onExit()
                 .thenRunAsync(

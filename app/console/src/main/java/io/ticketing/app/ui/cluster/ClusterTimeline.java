@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.cluster;
 
 import io.ticketing.app.drill.DrillResult;
+import io.ticketing.app.drill.GrantGap;
 import io.ticketing.app.drill.Injection;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.LeaderChange;
@@ -10,18 +11,17 @@ import io.ticketing.app.state.ObservedLeadership;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.HostPort;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +32,7 @@ final class ClusterTimeline {
     static final long TENTH_NANOS = 100_000_000L;
 
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
-    private static final long PAUSE_NANOS = 4 * TENTH_NANOS;
+    private static final long PAUSE_NANOS = OutageCandidates.PAUSE_NANOS;
     /**
      * How long there may be no grant, while the console itself generates load, before an outage is shown. Events arrive
      * in batches, so the newest grant is always slightly old.
@@ -46,18 +46,8 @@ final class ClusterTimeline {
 
     private final Map<HostPort, NodeLane> lanes = new HashMap<>();
     private final NavigableMap<Long, Integer> grantsByTenth = new TreeMap<>();
-    /**
-     * The pauses between two grants of a busy cluster. A pause counts as an outage only if the leader changed during
-     * it.
-     */
-    private final List<Downtime> pauses = new ArrayList<>();
-    /**
-     * The pauses between two grants while the console itself generated load. That load never stops asking, so each
-     * pause is an outage.
-     */
-    private final List<Downtime> certainOutages = new ArrayList<>();
-
-    private final Set<Injection> faults = new HashSet<>();
+    private final OutageCandidates candidates = new OutageCandidates();
+    private final Map<Long, Injection> faultsByStart = new HashMap<>();
     private Nodes nodes = Nodes.NONE;
     private OptionalLong lastGrant = OptionalLong.empty();
     private OptionalLong loadedSince = OptionalLong.empty();
@@ -87,9 +77,8 @@ final class ClusterTimeline {
         }
         long oldest = nowNanos - KEPT_NANOS;
         grantsByTenth.headMap(tenthOf(oldest)).clear();
-        pauses.removeIf(pause -> pause.toNanos() < oldest);
-        certainOutages.removeIf(outage -> outage.toNanos() < oldest);
-        faults.removeIf(fault -> fault.atNanos() < oldest);
+        candidates.dropBefore(oldest);
+        faults().removeIf(fault -> fault.undoneNanos().orElse(fault.atNanos()) < oldest);
     }
 
     private boolean hasNoLiveNode() {
@@ -103,7 +92,7 @@ final class ClusterTimeline {
             return;
         }
         if (atNanos - before > PAUSE_NANOS && (wasLoadedAt(before) || wasBusyAt(before))) {
-            (wasLoadedAt(before) ? certainOutages : pauses).add(new Downtime(Downtime.Kind.GRANT, before, atNanos));
+            candidates.addInferred(new Downtime(Downtime.Kind.GRANT, before, atNanos));
         }
         grantsByTenth.merge(tenthOf(atNanos), 1, Integer::sum);
         lastGrant = OptionalLong.of(Math.max(before, atNanos));
@@ -127,37 +116,43 @@ final class ClusterTimeline {
                 .reduce(0, Integer::sum);
     }
 
-    /**
-     * Replaces the outage inferred from the leaders' events with the outage that the clients of a drill (a failover
-     * test) measured.
-     */
+    /** Adds the gaps between grants that the console's own clients have seen. */
+    void measured(List<GrantGap> gaps) {
+        gaps.forEach(gap -> candidates.addMeasured(new Downtime(Downtime.Kind.GRANT, gap.fromNanos(), gap.toNanos())));
+    }
+
+    /** Adds the outage of a finished drill (a failover test), if its fault is on this timeline. */
     void measured(DrillResult result) {
-        result.firstGrantMillis().ifPresent(millis -> {
-            long endNanos = result.injection().atNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
-            Downtime outage =
-                    new Downtime(Downtime.Kind.GRANT, endNanos - Math.round(result.outageMillis() * 1e6), endNanos);
-            certainOutages.removeIf(outage::overlaps);
-            certainOutages.add(outage);
-        });
+        if (faultsByStart.containsKey(result.injection().atNanos())) {
+            result.firstGrantMillis().ifPresent(millis -> {
+                long endNanos = result.injection().atNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
+                long startNanos = endNanos - Math.round(result.outageMillis() * 1e6);
+                candidates.addStored(new Downtime(Downtime.Kind.GRANT, startNanos, endNanos));
+            });
+        }
     }
 
     /** Returns the outages that have ended, oldest first. */
     List<Downtime> outages(long nowNanos) {
-        List<Downtime> all = new ArrayList<>(certainOutages);
         Optional<Downtime> ongoing = ongoing(nowNanos);
-        leaderless()
+        Stream<Downtime> ofLeaders = leaderless()
                 .filter(time -> time.toNanos() > nowNanos - KEPT_NANOS
                         && ongoing.filter(time::overlaps).isEmpty())
-                .forEach(time -> {
-                    if (all.stream().noneMatch(time::overlaps)) {
-                        all.add(pauses.stream()
-                                .filter(time::overlaps)
-                                .findFirst()
-                                .orElse(time));
-                    }
-                });
-        all.sort(Comparator.comparingLong(Downtime::toNanos));
-        return all;
+                .flatMap(time -> outageOf(time).stream());
+        Stream<Downtime> ofFaults = faults().stream()
+                .flatMapToLong(fault -> LongStream.concat(LongStream.of(fault.atNanos()), fault.undoneNanos().stream()))
+                .mapToObj(candidates::causedAt)
+                .flatMap(Optional::stream);
+        return Stream.concat(Stream.concat(ofLeaders, ofFaults), candidates.stored().stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(Downtime::toNanos))
+                .toList();
+    }
+
+    /** Under the console's own load only the grants count, so that an outage never changes its number. */
+    private Optional<Downtime> outageOf(Downtime leaderless) {
+        return candidates.longest(leaderless).or(() -> Optional.of(leaderless)
+                .filter(time -> !wasLoadedAt(time.fromNanos())));
     }
 
     private Stream<Downtime> leaderless() {
@@ -194,12 +189,14 @@ final class ClusterTimeline {
                 .anyMatch(then -> then != NodeCondition.LEADS);
     }
 
+    /** Adds a fault, or records that a known fault was undone. */
     void mark(Injection fault) {
-        faults.add(fault);
+        faultsByStart.merge(
+                fault.atNanos(), fault, (known, next) -> known.undoneNanos().isPresent() ? known : next);
     }
 
-    Set<Injection> faults() {
-        return faults;
+    Collection<Injection> faults() {
+        return faultsByStart.values();
     }
 
     Nodes nodes() {

@@ -30,12 +30,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
@@ -67,6 +69,7 @@ public final class ClusterView extends BorderPane implements View {
     private final FlowPane starts = new FlowPane(8, 8);
     private final Button stop = Buttons.of("lab-stop", texts.text("stop"), this::stopLab);
     private final FaultButtons faults = new FaultButtons(this::lab);
+    private final Label failures = Labels.note("lab-failures", "problem");
     private final LanesPane lanes;
     private final Optional<DrillBanner> banner;
     private final ServerPane server = new ServerPane();
@@ -128,7 +131,7 @@ public final class ClusterView extends BorderPane implements View {
     }
 
     private Node page() {
-        VBox page = new VBox(nothing, server, lanes, faults, nodesPane);
+        VBox page = new VBox(nothing, server, lanes, faults, failures, nodesPane);
         drillsPane.ifPresent(page.getChildren()::add);
         page.getChildren().forEach(ClusterView::collapseWhileHidden);
         nothing.setMinHeight(USE_PREF_SIZE);
@@ -205,11 +208,13 @@ public final class ClusterView extends BorderPane implements View {
                 nowNanos);
         drill.flatMap(DrillProgress::injection).ifPresent(timeline::mark);
         lab().ifPresent(there -> there.status().injections().forEach(timeline::mark));
+        // The local cluster's own clients keep running during a drill, but the drill's clients decide its result.
+        drill.map(DrillProgress::gaps)
+                .or(() -> lab().map(there -> there.status().gaps()))
+                .ifPresent(timeline::measured);
         if (!newest.equals(newestResult())) {
             newest = newestResult();
-            newest.map(DrillRecord::result)
-                    .filter(result -> timeline.faults().contains(result.injection()))
-                    .ifPresent(timeline::measured);
+            newest.map(DrillRecord::result).ifPresent(timeline::measured);
         }
     }
 
@@ -219,6 +224,8 @@ public final class ClusterView extends BorderPane implements View {
         arrange();
         banner.ifPresent(DrillBanner::refresh);
         LabStatus status = lab().map(Lab::status).orElse(LabStatus.NONE);
+        failures.setText(status.failures().stream().map(Texts::localized).collect(Collectors.joining("\n")));
+        failures.setVisible(!status.failures().isEmpty());
         if (server.isVisible()) {
             server.show(state.nodes().all().getFirst(), now.get());
         }

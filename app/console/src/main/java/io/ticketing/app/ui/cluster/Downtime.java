@@ -15,12 +15,17 @@ record Downtime(Kind kind, long fromNanos, long toNanos) {
         LEADER
     }
 
+    long nanos() {
+        return toNanos - fromNanos;
+    }
+
+    /** Returns whether the periods share more than an instant. Two gaps on either side of one grant do not. */
     boolean overlaps(Downtime other) {
-        return fromNanos <= other.toNanos && other.fromNanos <= toNanos;
+        return fromNanos < other.toNanos && other.fromNanos < toNanos;
     }
 
     /** Formats the duration in the same way as the report of a drill (a failover test) does. */
     String length() {
-        return DrillReportFormatter.LOCALIZED.millis((toNanos - fromNanos) / 1e6);
+        return DrillReportFormatter.LOCALIZED.millis(nanos() / 1e6);
     }
 }

@@ -4,6 +4,8 @@ import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.drill.ClientSpans;
 import io.ticketing.app.drill.DrillReportFormatter;
+import io.ticketing.app.drill.Fault;
+import io.ticketing.app.drill.Injection;
 import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.nodes.NodeRow;
@@ -262,16 +264,7 @@ final class LanesRenderer {
     }
 
     private void markers() {
-        markers(
-                0,
-                timeline.faults().stream()
-                        .map(fault -> new Marker(
-                                fault.atNanos(),
-                                texts.text(
-                                        "mark.fault",
-                                        NodeState.nameOf(fault.slot()),
-                                        DrillReportFormatter.LOCALIZED.action(fault.fault())),
-                                ThemeColour.ALARM)));
+        markers(0, timeline.faults().stream().flatMap(this::markersOf));
         Stream<Marker> leaders = timeline.nodes().leadership().changes().stream()
                 .filter(change -> !change.isFirst())
                 .map(change -> new Marker(
@@ -284,6 +277,17 @@ final class LanesRenderer {
                 .flatMap(node -> timeline.lane(node).restarts().stream()
                         .map(at -> new Marker(at, texts.text("mark.restart", node.name()), ThemeColour.MUTED)));
         markers(1, Stream.concat(leaders, restarts));
+    }
+
+    /** A restart ends by itself, and the node's return has its own marker. */
+    private Stream<Marker> markersOf(Injection fault) {
+        String node = NodeState.nameOf(fault.slot());
+        String action = DrillReportFormatter.LOCALIZED.action(fault.fault());
+        return Stream.concat(
+                Stream.of(new Marker(fault.atNanos(), texts.text("mark.fault", node, action), ThemeColour.ALARM)),
+                fault.undoneNanos().stream()
+                        .filter(_ -> fault.fault() != Fault.SIGTERM)
+                        .mapToObj(at -> new Marker(at, texts.text("mark.undone", node, action), ThemeColour.HELD)));
     }
 
     /**

@@ -18,6 +18,7 @@ final class NodeLane {
     private final NavigableMap<Long, NodeCondition> changes = new TreeMap<>();
     private final ArrayDeque<Long> restarts = new ArrayDeque<>();
     private String serverId = "";
+    private long lastReportNanos = Long.MIN_VALUE;
 
     void observe(NodeState node, long nowNanos) {
         String id = node.facts().welcome().getServerId();
@@ -31,13 +32,10 @@ final class NodeLane {
         }
         // When the console gives up on a connection that has gone silent, it learns nothing new about the node.
         else if (now != currentCondition() && (node.isLive() || currentCondition() != NodeCondition.UNSEEN)) {
-            boolean isNewClaim =
-                    node.isLive() && (now == NodeCondition.LEADS || currentCondition() == NodeCondition.LEADS);
-            changes.put(
-                    Math.max(
-                            changes.lastKey() + 1,
-                            isNewClaim ? node.claimedSinceNanos() : node.facts().statisticsNanos()),
-                    now);
+            changes.put(Math.max(changes.lastKey() + 1, changeNanos(node, now)), now);
+        }
+        if (node.hasStatistics()) {
+            lastReportNanos = node.facts().statisticsNanos();
         }
         if (changes.size() > MAX_ENTRIES) {
             changes.pollFirstEntry();
@@ -45,6 +43,18 @@ final class NodeLane {
         if (restarts.size() > MAX_ENTRIES) {
             restarts.removeFirst();
         }
+    }
+
+    /**
+     * Returns when the node entered its new condition. A node reports since when it has known its leader, which dates
+     * a change of leadership exactly. That instant counts only if it is newer than the previous report, because a node
+     * that hands over or wakes from a pause still reports the start of its old leadership.
+     */
+    private long changeNanos(NodeState node, NodeCondition now) {
+        boolean isNewClaim = node.isLive()
+                && (now == NodeCondition.LEADS || currentCondition() == NodeCondition.LEADS)
+                && node.claimedSinceNanos() > lastReportNanos;
+        return isNewClaim ? node.claimedSinceNanos() : node.facts().statisticsNanos();
     }
 
     NodeCondition currentCondition() {

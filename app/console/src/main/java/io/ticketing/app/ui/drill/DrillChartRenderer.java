@@ -45,6 +45,17 @@ record DrillChartRenderer(ResultColumns columns, List<DrillRecord> drills) {
         }
         builder.line(0, bottom, builder.width(), bottom, ThemeColour.LINE);
         builder.line(TENTHS_BEFORE * step, top, TENTHS_BEFORE * step, bottom, ThemeColour.ALARM, 1.5);
+        if (!drills.isEmpty()) {
+            DrillResult result = drills.getFirst().result();
+            int origin = result.faultTenth() - TENTHS_BEFORE;
+            result.beginTenths()
+                    .filter(tenth -> tenth >= origin && tenth != result.faultTenth())
+                    .mapToDouble(tenth -> (tenth - origin) * step)
+                    .forEach(x -> builder.line(x, top, x, bottom, ThemeColour.ALARM, 1.5));
+            result.undoneTenths()
+                    .mapToDouble(tenth -> (tenth - origin) * step)
+                    .forEach(x -> builder.line(x, top, x, bottom, ThemeColour.HELD, 1.5));
+        }
         int every = 10 * Math.ceilDiv(tenths, 10 * MAX_LABELS);
         for (int tenth = 0; TENTHS_BEFORE + tenth + every / 2 < tenths; tenth += every) {
             String label = tenth == 0 ? columns.title("FAULT") : Formats.leaseSeconds(tenth * 100L);

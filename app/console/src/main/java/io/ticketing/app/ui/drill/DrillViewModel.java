@@ -226,7 +226,7 @@ public final class DrillViewModel {
      */
     void start() {
         if (running.isEmpty() && problem().isEmpty()) {
-            running = Optional.of(new DrillProgress(DrillPhase.STARTING, 0, Optional.empty()));
+            running = Optional.of(new DrillProgress(DrillPhase.STARTING, 0, Optional.empty(), List.of()));
             drills.start(order().orElseThrow(), new ProgressListener());
         }
     }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** The columns of the list of finished drills (failover tests). */
 final class ResultColumns extends Columns<DrillRecord> {
@@ -17,7 +18,11 @@ final class ResultColumns extends Columns<DrillRecord> {
     ResultColumns() {
         DrillReportFormatter words = DrillReportFormatter.LOCALIZED;
         field("time", kept -> new Cell.Time(kept.wallMillis())).shown("DATE", 130, (kept, _) -> date(kept));
-        field("fault", kept -> new Cell.Text(kept.result().injection().fault().label()))
+        field(
+                        "fault",
+                        kept -> new Cell.Text(kept.result().faults().stream()
+                                .map(each -> each.fault().label())
+                                .collect(Collectors.joining("+"))))
                 .shown("FAULT", 126, (kept, _) -> fault(kept))
                 .essential();
         field("cluster", kept -> new Cell.Text(kept.setup().cluster()))
@@ -43,6 +48,11 @@ final class ResultColumns extends Columns<DrillRecord> {
     private String fault(DrillRecord kept) {
         Injection injection = kept.result().injection();
         String action = DrillReportFormatter.LOCALIZED.action(injection.fault());
+        if (!kept.result().otherFaults().isEmpty()) {
+            return kept.result().faults().stream()
+                    .map(each -> DrillReportFormatter.LOCALIZED.action(each.fault()))
+                    .collect(Collectors.joining(" + "));
+        }
         if (kept.combined()) {
             return texts().text("fault.combined", action);
         }

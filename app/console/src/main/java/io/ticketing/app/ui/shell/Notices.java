@@ -116,11 +116,7 @@ final class Notices {
     }
 
     private void showLeaderChange(LeaderChange change) {
-        show(texts.text(
-                "notice.leader",
-                NodeState.nameOf(change.to()),
-                Formats.unsigned(change.term()),
-                Formats.seconds(change.leaderlessNanos())));
+        show(texts.text("notice.leader", NodeState.nameOf(change.to()), Formats.unsigned(change.term())));
     }
 
     private void requestNotice(List<RequestEntry> earlier, RequestEntry entry) {

@@ -122,7 +122,7 @@ class DrillViewModelTest {
         model.accept(ConsoleState.EMPTY);
         assertThat(drills.stops()).isEqualTo(1);
         drills.listener().onEnd(new DrillOutcome.Stopped());
-        drills.listener().onProgress(new DrillProgress(DrillPhase.LOAD, 1, Optional.empty()));
+        drills.listener().onProgress(new DrillProgress(DrillPhase.LOAD, 1, Optional.empty(), List.of()));
         assertThat(model.statusText()).isEqualTo("The drill was cancelled.");
     }
 

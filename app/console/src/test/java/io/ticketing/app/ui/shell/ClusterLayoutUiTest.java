@@ -175,6 +175,8 @@ class ClusterLayoutUiTest {
                 List.of(Set.of(Fault.CUT_PEERS), Set.of(), Set.of()),
                 List.of(),
                 List.of(),
+                List.of(),
+                List.of(),
                 false,
                 Optional.empty());
         robot.interact(() -> {

@@ -186,6 +186,8 @@ class FailoverUiTest {
                 List.of(ofFirstNode, Set.of(), Set.of()),
                 injections,
                 Collections.nCopies(4, ofEachClient),
+                List.of(),
+                List.of(),
                 false,
                 Optional.empty());
     }
