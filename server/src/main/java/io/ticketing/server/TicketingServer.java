@@ -162,7 +162,7 @@ public final class TicketingServer implements AutoCloseable {
             }
             mode.beforePortsOpen();
             if (config.observer().isPresent()) {
-                observerPort.open(config.observer().get(), () -> welcome(serverId));
+                observerPort.open(config.observer().get(), "--observer HOST:PORT", () -> welcome(serverId));
             }
             openListeners(new RateLimitedLog(LOG, clocks.nanoTime()), random);
             observerPort.keepHistory(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A min-heap of items ordered by deadline. Each item stores its index, so it can be removed without a search. This
  * class is not thread-safe.
  */
-final class DeadlineHeap<T extends DeadlineItem> {
+public final class DeadlineHeap<T extends DeadlineItem> {
     /** The deadline that means "never". */
     static final long NEVER = Long.MAX_VALUE;
 
@@ -21,14 +21,14 @@ final class DeadlineHeap<T extends DeadlineItem> {
     private final List<T> items = new ArrayList<>();
 
     /** Adds an item, which must not be in any heap. */
-    void add(T item) {
+    public void add(T item) {
         items.add(item);
         siftUp(items.size() - 1, item);
     }
 
     /** Removes the item. Returns false if it was not in this heap. */
     @SuppressWarnings("ReferenceEquality")
-    boolean remove(T item) {
+    public boolean remove(T item) {
         int index = item.heapIndex;
         if (!item.isPending() || index >= items.size() || items.get(index) != item) {
             return false;
@@ -46,13 +46,12 @@ final class DeadlineHeap<T extends DeadlineItem> {
     }
 
     /** Returns the item with the earliest deadline. The heap must not be empty. */
-    T first() {
+    public T first() {
         return items.getFirst();
     }
 
     /** Returns the first item without removing it if its deadline has been reached, or else null. */
-    @Nullable
-    T firstEnded(long nowNanos) {
+    public @Nullable T firstEnded(long nowNanos) {
         return nextNanos() <= nowNanos ? first() : null;
     }
 

@@ -1,7 +1,7 @@
 package io.ticketing.server.lock;
 
 /** An item with a deadline. It can be in one {@link DeadlineHeap} at a time. */
-abstract class DeadlineItem {
+public abstract class DeadlineItem {
     static final int IN_NO_HEAP = -1;
 
     /** The item's index in its heap. Only the heap writes this field. */
@@ -11,13 +11,13 @@ abstract class DeadlineItem {
      * Returns the deadline on the lock table's monotonic clock. The deadline must not change while the item is in a
      * heap.
      */
-    abstract long endNanos();
+    protected abstract long endNanos();
 
     /**
      * Returns a constant, unsigned tie-breaker. Of two items with the same deadline, the one with the lower value comes
      * first.
      */
-    abstract long order();
+    protected abstract long order();
 
     /** Returns whether the item is in a heap. The item's deadline applies only during that time. */
     final boolean isPending() {

@@ -32,7 +32,7 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
     }
 
     @Override
-    long endNanos() {
+    protected long endNanos() {
         return leaseEndNanos(grantedNanos, leaseNanos());
     }
 
@@ -42,7 +42,7 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
     }
 
     @Override
-    long order() {
+    protected long order() {
         return token;
     }
 

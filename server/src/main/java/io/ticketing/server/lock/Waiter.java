@@ -53,12 +53,12 @@ final class Waiter extends AcceptedAcquire {
     }
 
     @Override
-    long endNanos() {
+    protected long endNanos() {
         return queuedNanos + waitNanos;
     }
 
     @Override
-    long order() {
+    protected long order() {
         return arrival;
     }
 

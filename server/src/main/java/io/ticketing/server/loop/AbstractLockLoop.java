@@ -9,7 +9,6 @@ import io.ticketing.server.lock.LockState;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * connection. Call its methods only on the loop thread, except for {@link #execute}, {@link #nowNanos} and methods that
  * say otherwise.
  */
-public abstract class AbstractLockLoop implements Executor {
+public abstract class AbstractLockLoop implements LockSource {
     private static final int RESERVE_BYTES = 4 << 20;
 
     protected final LoopThread thread;
@@ -45,6 +44,7 @@ public abstract class AbstractLockLoop implements Executor {
     }
 
     /** Returns the holders and waiters, for reading on the loop thread. Changes go through {@link #apply}. */
+    @Override
     public abstract LockState state();
 
     /**
@@ -151,16 +151,17 @@ public abstract class AbstractLockLoop implements Executor {
         }
     }
 
-    /** Registers a listener for all later commands and their results. */
+    @Override
     public final void watch(LockWatcher watcher) {
         watchers.add(watcher);
     }
 
+    @Override
     public final ConnectionDirectory connections() {
         return connections;
     }
 
-    /** Returns the current time on the loop's monotonic clock. */
+    @Override
     public final long nowNanos() {
         return nanoTime.getAsLong();
     }

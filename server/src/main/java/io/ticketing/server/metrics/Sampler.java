@@ -1,6 +1,6 @@
 package io.ticketing.server.metrics;
 
-import io.ticketing.server.loop.AbstractLockLoop;
+import io.ticketing.server.loop.LockSource;
 import io.ticketing.server.observer.StatisticsSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * do not pile up if that thread hangs. This class is thread-safe.
  */
 final class Sampler {
-    private final AbstractLockLoop loop;
+    private final LockSource loop;
     private final StatisticsSource figures;
     private final LockMetrics locks;
     private final AtomicBoolean asked = new AtomicBoolean();

@@ -4,7 +4,7 @@ import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.history.HistoryLimits;
-import io.ticketing.server.loop.AbstractLockLoop;
+import io.ticketing.server.loop.LockSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ final class HistorySampler {
     private boolean isMirrorRecent;
     private boolean hasWarned;
 
-    HistorySampler(AbstractLockLoop lockLoop, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
+    HistorySampler(LockSource lockLoop, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
         this.feed = new StateFeed(lockLoop, limits.perSecond(), limits.maxKeys());
         this.ring = ring;
         this.writer = writer;

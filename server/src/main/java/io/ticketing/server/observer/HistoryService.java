@@ -3,7 +3,7 @@ package io.ticketing.server.observer;
 import io.netty.channel.Channel;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.server.history.HistoryLimits;
-import io.ticketing.server.loop.AbstractLockLoop;
+import io.ticketing.server.loop.LockSource;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -13,7 +13,7 @@ import java.util.function.Function;
  * sends the history to observers on request. Use it only on the observer port's thread.
  */
 final class HistoryService {
-    private final AbstractLockLoop lockLoop;
+    private final LockSource lockLoop;
     private final StateReader reader;
     private final HistoryWriter writer;
     private final HistorySampler sampler;
@@ -21,7 +21,7 @@ final class HistoryService {
     private boolean stopped;
 
     HistoryService(
-            AbstractLockLoop lockLoop, StateReader reader, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
+            LockSource lockLoop, StateReader reader, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
         this.lockLoop = lockLoop;
         this.reader = reader;
         this.writer = writer;

@@ -5,8 +5,8 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.observer.proto.WatchQueues;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.HeapEstimator;
+import io.ticketing.server.loop.LockSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ final class LiveObservers {
 
     private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(ObserverHub.HEARTBEAT_MILLIS);
 
-    private final AbstractLockLoop lockLoop;
+    private final LockSource lockLoop;
     private final StateReader reader;
     private final EventRing ring;
     private final ConnectionNames names;
@@ -49,8 +49,7 @@ final class LiveObservers {
     private long servedNanos;
     private @Nullable Runnable onFinalStateSent;
 
-    LiveObservers(
-            AbstractLockLoop lockLoop, StateReader reader, EventRing ring, ConnectionNames names, HeapEstimator heap) {
+    LiveObservers(LockSource lockLoop, StateReader reader, EventRing ring, ConnectionNames names, HeapEstimator heap) {
         this.lockLoop = lockLoop;
         this.reader = reader;
         this.ring = ring;

@@ -5,9 +5,9 @@ import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.history.HistoryStore;
-import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.HeapEstimator;
+import io.ticketing.server.loop.LockSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +37,7 @@ final class ObserverHub implements StateReader {
     static final int RING_EVENTS = 1 << 16;
 
     private final Executor observersLoop;
-    private final AbstractLockLoop lockLoop;
+    private final LockSource lockLoop;
     private final Clocks clocks;
     private final StatisticsSource figures;
     private final EventRing ring;
@@ -54,7 +54,7 @@ final class ObserverHub implements StateReader {
 
     ObserverHub(
             Executor observersLoop,
-            AbstractLockLoop lockLoop,
+            LockSource lockLoop,
             Clocks clocks,
             StatisticsSource figures,
             HeapEstimator heap,

@@ -76,11 +76,11 @@ public final class ObserverPort implements AutoCloseable {
     /**
      * Opens the port.
      *
+     * @param option the option that sets another address, for the error message
      * @param welcome supplies the first message to each observer; the clock and the heartbeat interval are added here
      */
-    public void open(HostPort asked, Supplier<Welcome.Builder> welcome) throws IOException {
-        address = Optional.of(
-                ports.open(asked, "the observer port", "--observer HOST:PORT", channel -> prepare(channel, welcome)));
+    public void open(HostPort asked, String option, Supplier<Welcome.Builder> welcome) throws IOException {
+        address = Optional.of(ports.open(asked, "the observer port", option, channel -> prepare(channel, welcome)));
         hub.start();
         var _ = thread.scheduleAtFixedRate(
                 hub::tick, ObserverHub.TICK_MILLIS, ObserverHub.TICK_MILLIS, TimeUnit.MILLISECONDS);

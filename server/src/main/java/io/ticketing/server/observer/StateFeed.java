@@ -8,8 +8,8 @@ import io.ticketing.server.lock.KeyMap;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.KeyView.WaiterView;
 import io.ticketing.server.lock.LockState;
-import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.ConnectionInfo;
+import io.ticketing.server.loop.LockSource;
 import io.ticketing.server.loop.LockWatcher;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,7 +45,7 @@ final class StateFeed implements LockWatcher {
     /** Reading one key costs about as much as tracking this many changes. */
     private static final int TRACKED_CHANGES_PER_READ = 4;
 
-    private final AbstractLockLoop loop;
+    private final LockSource loop;
     private final int perSecond;
     private final int maxKeys;
     private final LinkedHashSet<Key> dirty = new LinkedHashSet<>();
@@ -67,7 +67,7 @@ final class StateFeed implements LockWatcher {
     private long rereadNanos;
 
     /** Creates a change tracker without limits on the keys read per second or on the total number of keys. */
-    StateFeed(AbstractLockLoop loop) {
+    StateFeed(LockSource loop) {
         this(loop, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
@@ -78,7 +78,7 @@ final class StateFeed implements LockWatcher {
      *     second
      * @param maxKeys if the lock table is larger than this, only keys with waiters are read, and at most this many
      */
-    StateFeed(AbstractLockLoop loop, int perSecond, int maxKeys) {
+    StateFeed(LockSource loop, int perSecond, int maxKeys) {
         this.loop = loop;
         this.perSecond = perSecond;
         this.maxKeys = maxKeys;

@@ -6,17 +6,17 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.RowCount;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.lock.LockState;
-import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.FrontEndCounters;
+import io.ticketing.server.loop.LockSource;
 import io.ticketing.server.loop.RowCounts;
 
 /** Collects a server's statistics. Read them only on the lock table's thread. */
 public record StatisticsSource(
-        AbstractLockLoop loop, FrontEndCounters frontEnds, RowCounts rows, RaftStatusSource node, long startedNanos) {
+        LockSource loop, FrontEndCounters frontEnds, RowCounts rows, RaftStatusSource node, long startedNanos) {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     /** Creates the source for a server that starts now. */
-    public StatisticsSource(AbstractLockLoop loop, FrontEndCounters frontEnds, RowCounts rows, RaftStatusSource node) {
+    public StatisticsSource(LockSource loop, FrontEndCounters frontEnds, RowCounts rows, RaftStatusSource node) {
         this(loop, frontEnds, rows, node, loop.nowNanos());
     }
 

@@ -77,6 +77,9 @@ final class ConnectionPair {
 
     /** Resets the client's connection, which is the nearest thing to refusing a connection that is already accepted. */
     private void refuse(Throwable cause) {
+        context.listener()
+                .unreachable(
+                        context.nodes().route(route).node(), context.nanoTime().getAsLong());
         if (context.nodes().unreachable(route)) {
             context.log()
                     .line(

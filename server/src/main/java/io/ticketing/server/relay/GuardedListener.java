@@ -24,6 +24,11 @@ record GuardedListener(RelayListener listener, RateLimitedLog log) implements Re
         guard(() -> listener.closed(connection, atNanos));
     }
 
+    @Override
+    public void unreachable(int node, long atNanos) {
+        guard(() -> listener.unreachable(node, atNanos));
+    }
+
     private void guard(Runnable call) {
         try {
             call.run();

@@ -16,4 +16,7 @@ public interface RelayListener {
 
     /** Called once for each opened connection. Its unanswered requests will never get a reply. */
     void closed(RelayedConnection connection, long atNanos);
+
+    /** Called each time the relay fails to connect to a node for a client. */
+    default void unreachable(int node, long atNanos) {}
 }

@@ -6,7 +6,7 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.loop.AbstractLockLoop;
+import io.ticketing.server.loop.LockSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class ObserverTap {
     /** Starts to observe the server whose statistics this source provides. */
     public ObserverTap(StatisticsSource figures) {
         this.figures = figures;
-        AbstractLockLoop loop = figures.loop();
+        LockSource loop = figures.loop();
         ring = new EventRing(ObserverHub.RING_EVENTS, loop.connections());
         feed = new StateFeed(loop);
         names.beginWith(loop.state());
