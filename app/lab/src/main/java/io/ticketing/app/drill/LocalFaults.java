@@ -84,7 +84,7 @@ public final class LocalFaults implements FaultInjector {
     }
 
     /** Undoes one fault, if the node has it. If the fault stopped the node, the node is restarted. */
-    void undo(Fault fault, int slot) throws IOException, InterruptedException {
+    public void undo(Fault fault, int slot) throws IOException, InterruptedException {
         if (!active.get(slot).remove(fault)) {
             return;
         }

@@ -3,7 +3,7 @@ package io.ticketing.app.scenario;
 import io.ticketing.problem.Problem;
 
 /**
- * An error in a scenario file.
+ * An error in the YAML file of a scenario or a fault plan.
  *
  * @param location the file and line
  * @param problem what is wrong and what is allowed

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Collects up to 20 errors in one scenario file. */
-final class ScenarioProblems {
+/** Collects up to 20 errors in the YAML file of one scenario or fault plan. */
+public final class ScenarioProblems {
     private static final int MAX = 20;
 
     private final String file;
     private final List<ScenarioProblem> list = new ArrayList<>();
 
-    ScenarioProblems(String file) {
+    public ScenarioProblems(String file) {
         this.file = file;
     }
 
@@ -20,7 +20,7 @@ final class ScenarioProblems {
         return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
     }
 
-    void add(Node node, Problem problem) {
+    public void add(Node node, Problem problem) {
         add(lineOf(node), problem);
     }
 
@@ -35,7 +35,7 @@ final class ScenarioProblems {
         list.add(new ScenarioProblem(file, problem));
     }
 
-    List<ScenarioProblem> list() {
+    public List<ScenarioProblem> list() {
         return List.copyOf(list);
     }
 }

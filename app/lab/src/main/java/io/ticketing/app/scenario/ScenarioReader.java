@@ -14,10 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Parses a scenario's YAML file strictly, and reports each problem with its line. See {@code docs/scenarios.md}. */
@@ -53,30 +49,12 @@ public final class ScenarioReader {
     /** Parses the text of a scenario. {@code file} is the name to use in messages. */
     public static ReadOutcome read(String file, String text) {
         ScenarioReader reader = new ScenarioReader(file);
-        Optional<Scenario> scenario = reader.compose(text).map(reader::scenario);
+        Optional<Scenario> scenario = YamlFields.compose(text, reader.problems, AppProblem.of("scenario.empty"))
+                .map(reader::scenario);
         List<ScenarioProblem> found = reader.problems.list();
         return scenario.isPresent() && found.isEmpty()
                 ? new ReadOutcome.Valid(scenario.get())
                 : new ReadOutcome.Unreadable(found);
-    }
-
-    private Optional<Node> compose(String text) {
-        try {
-            Optional<Node> root =
-                    new Compose(LoadSettings.builder().setLabel(file).build()).composeString(text);
-            if (root.isEmpty()) {
-                problems.ofFile(AppProblem.of("scenario.empty"));
-            }
-            return root;
-        } catch (MarkedYamlEngineException notYaml) {
-            int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            problems.add(line, AppProblem.of("scenario.yaml.line", notYaml.getProblem()));
-        } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
-            // The parser throws NumberFormatException for an escape outside the Unicode range, and StackOverflowError
-            // for very deep nesting.
-            problems.ofFile(AppProblem.of("scenario.yaml", Problem.from(notYaml)));
-        }
-        return Optional.empty();
     }
 
     private Scenario scenario(Node root) {

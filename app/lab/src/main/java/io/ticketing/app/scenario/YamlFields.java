@@ -12,8 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -21,7 +26,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** Reads the fields of one YAML mapping strictly. Each error is recorded with its line number. */
-final class YamlFields {
+public final class YamlFields {
     private final Node node;
     private final ScenarioProblems problems;
     private final Map<String, Node> values = new LinkedHashMap<>();
@@ -31,8 +36,27 @@ final class YamlFields {
         this.problems = problems;
     }
 
+    /** Parses YAML text. If it is not YAML, an error is recorded, and if it has no content, {@code empty} is. */
+    public static Optional<Node> compose(String text, ScenarioProblems problems, Problem empty) {
+        try {
+            Optional<Node> root = new Compose(LoadSettings.builder().build()).composeString(text);
+            if (root.isEmpty()) {
+                problems.ofFile(empty);
+            }
+            return root;
+        } catch (MarkedYamlEngineException notYaml) {
+            int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
+            problems.add(line, AppProblem.of("scenario.yaml.line", notYaml.getProblem()));
+        } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
+            // The parser throws NumberFormatException for an escape outside the Unicode range, and StackOverflowError
+            // for very deep nesting.
+            problems.ofFile(AppProblem.of("scenario.yaml", Problem.from(notYaml)));
+        }
+        return Optional.empty();
+    }
+
     /** Returns the fields of a YAML mapping. For any other YAML node it records an error and returns no fields. */
-    static YamlFields of(Node node, ScenarioProblems problems) {
+    public static YamlFields of(Node node, ScenarioProblems problems) {
         YamlFields fields = new YamlFields(node, problems);
         if (node instanceof MappingNode mapping) {
             mapping.getValue().forEach(fields::add);
@@ -53,11 +77,11 @@ final class YamlFields {
         return ScenarioProblems.lineOf(node);
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return values.containsKey(name);
     }
 
-    Optional<Node> find(String name) {
+    public Optional<Node> find(String name) {
         return Optional.ofNullable(values.get(name));
     }
 
@@ -68,7 +92,7 @@ final class YamlFields {
     }
 
     /** Records an error for every field that is not in {@code names}. */
-    void allowOnly(Collection<String> names) {
+    public void allowOnly(Collection<String> names) {
         values.forEach((name, value) -> {
             if (!names.contains(name)) {
                 problems.add(value, AppProblem.of("scenario.unknown", name, NameSuggester.hint(name, names)));
@@ -76,7 +100,7 @@ final class YamlFields {
         });
     }
 
-    String required(String name, Problem what) {
+    public String required(String name, Problem what) {
         if (!has(name)) {
             problems.add(node, AppProblem.of("scenario.missing", name, what));
         }
@@ -85,6 +109,17 @@ final class YamlFields {
 
     Optional<String> text(String name, Problem what) {
         return find(name).flatMap(value -> scalar(value, AppProblem.of("scenario.is", name, what)));
+    }
+
+    /** Returns a field's parsed value. If the parser returns empty, it records that the value must be {@code what}. */
+    public <T> Optional<T> parsed(String name, Problem what, Function<String, Optional<T>> parser) {
+        return text(name, what).flatMap(text -> {
+            Optional<T> value = parser.apply(text);
+            if (value.isEmpty()) {
+                problem(name, AppProblem.of("scenario.isnot", name, what, text));
+            }
+            return value;
+        });
     }
 
     /** Returns the strings of a list. A single value counts as a list of one. */
@@ -114,7 +149,7 @@ final class YamlFields {
         return number(name, min, max).orElse(otherwise);
     }
 
-    OptionalLong number(String name, long min, long max) {
+    public OptionalLong number(String name, long min, long max) {
         return number(name, min, max, Long::parseLong);
     }
 
@@ -144,7 +179,7 @@ final class YamlFields {
     }
 
     /** Returns one of the allowed words, or the first of them if the field is absent or invalid. */
-    String word(String name, List<String> words) {
+    public String word(String name, List<String> words) {
         Problem what = AppProblem.of("scenario.is.word", words.stream().collect(Collectors.joining(", ")));
         String word = text(name, what).orElse(words.getFirst());
         Optional<String> known = words.stream().filter(word::equalsIgnoreCase).findFirst();
@@ -156,7 +191,7 @@ final class YamlFields {
     }
 
     /** Records an error at the line of this field's value. */
-    void problem(String name, Problem problem) {
+    public void problem(String name, Problem problem) {
         problems.add(values.getOrDefault(name, node), problem);
     }
 }
