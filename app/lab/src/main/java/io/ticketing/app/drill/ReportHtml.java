@@ -1,35 +1,14 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.app.drawing.Html;
-import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.words.Texts;
 import io.ticketing.history.Violation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 
 /** Writes the results of drills as a self-contained HTML page. */
 public final class ReportHtml {
-    /** The system colours Canvas and CanvasText follow the browser's light or dark theme; the others suit both. */
-    private static final Map<ThemeColour, String> COLOURS = Map.of(
-            ThemeColour.SURFACE, "Canvas",
-            ThemeColour.TEXT, "CanvasText",
-            ThemeColour.ACCENT, "#4c8fdc",
-            ThemeColour.HELD, "#1a7f37",
-            ThemeColour.WAITING, "#9a6700",
-            ThemeColour.ALARM, "#cf222e");
-
-    private static final String STYLE =
-            """
-            :root { color-scheme: light dark; font: 15px/1.5 system-ui, sans-serif }
-            body { max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
-            th { text-align: left; padding-right: 2rem; font-weight: 500 } td, th { vertical-align: top }
-            h2::first-letter, th::first-letter { text-transform: uppercase } pre { overflow-x: auto }
-            .SOUND { color: var(--HELD) } .UNCHECKED { color: var(--WAITING) } .WRONG { color: var(--ALARM) }
-            figure { margin: 0 0 1rem } svg { width: 100%; height: auto; overflow: visible }
-            """;
-
     private final DrillReportFormatter formatter;
     private final Texts texts;
     private final Html html;
@@ -37,7 +16,7 @@ public final class ReportHtml {
     private ReportHtml(DrillReportFormatter formatter) {
         this.formatter = formatter;
         this.texts = formatter.texts();
-        this.html = new Html(formatter.language(), texts.text("page.title"), COLOURS, STYLE);
+        this.html = ReportPage.start(formatter.language(), texts.text("page.title"), "");
     }
 
     /** Returns a page with all runs in the given order, in the language of {@code formatter}. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -21,9 +22,17 @@ public final class RoleLog implements LeaderWatch.Listener {
     private final List<RoleSpan> ended = new ArrayList<>();
     private final Map<Integer, RoleSpan> current = new HashMap<>();
     private final SortedSet<String> versions = new TreeSet<>();
+    private OptionalInt leader = OptionalInt.empty();
 
     @Override
-    public void onLeader(int slot, long term, long atNanos) {}
+    public synchronized void onLeader(int slot, long term, long atNanos) {
+        leader = OptionalInt.of(slot);
+    }
+
+    /** Returns the node that led in the highest term so far. */
+    public synchronized OptionalInt leader() {
+        return leader;
+    }
 
     @Override
     public synchronized void onVersion(int slot, String release) {
