@@ -4,10 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.ConsoleApp;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import java.awt.image.BufferedImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -76,6 +85,31 @@ final class LabUiTest {
         assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
         press("#fault-sigterm-" + killed);
         awaitAllThree();
+    }
+
+    @Test
+    void onlyAClientOfTheShownAddressesIsListedAndItsFaultIsRecorded() {
+        startNodes(3);
+        List<HostPort> addresses = Stream.of(awaitText("#lab-addresses", ",").split(","))
+                .map(address -> HostPort.parse(address, 0))
+                .toList();
+        awaitText("#lab-clients-note", "Connect your application");
+        try (TicketingClient client =
+                NettyTicketingClient.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses))) {
+            await().atMost(PATIENCE).until(() -> isGranted(client));
+            press("#fault-delay-reply-1");
+            awaitText("#fault-state-1", "waiting for the next grant");
+            await().atMost(PATIENCE).until(() -> isGranted(client));
+            awaitText("#fault-state-1", "has hit and is over");
+            awaitText("#plan-count", "1 fault recorded");
+        }
+        press("#plan-forget");
+        awaitText("#plan-count", "0 faults recorded");
+    }
+
+    private static boolean isGranted(TicketingClient client) {
+        KeySet keys = KeySet.of(Key.of("account:" + System.nanoTime()));
+        return client.acquire(new AcquireRequest(keys, 10, 10, 1)).join() instanceof AcquireOutcome.Granted;
     }
 
     /** Takes the manual's picture of a cluster. Only this module's tests can start nodes as processes. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.drill.clients.ApplicationClients;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LeaderWatch;
 import io.ticketing.app.localcluster.LeadershipTransfers;
@@ -29,6 +30,8 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private final LeaderLog nodes;
     private final LeaderWatch watch;
     private final SteadyLoad load;
+    private final ClickLog clicks = new ClickLog();
+    private final LabApplication application;
     private final RepeatingTask ticks;
     private final List<Injection> injections = new ArrayList<>();
     private Optional<Problem> problem = Optional.empty();
@@ -37,9 +40,10 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private volatile LabStatus status = LabStatus.NONE;
 
     /** Starts light, continuous lock traffic on nodes that are already serving. Closing this object stops the nodes. */
-    LabCluster(TemporaryCluster processes, DrillResults results) {
+    LabCluster(TemporaryCluster processes, DrillResults results) throws IOException {
         this.processes = processes;
         this.plan = processes.cluster().plan();
+        this.application = new LabApplication(ApplicationClients.open(plan), clicks);
         this.nodes = new LeaderLog(plan.size());
         this.faults = new LocalFaults(processes.cluster(), LeadershipTransfers.forPlan(plan)::transferFrom);
         this.watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), nodes);
@@ -63,6 +67,10 @@ final class LabCluster implements FaultInjector, AutoCloseable {
 
     LabStatus status() {
         return status;
+    }
+
+    LabApplication application() {
+        return application;
     }
 
     void awaitCaughtUp() throws IOException, InterruptedException {
@@ -128,6 +136,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         attempt(() -> {
             if (!faultsOf(slot).contains(Fault.SIGKILL) && !faultsOf(slot).contains(fault)) {
                 Injection injection = inject(fault, slot);
+                clicks.injected(injection);
                 if (!isManualDrillRunning) {
                     load.measure(injection);
                 }
@@ -136,12 +145,16 @@ final class LabCluster implements FaultInjector, AutoCloseable {
             if (fault == Fault.SIGTERM) {
                 faults.repair(slot);
                 node(slot).start();
+                clicks.restarted(slot, System.nanoTime());
             }
         });
     }
 
     synchronized void undo(Fault fault, int slot) {
-        attempt(() -> faults.undo(fault, slot));
+        attempt(() -> {
+            faults.undo(fault, slot);
+            clicks.undone(fault, slot, System.nanoTime());
+        });
     }
 
     private interface Change {
@@ -165,6 +178,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     @Override
     public void close() {
         ticks.close();
+        application.close();
         synchronized (this) {
             isClosed = true;
             load.close();

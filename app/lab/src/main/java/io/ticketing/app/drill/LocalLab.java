@@ -1,5 +1,6 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.drill.clients.ClientFault;
 import io.ticketing.app.localcluster.TemporaryCluster;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.SerialExecutor;
@@ -17,8 +18,14 @@ public final class LocalLab implements Lab, AutoCloseable {
     /** The name of the cluster in the console's top bar and in stored results. */
     static final String NAME = "Local cluster";
 
+    /** The cluster's protocol version, whose clients need not know the cluster's identity fingerprint. */
+    public static final WireVersion WIRE = WireVersion.V0_3;
+
     private final DrillResults results;
     private final Executor commandExecutor = new SerialExecutor("lab");
+    /** The clients' faults have their own thread, so that they do not queue behind the restart of a node. */
+    private final Executor clientExecutor = new SerialExecutor("lab-clients");
+
     private volatile Optional<LabCluster> running = Optional.empty();
 
     /** Creates an instance without starting a cluster. */
@@ -27,22 +34,21 @@ public final class LocalLab implements Lab, AutoCloseable {
     }
 
     /**
-     * Starts 3 or 5 nodes, unless a cluster of that size is running, and waits until they serve. They use protocol
-     * version 0.3, whose clients need not know the cluster's identity fingerprint.
+     * Starts 3 or 5 nodes, unless a cluster of that size is running, and waits until they serve.
      *
      * @throws IOException with a message for the user; no node is left running
      */
     public synchronized Target start(int size) throws IOException, InterruptedException {
         if (running.filter(cluster -> cluster.plan().size() == size).isEmpty()) {
             close();
-            TemporaryCluster processes = TemporaryCluster.start(size, WireVersion.V0_3);
+            TemporaryCluster processes = TemporaryCluster.start(size, WIRE);
             try {
                 processes.awaitCaughtUp();
+                running = Optional.of(new LabCluster(processes, results));
             } catch (IOException | InterruptedException failed) {
                 processes.close();
                 throw failed;
             }
-            running = Optional.of(new LabCluster(processes, results));
         }
         return new Target(
                 NAME,
@@ -74,6 +80,28 @@ public final class LocalLab implements Lab, AutoCloseable {
     @Override
     public void undo(Fault fault, int slot) {
         running.ifPresent(cluster -> commandExecutor.execute(() -> cluster.undo(fault, slot)));
+    }
+
+    @Override
+    public ApplicationStatus application() {
+        return running.map(cluster -> cluster.application().status()).orElse(ApplicationStatus.NONE);
+    }
+
+    @Override
+    public void inject(ClientFault fault, int client) {
+        running.ifPresent(
+                cluster -> clientExecutor.execute(() -> cluster.application().inject(fault, client)));
+    }
+
+    @Override
+    public void undoClientFault(int faultId) {
+        running.ifPresent(
+                cluster -> clientExecutor.execute(() -> cluster.application().undo(faultId)));
+    }
+
+    @Override
+    public void forgetClicks() {
+        running.ifPresent(cluster -> cluster.application().forgetClicks());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.drill.clients.ClientFault;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -10,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class FakeLab implements Lab {
     public final List<String> calls = new CopyOnWriteArrayList<>();
     public volatile LabStatus status = LabStatus.NONE;
+    public volatile ApplicationStatus application = ApplicationStatus.NONE;
 
     FakeLab() {}
 
@@ -26,6 +28,26 @@ public final class FakeLab implements Lab {
     @Override
     public void undo(Fault fault, int slot) {
         calls.add("undo " + fault.label() + " " + slot);
+    }
+
+    @Override
+    public ApplicationStatus application() {
+        return application;
+    }
+
+    @Override
+    public void inject(ClientFault fault, int client) {
+        calls.add(fault.label() + " " + client);
+    }
+
+    @Override
+    public void undoClientFault(int faultId) {
+        calls.add("undo " + faultId);
+    }
+
+    @Override
+    public void forgetClicks() {
+        calls.add("forget");
     }
 
     @Override

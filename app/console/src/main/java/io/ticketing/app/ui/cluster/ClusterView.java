@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.cluster;
 
+import io.ticketing.app.drill.ApplicationStatus;
 import io.ticketing.app.drill.DrillPhase;
 import io.ticketing.app.drill.DrillProgress;
 import io.ticketing.app.drill.DrillRecord;
@@ -14,6 +15,7 @@ import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.drill.DrillBanner;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.drill.DrillsPane;
+import io.ticketing.app.ui.drill.PlanButtons;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.EnumToggleBar;
@@ -68,7 +70,8 @@ public final class ClusterView extends BorderPane implements View {
     private final EmptyView nothing = new EmptyView(MaterialDesignS.SERVER_NETWORK, texts, "empty.none");
     private final FlowPane starts = new FlowPane(8, 8);
     private final Button stop = Buttons.of("lab-stop", texts.text("stop"), this::stopLab);
-    private final FaultButtons faults = new FaultButtons(this::lab);
+    private final FaultButtons faults;
+    private final AddressRow addresses = new AddressRow();
     private final Label failures = Labels.note("lab-failures", "problem");
     private final LanesPane lanes;
     private final Optional<DrillBanner> banner;
@@ -108,6 +111,7 @@ public final class ClusterView extends BorderPane implements View {
         this.now = now;
         this.intents = intents;
         this.lanes = new LanesPane(nodes, now);
+        this.faults = new FaultButtons(this::lab, drills.map(PlanButtons::new));
         this.banner = drills.map(DrillBanner::new);
         this.newest = newestResult();
         this.nodesPane = new NodesPane(nodes, () -> now.get().nowNanos());
@@ -131,7 +135,7 @@ public final class ClusterView extends BorderPane implements View {
     }
 
     private Node page() {
-        VBox page = new VBox(nothing, server, lanes, faults, failures, nodesPane);
+        VBox page = new VBox(nothing, server, addresses, lanes, faults, failures, nodesPane);
         drillsPane.ifPresent(page.getChildren()::add);
         page.getChildren().forEach(ClusterView::collapseWhileHidden);
         nothing.setMinHeight(USE_PREF_SIZE);
@@ -226,14 +230,18 @@ public final class ClusterView extends BorderPane implements View {
         LabStatus status = lab().map(Lab::status).orElse(LabStatus.NONE);
         failures.setText(status.failures().stream().map(Texts::localized).collect(Collectors.joining("\n")));
         failures.setVisible(!status.failures().isEmpty());
+        ApplicationStatus application = lab().map(Lab::application).orElse(ApplicationStatus.NONE);
+        ShownClients clients =
+                ShownClients.of(application.activity(), nowNanos - lanes.span().toNanos());
+        addresses.show(application.addresses());
         if (server.isVisible()) {
             server.show(state.nodes().all().getFirst(), now.get());
         }
         if (lanes.isVisible()) {
-            lanes.show(timeline, status, nowNanos);
+            lanes.show(timeline, status, clients, nowNanos);
         }
         if (faults.isVisible()) {
-            faults.show(status, state.nodes().leader().map(NodeState::slot).orElse(NodeState.NO_SLOT));
+            faults.show(status, state.nodes().leader().map(NodeState::slot).orElse(NodeState.NO_SLOT), clients);
         }
         if (nodesPane.isVisible()) {
             nodesPane.tick(nowNanos);
@@ -257,6 +265,7 @@ public final class ClusterView extends BorderPane implements View {
         drillsPane.ifPresent(pane -> pane.setVisible(showsDrills && (isCluster || newest.isPresent())));
         faults.setVisible(showsDrills && lab().isPresent());
         faults.setDisable(drills.filter(DrillViewModel::allowsClicks).isEmpty());
+        addresses.setVisible(lab().isPresent());
         stop.setVisible(lab().isPresent());
         starts.setVisible(drills.isPresent() && !state.isStarting());
         nothing.setVisible(!isCluster && !server.isVisible());

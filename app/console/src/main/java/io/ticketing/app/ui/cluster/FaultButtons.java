@@ -5,6 +5,7 @@ import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.Lab;
 import io.ticketing.app.drill.LabStatus;
 import io.ticketing.app.state.NodeState;
+import io.ticketing.app.ui.drill.PlanButtons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
@@ -22,7 +23,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows a row of buttons that inject faults, for each node of the cluster that this console started locally. The button
+ * Shows a row of buttons that inject faults, for each node of the cluster that this console started locally and for each of the user's clients. The button
  * of a lasting fault stays pressed, and a second click undoes the fault.
  */
 final class FaultButtons extends VBox {
@@ -42,24 +43,31 @@ final class FaultButtons extends VBox {
     private final Label hint = Labels.of("", "hint");
     private final Node title = Panes.row(8, Labels.title(texts.text("faults")), hint);
     private final Label problem = Labels.note("lab-problem", "problem");
+    private final ClientFaultButtons clients;
+    private final Optional<PlanButtons> plan;
 
     private record FaultButton(Fault fault, int slot, ToggleButton button) {}
 
-    FaultButtons(Supplier<Optional<Lab>> lab) {
+    FaultButtons(Supplier<Optional<Lab>> lab, Optional<PlanButtons> plan) {
         super(4);
         this.lab = lab;
+        this.clients = new ClientFaultButtons(lab);
+        this.plan = plan;
         getStyleClass().add("fault-buttons");
         getChildren().add(title);
     }
 
-    void show(LabStatus status, int leaderSlot) {
+    void show(LabStatus status, int leaderSlot, ShownClients shown) {
         int nodes = status.faults().size();
         if (buttons.size() != nodes * OFFERED.size()) {
             buttons.clear();
             getChildren().setAll(title);
             getChildren().addAll(IntStream.range(0, nodes).mapToObj(this::row).toList());
-            getChildren().add(problem);
+            getChildren().addAll(clients, problem);
+            plan.ifPresent(getChildren()::add);
         }
+        clients.show(shown);
+        plan.ifPresent(PlanButtons::refresh);
         hint.setText(texts.text(status.isMeasuring() ? "measuring" : "faults.hint"));
         problem.setText(status.problem().map(Texts::localized).orElse(""));
         for (FaultButton each : buttons) {

@@ -41,6 +41,7 @@ final class LanesPane extends VBox {
     private final DrawingPane chart = new DrawingPane(colours, this::draw);
     private ClusterTimeline timeline = new ClusterTimeline();
     private LabStatus lab = LabStatus.NONE;
+    private ShownClients clients = ShownClients.NONE;
     private Object drawn = List.of();
     private long shownNanos;
 
@@ -62,9 +63,14 @@ final class LanesPane extends VBox {
         return span;
     }
 
-    void show(ClusterTimeline shown, LabStatus status, long nowNanos) {
+    Duration span() {
+        return span.getValue();
+    }
+
+    void show(ClusterTimeline shown, LabStatus status, ShownClients application, long nowNanos) {
         timeline = shown;
         lab = status;
+        clients = application;
         showHeadline(nowNanos);
         chart.setStyle(String.format(Locale.ROOT, "-fx-pref-height: %.2fem;", heightEms()));
         chart.setAccessibleText(timeline.nodes().all().stream()
@@ -78,6 +84,7 @@ final class LanesPane extends VBox {
                 nowNanos / LanesRenderer.stepNanos(span.getValue()),
                 nowNanos == shownNanos ? timeline.nodes() : Nodes.NONE,
                 chart.getAccessibleText(),
+                clients.clients().size(),
                 colours.of(ThemeColour.SURFACE));
         shownNanos = nowNanos;
         if (!next.equals(drawn)) {
@@ -125,7 +132,8 @@ final class LanesPane extends VBox {
     }
 
     private double heightEms() {
-        return LanesRenderer.height(nodes.lines().size(), lab.clients().size());
+        return LanesRenderer.height(
+                nodes.lines().size(), lab.clients().size(), clients.clients().size());
     }
 
     /**
@@ -134,7 +142,7 @@ final class LanesPane extends VBox {
     private void draw(DrawingBuilder builder) {
         DrawingBuilder sized =
                 new DrawingBuilder(builder.width(), builder.height(), Math.max(1, builder.height() / heightEms()));
-        new LanesRenderer(sized, timeline, now.get(), span.getValue())
+        new LanesRenderer(sized, timeline, now.get(), span.getValue(), clients)
                 .draw(LiveRow.values(nodes.lines()), lab.clients());
         builder.put(sized.build(), 0, 0);
     }

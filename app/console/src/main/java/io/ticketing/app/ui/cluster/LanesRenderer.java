@@ -6,6 +6,8 @@ import io.ticketing.app.drill.ClientSpans;
 import io.ticketing.app.drill.DrillReportFormatter;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.Injection;
+import io.ticketing.app.drill.application.ClientLanes;
+import io.ticketing.app.drill.application.TimeAxis;
 import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.nodes.NodeRow;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Draws a cluster over time. From top to bottom it shows markers for faults, leader changes and restarts, a lane
- * (horizontal band) for each node, the grants, the test clients of a locally started cluster, the time axis and a
+ * (horizontal band) for each node and for each of the user's clients, the grants, the test clients of a locally started cluster, the time axis and a
  * legend. Each instance draws once.
  */
 final class LanesRenderer {
@@ -34,6 +36,9 @@ final class LanesRenderer {
     private static final double CLIENT = 0.65;
     private static final double AXIS = 1.8;
     private static final double LEGEND = 1.8;
+    /** The legend of the user's clients, which takes two lines in a narrow window. */
+    private static final double APPLICATION_LEGEND = 3.2;
+
     private static final double FACTS = 19;
 
     private static final double OUTAGE_OPACITY = 0.14;
@@ -49,10 +54,17 @@ final class LanesRenderer {
     private final double left;
     private final double right;
     private final double bottom;
+    private final ShownClients application;
 
     private record Marker(long atNanos, String label, ThemeColour colour) {}
 
-    LanesRenderer(DrawingBuilder builder, ClusterTimeline timeline, ClockMapping now, Duration span) {
+    LanesRenderer(
+            DrawingBuilder builder,
+            ClusterTimeline timeline,
+            ClockMapping now,
+            Duration span,
+            ShownClients application) {
+        this.application = application;
         this.builder = builder;
         this.timeline = timeline;
         this.now = now;
@@ -60,12 +72,23 @@ final class LanesRenderer {
         this.em = builder.em();
         this.left = Math.min(FACTS * em, builder.width() * 0.5);
         this.right = Math.max(left, builder.width() - em);
-        this.bottom = builder.height() - (AXIS + LEGEND) * em;
+        this.bottom =
+                builder.height() - (AXIS + legendHeight(application.clients().size())) * em;
     }
 
     /** Returns the required height in ems. */
-    static double height(int nodes, int clients) {
-        return MARKS + nodes * LANE + GRANTS + clients * CLIENT + AXIS + LEGEND;
+    static double height(int nodes, int clients, int applicationClients) {
+        return MARKS
+                + nodes * LANE
+                + applicationClients * ClientLanes.LANE
+                + GRANTS
+                + clients * CLIENT
+                + AXIS
+                + legendHeight(applicationClients);
+    }
+
+    private static double legendHeight(int applicationClients) {
+        return applicationClients == 0 ? LEGEND : LEGEND + APPLICATION_LEGEND;
     }
 
     /** Returns how much time must pass before a redraw is worthwhile: one bar of grants, but at most a second. */
@@ -82,14 +105,25 @@ final class LanesRenderer {
             lane(timeline.lane(row.node()), y + 0.55 * em);
             y += LANE * em;
         }
+        applicationLanes(y);
+        y += application.clients().size() * ClientLanes.LANE * em;
         grants(y);
         clients(clients, y + GRANTS * em);
         outages(y + 0.7 * em);
         legend();
     }
 
+    private void applicationLanes(double y) {
+        if (!application.clients().isEmpty()) {
+            ClientLanes lanes =
+                    new ClientLanes(builder, new TimeAxis(now.nowNanos() - spanNanos, now.nowNanos(), left, right));
+            lanes.draw(application.activity(), application.clients(), y);
+            var _ = lanes.legend(left, bottom + (AXIS + LEGEND) * em);
+        }
+    }
+
     private void legend() {
-        double y = builder.height() - LEGEND * em / 2;
+        double y = bottom + (AXIS + LEGEND / 2) * em;
         double x = left;
         for (NodeCondition condition : NodeCondition.values()) {
             fill(condition, x, y - 0.4 * em, 1.4 * em, 0.8 * em);

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.drill;
 
+import io.ticketing.app.drill.ClickedFault;
 import io.ticketing.app.drill.DrillListener;
 import io.ticketing.app.drill.DrillOutcome;
 import io.ticketing.app.drill.DrillPhase;
@@ -10,6 +11,9 @@ import io.ticketing.app.drill.DrillStep;
 import io.ticketing.app.drill.Drills;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.Lab;
+import io.ticketing.app.drill.plan.ClickedPlan;
+import io.ticketing.app.drill.plan.FaultPlan;
+import io.ticketing.app.drill.plan.PlanWriter;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Safeguards;
@@ -50,6 +54,7 @@ public final class DrillViewModel {
     private boolean isStopping;
     private long refreshDueNanos = Long.MIN_VALUE;
     private Supplier<String> note = () -> "";
+    private Supplier<String> planNote = () -> "";
 
     /**
      * Creates the model.
@@ -72,6 +77,7 @@ public final class DrillViewModel {
     public void accept(ConsoleState next) {
         if (!next.target().equals(state.target())) {
             stop();
+            planNote = () -> "";
         }
         state = next;
     }
@@ -253,15 +259,43 @@ public final class DrillViewModel {
     /** Writes a report of the result to the file, on the worker thread. */
     void save(DrillRecord kept, ReportFormat format, Path file) {
         worker.execute(() -> {
-            Supplier<String> outcome = write(format.text(kept), file);
+            Supplier<String> outcome = write(format.text(kept), file, "saved");
             fx.execute(() -> note = outcome);
         });
     }
 
-    private Supplier<String> write(String report, Path file) {
+    /** Returns the faults that the user has clicked in the local cluster, oldest first. */
+    List<ClickedFault> clicked() {
+        return lab().map(lab -> lab.application().clicked()).orElse(List.of());
+    }
+
+    void forgetClicks() {
+        lab().ifPresent(Lab::forgetClicks);
+        planNote = () -> "";
+    }
+
+    /** Returns the clicked faults as a plan, in which the nodes' faults that still last end at this instant. */
+    FaultPlan clickedPlan(long nowNanos) {
+        return ClickedPlan.of(observers().size(), clicked(), nowNanos);
+    }
+
+    /** Writes the plan to the file, on the worker thread. */
+    void save(FaultPlan plan, Path file) {
+        worker.execute(() -> {
+            Supplier<String> outcome = write(PlanWriter.write(plan), file, "plan.saved");
+            fx.execute(() -> planNote = outcome);
+        });
+    }
+
+    /** Returns the outcome of saving the last plan, which may be empty. */
+    String planNote() {
+        return planNote.get();
+    }
+
+    private Supplier<String> write(String document, Path file, String savedKey) {
         try {
-            WholeFile.writeDocument(file, WholeFile.Contents.of(report));
-            return () -> texts.text("saved", file);
+            WholeFile.writeDocument(file, WholeFile.Contents.of(document));
+            return () -> texts.text(savedKey, file);
         } catch (IOException failed) {
             return () -> texts.text("saved.not", file, AppProblem.ofWriting(failed));
         }

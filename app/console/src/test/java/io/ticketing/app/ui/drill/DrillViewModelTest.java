@@ -2,6 +2,7 @@ package io.ticketing.app.ui.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.drill.ApplicationSnapshots;
 import io.ticketing.app.drill.DrillOutcome;
 import io.ticketing.app.drill.DrillPhase;
 import io.ticketing.app.drill.DrillProgress;
@@ -11,6 +12,9 @@ import io.ticketing.app.drill.DrillStep;
 import io.ticketing.app.drill.DrillStories;
 import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.drill.Fault;
+import io.ticketing.app.drill.plan.ClickedPlan;
+import io.ticketing.app.drill.plan.FaultPlan;
+import io.ticketing.app.drill.plan.PlanWriter;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.ConsoleState;
@@ -142,6 +146,19 @@ class DrillViewModelTest {
         model.save(DrillStories.storedRecord(1, DrillStories.withoutViolations()), format, file);
         assertThat(file).content().startsWith(beginning).containsPattern("1,?012");
         assertThat(model.statusText()).contains(file.toString());
+    }
+
+    @Test
+    void theClickedFaultsAreSavedAsAPlan() {
+        drills.lab.application = ApplicationSnapshots.twoClients();
+        FaultPlan plan = ClickedPlan.of(3, drills.lab.application.clicked(), 1);
+        Path file = folder.resolve("plan.yaml");
+        model.save(plan, file);
+        assertThat(file).content().isEqualTo(PlanWriter.write(plan));
+        assertThat(model.planNote()).startsWith("Saved to " + file);
+
+        model.save(plan, folder.resolve("missing/plan.yaml"));
+        assertThat(model.planNote()).startsWith("Could not save to");
     }
 
     @Test

@@ -8,9 +8,12 @@ import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.drill.ApplicationSnapshots;
 import io.ticketing.app.drill.DrillStories;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.LabStatus;
+import io.ticketing.app.drill.clients.ClientFault;
+import io.ticketing.app.drill.clients.InjectedFault;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.state.ClusterObservations;
@@ -170,6 +173,8 @@ class ClusterLayoutUiTest {
     }
 
     private void showADrillResult() {
+        console.drills.lab.application = ApplicationSnapshots.twoClients(
+                ApplicationSnapshots.fault(1, ClientFault.END_LEASE, 2, InjectedFault.State.WAITING));
         console.drills.lab.status = new LabStatus(
                 CLUSTER.observers(),
                 List.of(Set.of(Fault.CUT_PEERS), Set.of(), Set.of()),

@@ -4,12 +4,15 @@ import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drawing.DrawingElement;
+import io.ticketing.app.drill.ApplicationSnapshots;
 import io.ticketing.app.drill.ClientSpans;
 import io.ticketing.app.drill.DrillStories;
 import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.Injection;
 import io.ticketing.app.drill.LabStatus;
+import io.ticketing.app.drill.clients.ClientFault;
+import io.ticketing.app.drill.clients.InjectedFault;
 import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.fx.Frame;
@@ -38,6 +41,7 @@ import java.util.stream.IntStream;
 import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.input.Clipboard;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +111,39 @@ class FailoverUiTest {
         pass(1, 0, 5, 0, 1, 2);
         robot.clickOn("#fault-slow-disk-0");
         assertThat(drills.lab.calls).containsExactly("undo slow-disk 0");
+    }
+
+    @Test
+    void theAddressesAreCopiedAsAListOrAsAVariable() {
+        drills.lab.application = ApplicationSnapshots.twoClients();
+        connectToLab();
+        String list = "127.0.0.1:40000,127.0.0.1:40001,127.0.0.1:40002";
+        robot.clickOn("#lab-copy");
+        assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).isEqualTo(list);
+        robot.clickOn("#lab-copy-variable");
+        assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).isEqualTo("TICKETING_SERVERS=" + list);
+    }
+
+    @Test
+    void aClientHasALaneAndItsFaultShowsWhetherItWaitsHasHitOrWasUndone() {
+        drills.lab.application = ApplicationSnapshots.twoClients();
+        connectToLab();
+        assertThat(drawn("cluster-lanes")).contains("Client 1 (python3)", "Client 2 (python3)");
+        robot.clickOn("#fault-lose-reply-2");
+
+        assertThat(stateOfLostReply(InjectedFault.State.WAITING)).isEqualTo("Lose reply: waiting for the next grant");
+        robot.clickOn("#fault-lose-reply-2");
+        assertThat(drills.lab.calls).containsExactly("lose-reply 2", "undo 7");
+        assertThat(stateOfLostReply(InjectedFault.State.NOT_EXERCISED)).endsWith("undone before it hit");
+        assertThat(stateOfLostReply(InjectedFault.State.OVER)).endsWith("has hit and is over");
+        assertThat(text("#fault-state-1")).isEmpty();
+    }
+
+    private String stateOfLostReply(InjectedFault.State state) {
+        drills.lab.application =
+                ApplicationSnapshots.twoClients(ApplicationSnapshots.fault(7, ClientFault.LOSE_REPLY, 2, state));
+        pass(1, 0, 5, 0, 1, 2);
+        return text("#fault-state-2");
     }
 
     @Test
