@@ -255,7 +255,7 @@ final class MeasurementsTest {
                 .contains(new DrillReportFormatter.Line("undone", "outage during recovery", "400 ms"));
         assertThat(ReportJson.of(List.of(result))).contains("\"undoneTenth\" : 14");
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
-                .contains("stroke=\"#1a7f37\"", "undone at the green");
+                .contains("stroke=\"#2b9149\"", "undone at the green");
     }
 
     @Test
