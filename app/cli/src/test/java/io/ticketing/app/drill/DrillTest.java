@@ -1,6 +1,7 @@
 package io.ticketing.app.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.FreePorts;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +57,28 @@ final class DrillTest {
         }
     }
 
+    @Test
+    @Tag("clusters")
+    void withoutTheFingerprintNoFaultIsCausedAndTheFingerprintIsNamed() throws Exception {
+        ClusterPlan plan = planFor(Fault.TRANSFER);
+        try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
+            cluster.start();
+            cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
+            Drill drill = new Drill(
+                    plan.clientOptions().withIdentity(Optional.empty()),
+                    SharedTunnel.DIRECT,
+                    plan.observers(),
+                    ObserverToken.NONE,
+                    new LocalFaults(cluster, DrillTest::noTransfer),
+                    DrillPlan.of(Fault.TRANSFER, 2, 2, 1),
+                    _ -> {});
+
+            assertThatThrownBy(drill::run)
+                    .hasMessageStartingWith("No fault was caused, because the cluster refused the load.")
+                    .hasMessageContaining("TICKETING_IDENTITY_FINGERPRINT");
+        }
+    }
+
     private void drill(Fault fault) throws Exception {
         ClusterPlan plan = planFor(fault);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
@@ -69,6 +93,7 @@ final class DrillTest {
             assertThat(result.violations()).isEmpty();
             assertThat(result.unchecked()).isEmpty();
             assertThat(result.firstGrantMillis()).isPresent();
+            assertThat(result.injection().undoneNanos()).isPresent();
             assertThat(result.queueAfter()).containsExactlyInAnyOrderElementsOf(result.queueBefore());
         }
     }

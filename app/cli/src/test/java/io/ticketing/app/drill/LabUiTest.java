@@ -81,6 +81,7 @@ final class LabUiTest {
         assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
         assertThat(result.newLeaderMillis()).isPresent();
         String outage = DrillReportFormatter.LOCALIZED.millis(result.outageMillis());
+        awaitText("#cluster-headline", "Last outage: " + outage);
         awaitText("#drill-list .table-cell", outage);
         assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
         press("#fault-sigterm-" + killed);
@@ -149,9 +150,27 @@ final class LabUiTest {
         int full = leader();
         press("#fault-full-disk-" + full);
         awaitLane(full, "Unreachable");
+        assertThat(awaitText("#lab-failures", "Node " + full + " exited")).contains("No space left on device");
         press("#fault-sigterm-" + full);
         awaitAllThree();
         assertThat(awaitResult(2).verdict()).isEqualTo(DrillVerdict.SOUND);
+    }
+
+    @Test
+    @Tag("failures")
+    void twoFaultsGiveOneResultThatNamesBothAndCoversTheWakingOfTheLeader() {
+        startNodes(3);
+        int paused = leader();
+        press("#fault-pause-" + paused);
+        awaitText("#cluster-headline", "Last outage");
+        press("#fault-sigkill-" + leader());
+        awaitText("#cluster-headline", "No grant seen for");
+        press("#fault-pause-" + paused);
+
+        DrillResult result = awaitResult(1);
+        assertThat(result.faults()).extracting(Injection::fault).containsExactly(Fault.PAUSE, Fault.SIGKILL);
+        assertThat(result.injection().undoneNanos()).isPresent();
+        awaitText("#drill-list .table-cell", "Pause + Kill");
     }
 
     @Test
@@ -172,7 +191,7 @@ final class LabUiTest {
         press("#fault-pause-" + leader);
 
         awaitText("#drill-list .table-cell", "Manual");
-        assertThat(awaitResult(2).newLeaderMillis()).isPresent();
+        assertThat(awaitResult(1).newLeaderMillis()).isPresent();
     }
 
     @Test
@@ -181,8 +200,9 @@ final class LabUiTest {
         startNodes(3);
         int cut = leader();
         press("#fault-cut-peers-" + cut);
-        assertThat(awaitResult(1).newLeaderMillis()).isPresent();
+        awaitText("#cluster-headline", "Last outage");
         press("#fault-cut-peers-" + cut);
+        assertThat(awaitResult(1).newLeaderMillis()).isPresent();
 
         onFx(() -> {
             ((ComboBox<?>) stage.getScene().lookup("#drill-fault"))

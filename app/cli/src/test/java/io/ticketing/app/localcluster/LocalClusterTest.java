@@ -122,7 +122,9 @@ final class LocalClusterTest {
             cluster.node(2).kill();
             await().atMost(PATIENCE).until(() -> !cluster.node(2).isRunning());
             assertThatThrownBy(() -> cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofSeconds(4)))
-                    .hasMessageContaining("node 2 does not answer");
+                    .hasMessageContaining("after 4 s: ")
+                    .hasMessageContaining("node 2 does not answer")
+                    .hasMessageContaining("The last output of node 2 was: ");
 
             cluster.node(2).start();
             cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);

@@ -59,6 +59,17 @@ final class DrillResultsTest {
     }
 
     @Test
+    void aResultOfAReleaseThatStoredOnlyOneFaultStillOpens() throws IOException {
+        DrillRecord kept = DrillStories.storedRecord(1, 0, 900);
+        String stored =
+                DrillRecordJson.text(kept).replace("\"otherFaults\":[],", "").replace(",\"undoneNanos\":null", "");
+        assertThat(stored).doesNotContain("otherFaults", "undoneNanos");
+        Files.writeString(folder.resolve("drill-0000000000001.json"), stored);
+
+        assertThat(opened().all()).containsExactly(kept);
+    }
+
+    @Test
     void theOldestResultIsEvicted() throws IOException {
         for (int at = 1; at <= DrillResults.MAX_RESULTS; at++) {
             Files.writeString(

@@ -1,5 +1,6 @@
 package io.ticketing.app.history;
 
+import io.ticketing.app.process.CleanupGuard;
 import io.ticketing.app.recording.NodeHistory;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.ConsoleState;
@@ -49,11 +50,13 @@ final class DownloadedHistory implements AutoCloseable {
     }
 
     private final Path folder;
+    private final CleanupGuard guard;
     private final List<NodeHistory> nodes = new ArrayList<>();
     private long nowNanos;
 
     private DownloadedHistory(Path folder) {
         this.folder = folder;
+        this.guard = CleanupGuard.start(Optional.of(folder));
         DIRECTORIES.add(folder);
     }
 
@@ -162,6 +165,7 @@ final class DownloadedHistory implements AutoCloseable {
             node.close();
         }
         delete(folder);
+        guard.close();
     }
 
     private static synchronized void delete(Path folder) {

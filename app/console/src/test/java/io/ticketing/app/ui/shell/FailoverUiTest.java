@@ -9,6 +9,7 @@ import io.ticketing.app.drill.ClientSpans;
 import io.ticketing.app.drill.DrillStories;
 import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.drill.Fault;
+import io.ticketing.app.drill.GrantGap;
 import io.ticketing.app.drill.Injection;
 import io.ticketing.app.drill.LabStatus;
 import io.ticketing.app.drill.clients.ClientFault;
@@ -28,6 +29,7 @@ import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.nodes.NodesViewModel;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.List;
@@ -63,6 +65,8 @@ class FailoverUiTest {
     private final List<Intent> intents = new CopyOnWriteArrayList<>();
     private final AtomicLong now = new AtomicLong(TENTH);
     private final Steps steps = new Steps(now::get);
+    private final List<GrantGap> gaps = new CopyOnWriteArrayList<>();
+    private final List<Problem> failures = new CopyOnWriteArrayList<>();
     private ClusterView view;
 
     @Start
@@ -102,6 +106,45 @@ class FailoverUiTest {
 
         restartFirstNode();
         assertThat(drawn("cluster-lanes")).contains("n0 restarted");
+    }
+
+    @Test
+    void anOutageHasTheClientsNumberFromTheStartAndALaterLullDoesNotReplaceIt() {
+        connectToLab();
+        long killed = killLeader();
+        gaps.add(new GrantGap(killed - 4_000_000, killed + 1_308_000_000));
+        pass(40, 2, 5, 1, 2);
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1,312 ms without a grant.");
+
+        gaps.add(new GrantGap(now.get(), now.get() + 6 * TENTH));
+        pass(5, 2, 0, 1, 2);
+        pass(10, 2, 5, 1, 2);
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1,312 ms without a grant.");
+        assertThat(drawn("cluster-lanes"))
+                .filteredOn(text -> text.endsWith(" ms"))
+                .containsExactly("1,312 ms");
+    }
+
+    @Test
+    void aFaultWithoutALeaderChangeHasItsOutageAndItsEndIsMarked() {
+        connectToLab();
+        Injection cut = new Injection(Fault.CUT_CLIENTS, 0, now.get());
+        lab(Set.of(Fault.CUT_CLIENTS), List.of(cut), List.of());
+        pass(99, 0, 0, 0, 1, 2);
+        lab(Set.of(), List.of(cut.undoneAt(now.get())), List.of());
+        pass(100, 0, 5, 0, 1, 2);
+
+        assertThat(drawn("cluster-lanes"))
+                .contains("n0: Isolate from clients", "n0: Isolate from clients undone", "10,000 ms");
+    }
+
+    @Test
+    void aNodeThatExitedByItselfGivesItsReasonOnBothTabs() {
+        failures.add(Problem.verbatim("Node 0 exited: the disk is full."));
+        connectToLab();
+        assertThat(UiRobot.isShown(robot, "Node 0 exited: the disk is full.")).isTrue();
+        robot.clickOn("#cluster-status");
+        assertThat(UiRobot.isShown(robot, "Node 0 exited: the disk is full.")).isTrue();
     }
 
     @Test
@@ -193,10 +236,11 @@ class FailoverUiTest {
         connectToLab();
         long killed = killLeader();
         pass(90, 2, 5, 1, 2);
+        Injection undone = new Injection(Fault.SIGKILL, 0, killed).undoneAt(now.get());
         restartFirstNode();
         lab(
                 Set.of(),
-                List.of(),
+                List.of(undone),
                 List.of(
                         new ClientSpans.Span(0, killed, true),
                         new ClientSpans.Span(killed, killed + 13 * TENTH, false),
@@ -223,8 +267,8 @@ class FailoverUiTest {
                 List.of(ofFirstNode, Set.of(), Set.of()),
                 injections,
                 Collections.nCopies(4, ofEachClient),
-                List.of(),
-                List.of(),
+                gaps,
+                failures,
                 false,
                 Optional.empty());
     }
