@@ -25,7 +25,6 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
-import io.ticketing.file.WholeFile;
 import io.ticketing.history.History;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
@@ -47,13 +46,15 @@ import picocli.CommandLine.Option;
         modelTransformer = CertificateOptions.class,
         description = {
             "Test a failover: make a cluster's leader fail under load, and measure what clients see.",
-            "The drill starts its own cluster on this machine, unless you use --attach."
+            "The drill starts its own cluster on this machine, unless you use --attach.",
+            "With a COMMAND, test your own application: run it through a plan of faults, and check its data."
         },
         footer = {
             "  ticketing drill --fault sigkill --report drill.html",
             "  ticketing drill --fault cut-peers --nodes 5",
             "  ticketing drill --fault transfer --repeat 5 --json drill.json --junit drill.xml",
             "  ticketing drill --wire 0.3 --reclaim",
+            "  ticketing drill --check './app verify' --report drill.html -- ./app run",
             "  ticketing drill --attach 10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225"
         })
 final class DrillCommand extends BaseCommand {
@@ -126,18 +127,6 @@ final class DrillCommand extends BaseCommand {
     @Option(names = "--yes", description = "Do not ask for confirmation when using --attach with --fault transfer.")
     private boolean yes;
 
-    @Option(names = "--report", paramLabel = "FILE", description = "Write an HTML report to this file.")
-    private @Nullable Path html;
-
-    @Option(names = "--json", paramLabel = "FILE", description = "Write the results to this file as JSON.")
-    private @Nullable Path json;
-
-    @Option(
-            names = "--junit",
-            paramLabel = "FILE",
-            description = "Write the results to this file as JUnit XML, for a CI pipeline.")
-    private @Nullable Path junit;
-
     @Option(
             names = "--history",
             paramLabel = "FILE",
@@ -146,6 +135,12 @@ final class DrillCommand extends BaseCommand {
     private @Nullable Path history;
 
     private History checked = History.of(List.of());
+
+    @Mixin
+    private ReportFilesOption reports = new ReportFilesOption();
+
+    @Mixin
+    private ApplicationOption application = new ApplicationOption();
 
     @Mixin
     private AttachOption attach = new AttachOption();
@@ -158,6 +153,10 @@ final class DrillCommand extends BaseCommand {
 
     @Override
     ExitCode run() throws InterruptedException {
+        application.checkOptions();
+        if (application.hasCommand()) {
+            return new ApplicationDrillRunner(this, local, reports).run(application.request(local));
+        }
         requirePositive("--repeat", repeat);
         requirePositive("--workers", workers);
         requirePositive("--keys", keys);
@@ -344,16 +343,10 @@ final class DrillCommand extends BaseCommand {
     }
 
     private void write(List<DrillResult> results) throws IOException {
-        if (html != null) {
-            WholeFile.writeDocument(
-                    html, WholeFile.Contents.of(ReportHtml.of(results, Instant.now(), DrillReportFormatter.ENGLISH)));
-        }
-        if (json != null) {
-            WholeFile.writeDocument(json, WholeFile.Contents.of(ReportJson.of(results)));
-        }
-        if (junit != null) {
-            WholeFile.writeDocument(junit, WholeFile.Contents.of(ReportJunit.of(results)));
-        }
+        reports.write(
+                () -> ReportHtml.of(results, Instant.now(), DrillReportFormatter.ENGLISH),
+                () -> ReportJson.of(results),
+                () -> ReportJunit.of(results));
         if (history != null) {
             try {
                 ClientHistoryFile.write(history, checked.operations());

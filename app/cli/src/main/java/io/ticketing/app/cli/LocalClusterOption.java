@@ -58,16 +58,32 @@ final class LocalClusterOption extends CommandPart {
      * directory if none were given.
      */
     ClusterPlan plan(Optional<IdentityFingerprint> identity) {
-        if (nodes != 3 && nodes != 5) {
-            throw usageError("A cluster must have 3 or 5 nodes, not " + nodes + ".");
+        return plan(identity, nodes, wires.stream().distinct().toList());
+    }
+
+    /** Is the same as {@link #plan(Optional)}, but with this size and these protocol versions. */
+    ClusterPlan plan(Optional<IdentityFingerprint> identity, int size, List<WireVersion> spoken) {
+        if (size != 3 && size != 5) {
+            throw usageError("A cluster must have 3 or 5 nodes, not " + size + ".");
         }
         if (port < 1 || port > HIGHEST_PORT) {
             throw usageError("--port must be from 1 to " + HIGHEST_PORT
                     + ", which leaves room for the cluster's other ports, not " + port + ".");
         }
         Path data = directory();
-        return new ClusterPlan(
-                nodes, wires.stream().distinct().toList(), port, data, identity.orElseGet(() -> identityOf(data)));
+        return new ClusterPlan(size, spoken, port, data, identity.orElseGet(() -> identityOf(data)));
+    }
+
+    int nodesOr(int otherwise) {
+        return isGiven("--nodes") ? nodes : otherwise;
+    }
+
+    /** Returns the one protocol version that the user asked for, or this one. */
+    WireVersion wireOr(WireVersion otherwise) {
+        if (wires.stream().distinct().count() > 1) {
+            throw usageError("An application gets the addresses of one wire. Use --wire 0.3 or --wire 0.4.");
+        }
+        return isGiven("--wire") ? wires.getFirst() : otherwise;
     }
 
     /** Creates the cluster without starting it. Temporary data is deleted even if this process is killed. */

@@ -57,8 +57,9 @@ class ExamplesTest extends ExampleFixture {
         return of(OFFLINE);
     }
 
+    /** Leaves out the drills that need an application. {@link ApplicationDrillTest} runs the manual's Java example. */
     static Stream<Example> drills() throws IOException {
-        return of(Set.of("drill"));
+        return of(Set.of("drill")).filter(example -> !example.arguments().contains("--"));
     }
 
     @Test

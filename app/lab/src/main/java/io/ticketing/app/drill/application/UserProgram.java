@@ -85,6 +85,10 @@ final class UserProgram implements AutoCloseable {
         }
     }
 
+    ProcessHandle handle() {
+        return guarded.process().toHandle();
+    }
+
     boolean isRunning() {
         return guarded.process().isAlive();
     }
