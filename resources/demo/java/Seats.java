@@ -22,7 +22,8 @@ import java.util.List;
  * <p>The sales are in {@code seats.txt} in the current directory, one seat on each line. Each run starts without sales.
  */
 public class Seats {
-    private static final String USAGE = """
+    private static final String USAGE =
+            """
             usage: Seats naive     sell until stopped, and trust the lock alone
                    Seats fenced    sell until stopped, and let the store check the fencing token
                    Seats check     exit with code 1 if a seat was sold twice, or if none was sold""";

@@ -41,7 +41,8 @@ final class ApplicationOption extends CommandPart {
     @Option(
             names = "--seed",
             paramLabel = "NUMBER",
-            description = "Repeat the plan's random choices of an earlier run (default: the plan's seed, or a new one).")
+            description =
+                    "Repeat the plan's random choices of an earlier run (default: the plan's seed, or a new one).")
     private @Nullable Long seed;
 
     @Parameters(
@@ -95,7 +96,8 @@ final class ApplicationOption extends CommandPart {
                 planFile == null ? "built-in" : planFile.toString(),
                 plan,
                 seed == null
-                        ? plan.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(SEEDS))
+                        ? plan.seed()
+                                .orElseGet(() -> ThreadLocalRandom.current().nextLong(SEEDS))
                         : seed,
                 command,
                 Optional.ofNullable(check));

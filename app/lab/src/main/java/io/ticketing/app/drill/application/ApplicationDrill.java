@@ -1,12 +1,15 @@
 package io.ticketing.app.drill.application;
 
+import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.LocalFaults;
 import io.ticketing.app.drill.clients.ApplicationClients;
 import io.ticketing.app.drill.plan.FaultPlan;
 import io.ticketing.app.drill.plan.NodeControl;
 import io.ticketing.app.drill.plan.PlanClock;
 import io.ticketing.app.drill.plan.PlanPlayer;
+import io.ticketing.app.drill.plan.PlannedFault;
 import io.ticketing.app.drill.plan.PlayedFault;
+import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LeaderWatch;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.words.AppProblem;
@@ -22,9 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import io.ticketing.app.drill.Fault;
-import io.ticketing.app.drill.plan.PlannedFault;
-import io.ticketing.app.localcluster.ClusterPlan;
 
 /** Runs the user's application against a local cluster, plays a plan's faults, and runs the user's check. */
 public final class ApplicationDrill {
@@ -92,13 +92,14 @@ public final class ApplicationDrill {
      */
     public ApplicationRun run(ObserverToken token) throws IOException, InterruptedException {
         if (request.hasNodeFault(Fault::isDiskFault)) {
- cluster.useFaultyDisks();
-}
+            cluster.useFaultyDisks();
+        }
         cluster.start();
         cluster.awaitCaughtUp(token, CATCH_UP_TIMEOUT);
         RoleLog roles = new RoleLog();
         ServiceHistory history = new ServiceHistory();
-        try (LeaderWatch _ = LeaderWatch.open(cluster.plan().observers(), token, cluster.plan().tls(), roles);
+        try (LeaderWatch _ = LeaderWatch.open(
+                        cluster.plan().observers(), token, cluster.plan().tls(), roles);
                 ApplicationClients clients = ApplicationClients.open(cluster.plan(), history)) {
             return run(clients, roles, history);
         }
@@ -116,12 +117,12 @@ public final class ApplicationDrill {
         Instant startedAt = Instant.now();
         long startNanos = System.nanoTime();
         try (UserProgram application = start(variables)) {
-clients.allowPausing(application.handle());
+            clients.allowPausing(application.handle());
             List<PlayedFault> played = new PlanPlayer(
                             request.plan(),
                             request.seed(),
                             NodeControl.of(faults, roles::leader),
-clients.control(),
+                            clients.control(),
                             PlanClock.SYSTEM,
                             application::isRunning,
                             progress::onFault)

@@ -38,7 +38,8 @@ final class UserProgram implements AutoCloseable {
     private UserProgram(String text, GuardedProcess guarded, Consumer<String> echo) {
         this.text = text;
         this.guarded = guarded;
-        this.reader = Thread.ofPlatform().daemon().name("ticketing-drill-output").unstarted(() -> read(echo));
+        this.reader =
+                Thread.ofPlatform().daemon().name("ticketing-drill-output").unstarted(() -> read(echo));
     }
 
     /**

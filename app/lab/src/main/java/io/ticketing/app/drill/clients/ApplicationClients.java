@@ -3,6 +3,7 @@ package io.ticketing.app.drill.clients;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.relay.Relay;
+import io.ticketing.server.relay.RelayListener;
 import io.ticketing.server.relay.RelayOptions;
 import io.ticketing.server.relay.RelayRoute;
 import java.io.IOException;
@@ -21,15 +22,18 @@ public final class ApplicationClients implements AutoCloseable {
     private final ClientTraffic traffic;
     private final List<HostPort> addresses;
 
-    private ApplicationClients(List<RelayRoute> routes, ClusterPlan cluster) throws IOException {
+    private ApplicationClients(List<RelayRoute> routes, ClusterPlan cluster, Optional<RelayListener> other)
+            throws IOException {
         relay = new Relay(System::nanoTime);
         permission = new PausePermission();
         machine = new LocalMachine(relay, permission);
         traffic = new ClientTraffic(machine);
         RelayOptions options =
                 new RelayOptions(routes, Optional.empty(), cluster.tls(), RelayOptions.DEFAULT_MAX_CONNECTIONS);
+        RelayListener listener = other.<RelayListener>map(second -> new ListenerPair(traffic, second))
+                .orElse(traffic);
         try {
-            addresses = relay.open(options, traffic, traffic).stream()
+            addresses = relay.open(options, listener, traffic).stream()
                     .map(RelayRoute::listen)
                     .toList();
         } catch (IOException cannot) {
@@ -45,12 +49,22 @@ public final class ApplicationClients implements AutoCloseable {
      * @throws IOException with a message for the user, if a port cannot be opened
      */
     public static ApplicationClients open(ClusterPlan cluster) throws IOException {
+        return open(cluster, Optional.empty());
+    }
+
+    /** Is the same as {@link #open(ClusterPlan)}, and also reports the traffic to this listener. */
+    public static ApplicationClients open(ClusterPlan cluster, RelayListener listener) throws IOException {
+        return open(cluster, Optional.of(listener));
+    }
+
+    private static ApplicationClients open(ClusterPlan cluster, Optional<RelayListener> other) throws IOException {
         return new ApplicationClients(
                 cluster.slots()
                         .mapToObj(slot ->
                                 new RelayRoute(slot, cluster.client(slot).withPort(0), cluster.client(slot)))
                         .toList(),
-                cluster);
+                cluster,
+                other);
     }
 
     /** Returns the addresses for the application, in the order of the nodes. */
