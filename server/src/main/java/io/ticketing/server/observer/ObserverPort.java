@@ -7,6 +7,7 @@ import io.netty.util.concurrent.Promise;
 import io.ticketing.observer.ObserverFrames;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
@@ -111,6 +112,11 @@ public final class ObserverPort implements AutoCloseable {
      */
     public Optional<HostPort> address() {
         return address;
+    }
+
+    /** Returns the clocks as observers are told them now. Any thread may call this method. */
+    public Clock clock() {
+        return hub.clock();
     }
 
     /** Returns the number of connected observers that have completed the handshake. Any thread may call this method. */

@@ -99,6 +99,7 @@ final class DiagnoseCommand extends BaseCommand {
             if (!isSeen(assessor.state())) {
                 return diagnoseNow(assessor, lookup);
             }
+            RelayNotice.print(assessor.state().nodes(), errors());
             Assessment then = HistoryRecordings.readAround(
                     assessor.state(),
                     age.plusMillis(System.currentTimeMillis() - nowMillis),
@@ -132,6 +133,7 @@ final class DiagnoseCommand extends BaseCommand {
                     ExitCode.NO_CONNECTION,
                     LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
         }
+        RelayNotice.print(assessor.state().nodes(), errors());
         MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
         warnIfUnobserved(now, printer);
         return now.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;

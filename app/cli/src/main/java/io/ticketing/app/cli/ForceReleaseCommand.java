@@ -141,6 +141,7 @@ final class ForceReleaseCommand extends BaseCommand {
             if (observed.isFromFollower()) {
                 warn(observed.problem());
             }
+            RelayNotice.print(observed.nodes(), errors());
             List<SeenLock> locks = options.selectFrom(keys.get());
             if (locks.isEmpty()) {
                 return fail(ExitCode.NOT_CURRENT, options.noMatchMessage() + " Nothing was released.");
@@ -183,12 +184,17 @@ final class ForceReleaseCommand extends BaseCommand {
                 warn(observed.problem());
             }
             // The key's list of waiters arrives shortly after the first snapshot of the keys.
+            boolean isRelay = RelayNotice.print(observed.nodes(), errors());
             Optional<ReportedKey> seen =
                     observed.key(key, 1, now -> now.isEmpty() || now.get().waiters() == 0 || hasQueue(now.get()));
             ObservedHolder holder = seen.map(ReportedKey::holder).orElse(null);
             return holder == null
                     ? keyArgument.withEscapeHint(outcomes(json)
-                            .failed(ExitCode.NOT_CURRENT, key, "not current", "Nobody holds " + key + "."))
+                            .failed(
+                                    ExitCode.NOT_CURRENT,
+                                    key,
+                                    "not current",
+                                    (isRelay ? "The relay has seen no holder of " : "Nobody holds ") + key + "."))
                     : release(client, observed, seen.orElseThrow(), holder);
         }
     }

@@ -69,6 +69,7 @@ final class KeysCommand extends BaseCommand {
             if (observed.isFromFollower()) {
                 warn(observed.problem());
             }
+            RelayNotice.print(observed.nodes(), errors());
             print(filter.apply(keys.get()));
             return ExitCode.OK;
         }
@@ -88,6 +89,7 @@ final class KeysCommand extends BaseCommand {
                         ExitCode.NO_CONNECTION,
                         LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
             }
+            RelayNotice.print(assessor.state().nodes(), errors());
             MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
             List<PatternSummary> rows = now.patterns().stream()
                     .filter(row -> passes(row.pattern().text(), passes))

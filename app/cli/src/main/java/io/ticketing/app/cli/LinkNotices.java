@@ -12,6 +12,7 @@ final class LinkNotices {
     private final Printer err;
     private Optional<HostPort> source = Optional.empty();
     private boolean isLost;
+    private boolean hasNamedRelay;
 
     LinkNotices(Printer err) {
         this.err = err;
@@ -19,6 +20,7 @@ final class LinkNotices {
 
     /** Prints a line if the state has changed since the last call. */
     void report(Nodes nodes) {
+        hasNamedRelay = hasNamedRelay || RelayNotice.print(nodes, err);
         if (nodes.link().isLive()) {
             found(nodes);
         } else if (!isLost && !LinkProblem.isFinal(nodes)) {

@@ -35,7 +35,10 @@ final class LinkProblem {
         return switch (missing) {
             case MissingLeader.Undecided _ -> Optional.empty();
             case MissingLeader.Unreachable unreachable -> leaderProblem(nodes, unreachable.leader());
-            case MissingLeader.NoneElected _, MissingLeader.NoMajority _, MissingLeader.Unrecorded _ ->
+            case MissingLeader.NoneElected _,
+                    MissingLeader.NoMajority _,
+                    MissingLeader.Unrecorded _,
+                    MissingLeader.NotSeenByRelay _ ->
                 Optional.of(missing.problem().toString());
         };
     }

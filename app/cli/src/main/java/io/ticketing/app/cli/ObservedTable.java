@@ -137,15 +137,16 @@ final class ObservedTable implements AutoCloseable {
     /** Returns why the keys are not the current keys of the server or leader, or an empty string if they are. */
     String problem() {
         return follower()
+                        .filter(_ -> isFromFollower())
                         .map(node -> "These keys come from the follower " + node.name()
                                 + ", which may be behind and does not know the waiters. ")
                         .orElse("")
                 + problem;
     }
 
-    /** Returns whether the keys come from a follower. A follower does not know the waiters. */
+    /** Returns whether the keys come from a follower. A follower does not know the waiters. All ports of a relay report the same keys, so none of them counts as a follower. */
     boolean isFromFollower() {
-        return follower().isPresent();
+        return follower().isPresent() && !nodes().isRelay();
     }
 
     private Optional<NodeState> follower() {
@@ -228,7 +229,7 @@ final class ObservedTable implements AutoCloseable {
     private void chooseFollower() {
         boolean isNeeded = nodes().link() instanceof Link.NoLeader none
                 && !problem.isEmpty()
-                && nanoTime.getAsLong() - none.sinceNanos() >= LEADER_TIMEOUT_NANOS;
+                && (nodes().isRelay() || nanoTime.getAsLong() - none.sinceNanos() >= LEADER_TIMEOUT_NANOS);
         Optional<NodeState> chosen =
                 isNeeded ? follower().filter(NodeState::isLive).or(this::furthestFollower) : Optional.empty();
         if (!chosen.equals(follower())) {
@@ -238,7 +239,7 @@ final class ObservedTable implements AutoCloseable {
 
     private Optional<NodeState> furthestFollower() {
         return nodes().all().stream()
-                .filter(node -> node.isLive() && appliedIndex(node) > 0)
+                .filter(node -> node.isLive() && (node.isRelay() || appliedIndex(node) > 0))
                 .max(Comparator.comparingLong(ObservedTable::appliedIndex));
     }
 

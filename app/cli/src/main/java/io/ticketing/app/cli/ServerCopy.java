@@ -90,6 +90,9 @@ final class ServerCopy implements Consumer<Signal> {
     private void onWelcome(HostPort address, Welcome welcome) {
         if (begun.isDone() && !welcome.getServerId().equals(serverId)) {
             end(Optional.of("Another server has started at " + address + ". Stop it."));
+        } else if (welcome.hasRelay()) {
+            end(Optional.of(
+                    address + " is a relay, which may not know all locks. Give the server's own observer address."));
         } else if (welcome.getMode() != Mode.MODE_SINGLE) {
             end(Optional.of(address + " is a node of a cluster. Give the observer address of a single server."));
         }

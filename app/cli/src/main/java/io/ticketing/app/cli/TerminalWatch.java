@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.names.NameLookup;
+import io.ticketing.app.state.ObservedRelay;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ReportedKey;
@@ -129,8 +130,15 @@ final class TerminalWatch {
 
     private List<AttributedString> lines(int height, int width) {
         long now = System.nanoTime();
-        FilterOption.Page page = filter.page(observed.keys(), Math.max(0, height - 3));
         List<AttributedString> lines = new ArrayList<>();
+        ObservedRelay.of(observed.nodes())
+                .ifPresent(relay -> lines.add(styled(
+                        "Only traffic through this relay since " + Formats.clockTime(relay.sinceWallMillis())
+                                + ". LEFT is an estimate.",
+                        AttributedStyle.DEFAULT,
+                        width)));
+        FilterOption.Page page = filter.page(observed.keys(), Math.max(0, height - 3 - lines.size()));
+
         lines.add(styled(title(page.total()), AttributedStyle.BOLD, width));
         List<ReportedKey> shown = page.keys();
         KeyTable table = KeyTable.fitting(shown, width - 1, lookup);

@@ -78,6 +78,11 @@ final class CapacityCheck implements Check {
     }
 
     @Override
+    public boolean worksThroughRelay() {
+        return false;
+    }
+
+    @Override
     public long lingerNanos() {
         return 5 * SECOND;
     }

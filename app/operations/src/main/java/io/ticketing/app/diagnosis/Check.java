@@ -25,6 +25,11 @@ interface Check extends LockListener {
         return true;
     }
 
+    /** Returns whether the check can run on what a relay sees, which includes neither Raft nor the server's limits. */
+    default boolean worksThroughRelay() {
+        return true;
+    }
+
     /** Returns how long a problem still counts as active after the check has stopped reporting it. */
     default long lingerNanos() {
         return 0;

@@ -56,6 +56,9 @@ final class DeadHolderCheck implements Check {
         List<ReportedKey> keys = held.keys().stream()
                 .filter(key ->
                         !key.isExpiredAt(now.nanos()) && now.causeAt(key.key()).isEmpty())
+                // A relay also sees the connections close when their node dies, which says nothing about the client.
+                .filter(key ->
+                        !now.state().nodes().isRelay() || holder(key).presence() != ObservedHolder.Presence.NOT_SEEN)
                 .sorted(Comparator.comparing(ReportedKey::key))
                 .toList();
         if (keys.isEmpty() || isCommand(client, keys)) {

@@ -75,8 +75,10 @@ public final class DiagnosisEngine {
             observations.blockages().evictIdle(nowNanos);
         }
         CheckRound now = new CheckRound(observations, state, tracker, nowNanos);
-        List<Check> possible =
-                checks.stream().filter(check -> seesKeys || !check.needsKeys()).toList();
+        List<Check> possible = checks.stream()
+                .filter(check -> seesKeys || !check.needsKeys())
+                .filter(check -> check.worksThroughRelay() || !state.nodes().isRelay())
+                .toList();
         possible.forEach(check -> check.examine(now));
         tracker.update(now, possible);
         diagnosis = null;

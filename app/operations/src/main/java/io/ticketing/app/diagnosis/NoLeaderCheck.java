@@ -24,6 +24,11 @@ final class NoLeaderCheck implements Check {
     }
 
     @Override
+    public boolean worksThroughRelay() {
+        return false;
+    }
+
+    @Override
     public boolean needsKeys() {
         return false;
     }

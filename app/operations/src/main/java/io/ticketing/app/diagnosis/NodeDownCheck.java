@@ -35,6 +35,11 @@ final class NodeDownCheck implements Check {
     }
 
     @Override
+    public boolean worksThroughRelay() {
+        return false;
+    }
+
+    @Override
     public boolean needsKeys() {
         return false;
     }

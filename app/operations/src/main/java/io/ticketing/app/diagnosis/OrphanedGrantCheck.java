@@ -52,6 +52,11 @@ final class OrphanedGrantCheck implements Check {
     }
 
     @Override
+    public boolean worksThroughRelay() {
+        return false;
+    }
+
+    @Override
     public void newLeader(String node, long sinceNanos, boolean isFirst) {
         lastOldTermNanos = isFirst
                 ? Long.MAX_VALUE

@@ -15,6 +15,11 @@ final class ReplicasDifferCheck implements Check {
     }
 
     @Override
+    public boolean worksThroughRelay() {
+        return false;
+    }
+
+    @Override
     public boolean needsKeys() {
         return false;
     }

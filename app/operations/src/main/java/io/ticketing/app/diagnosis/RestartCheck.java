@@ -79,6 +79,11 @@ final class RestartCheck implements Check {
         return FindingKind.RESTART;
     }
 
+    @Override
+    public boolean worksThroughRelay() {
+        return false;
+    }
+
     /**
      * Returns when the server started if it is a single server that does not persist its locks, and otherwise empty.
      */

@@ -53,6 +53,10 @@ final class ClusterChecks {
     }
 
     private void compareStates() throws InterruptedException {
+        if (welcomes().stream().anyMatch(Welcome::hasRelay)) {
+            results.skipped(LEADER, AppProblem.of("doctor.leader.relay"));
+            return;
+        }
         ClusterAgreement agreement = agreement();
         if (agreement.nodes().size() < 2) {
             results.skipped(LEADER, AppProblem.of("doctor.leader.few"));

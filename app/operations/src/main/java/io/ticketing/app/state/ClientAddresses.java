@@ -92,9 +92,11 @@ final class ClientAddresses {
                 .toList();
     }
 
+    /** Returns the node's address for a wire. A relay names no wire, because it passes on either. */
     private static Optional<HostPort> address(NodeAddress node, String wire) {
         return node.getListenersList().stream()
-                .filter(listener -> listener.getWire().equals(wire))
+                .filter(listener ->
+                        listener.getWire().equals(wire) || listener.getWire().isEmpty())
                 .findFirst()
                 .flatMap(listener -> NodeDiscovery.read(listener.getAddress(), HostPort.DEFAULT_CLIENT_PORT));
     }

@@ -25,4 +25,9 @@ public record LeaderChange(long atNanos, long wallMillis, int from, int to, long
     public boolean isFirst() {
         return from == NodeState.NO_SLOT;
     }
+
+    /** Returns whether the term is known. Terms start at 1, and a relay cannot see them. */
+    public boolean hasTerm() {
+        return term != 0;
+    }
 }

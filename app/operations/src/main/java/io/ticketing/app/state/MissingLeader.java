@@ -52,4 +52,12 @@ public sealed interface MissingLeader {
             return AppProblem.of("outage.leaderless");
         }
     }
+
+    /** The traffic through a relay has not shown a leader. The cluster may well have one. */
+    record NotSeenByRelay() implements MissingLeader {
+        @Override
+        public Problem problem() {
+            return AppProblem.of("leader.relay");
+        }
+    }
 }

@@ -56,6 +56,16 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
         return facts.isWelcomed() && facts.welcome().getMode() == Mode.MODE_CLUSTER;
     }
 
+    /** Returns whether the observer port belongs to a relay in front of the node. */
+    public boolean isRelay() {
+        return facts.welcome().hasRelay();
+    }
+
+    /** Returns whether a relay in front of the node reports that it cannot connect to the node. */
+    public boolean isUnreachableForRelay() {
+        return isRelay() && isLive() && facts.figures().getRole() == Role.ROLE_STOPPED;
+    }
+
     /** Returns whether the node's history can be downloaded now. */
     public boolean offersHistory() {
         return isLive() && facts.welcome().getKeepsHistory();

@@ -53,6 +53,11 @@ public record Nodes(
         return all.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
+    /** Returns whether the nodes are observed through a relay. See {@link ObservedRelay}. */
+    public boolean isRelay() {
+        return all.stream().anyMatch(NodeState::isRelay);
+    }
+
     /** Returns the current leader, if there is one. */
     public Optional<NodeState> leader() {
         return ObservedLeadership.leaderOf(all);
@@ -116,6 +121,9 @@ public record Nodes(
     private MissingLeader withoutClaim() {
         if (all.stream().anyMatch(node -> node.isBeingReached() && !node.hasStatistics())) {
             return new MissingLeader.Undecided();
+        }
+        if (isRelay()) {
+            return new MissingLeader.NotSeenByRelay();
         }
         int members =
                 witness().map(node -> node.facts().welcome().getNodesCount()).orElse(0);

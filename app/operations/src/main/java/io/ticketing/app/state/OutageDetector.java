@@ -97,6 +97,9 @@ final class OutageDetector {
         if (!node.facts().isWelcomed() || before.getServerId().equals(now.getServerId())) {
             return Optional.empty();
         }
+        if (now.hasRelay()) {
+            return now.getSlot() == 0 ? Optional.of(AppProblem.of("outage.restart.relay")) : Optional.empty();
+        }
         if (now.getMode() == Mode.MODE_CLUSTER) {
             return Optional.of(AppProblem.of("outage.node.restart", node.name()));
         }
@@ -107,7 +110,8 @@ final class OutageDetector {
     private Optional<Problem> leadership(ObservedLeadership before, Nodes after) {
         ObservedLeadership now = after.leadership();
         if (!now.hasLeader()) {
-            Optional<MissingLeader> news = after.missingLeader().filter(this::isNews);
+            Optional<MissingLeader> news =
+                    after.missingLeader().filter(missing -> isNews(missing, before.slot() != NodeState.NO_SLOT));
             announced = news.or(() -> announced);
             return news.map(MissingLeader::problem);
         }
@@ -117,7 +121,9 @@ final class OutageDetector {
         announced = Optional.empty();
         return isNews
                 ? Optional.of(AppProblem.of(
-                        "outage.elected", NodeState.nameOf(now.slot()), Long.toUnsignedString(now.term())))
+                        after.isRelay() ? "outage.elected.relay" : "outage.elected",
+                        NodeState.nameOf(now.slot()),
+                        Long.toUnsignedString(now.term())))
                 : Optional.empty();
     }
 
@@ -125,9 +131,10 @@ final class OutageDetector {
      * Returns whether the missing leader needs a new line in the event list. An unreachable leader does not, because
      * its lost connection already has one.
      */
-    private boolean isNews(MissingLeader missing) {
+    private boolean isNews(MissingLeader missing, boolean hadLeader) {
         return switch (missing) {
             case MissingLeader.NoneElected _ -> announced.isEmpty();
+            case MissingLeader.NotSeenByRelay _ -> announced.isEmpty() && hadLeader;
             case MissingLeader.NoMajority _ -> !(announced.orElse(null) instanceof MissingLeader.NoMajority);
             case MissingLeader.Undecided _, MissingLeader.Unreachable _, MissingLeader.Unrecorded _ -> false;
         };

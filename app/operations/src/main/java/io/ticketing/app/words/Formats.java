@@ -25,6 +25,11 @@ public final class Formats {
         return Long.toUnsignedString(number);
     }
 
+    /** Marks a formatted value with ≈ if it is an estimate. */
+    public static String estimated(String value, boolean isEstimate) {
+        return isEstimate ? "≈" + value : value;
+    }
+
     /** Formats a duration like "0.4 s", "17 s", "2 min 05 s" or "3 h 20 min". A negative duration counts as zero. */
     public static String seconds(long nanos) {
         double seconds = Math.max(0, nanos) / (double) NANOS_PER_SECOND;

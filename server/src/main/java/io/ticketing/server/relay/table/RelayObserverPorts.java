@@ -1,7 +1,6 @@
 package io.ticketing.server.relay.table;
 
 import io.ticketing.observer.ObserverToken;
-import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.Listener;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeAddress;
@@ -95,7 +94,11 @@ public final class RelayObserverPorts implements AutoCloseable {
                 HISTORY_AGE,
                 HISTORY_EVENTS_PER_SECOND);
         for (int i = 0; i < routes.size(); i++) {
-            ports.get(i).keepHistory(history, welcome(routes.get(i).node()).build(), Optional.empty());
+            ObserverPort port = ports.get(i);
+            port.keepHistory(
+                    history,
+                    welcome(routes.get(i).node()).setClock(port.clock()).build(),
+                    Optional.empty());
         }
     }
 
@@ -113,9 +116,8 @@ public final class RelayObserverPorts implements AutoCloseable {
                 .setServerId(processId + "-" + node)
                 .setMode(table.nodeCount() == 1 ? Mode.MODE_SINGLE : Mode.MODE_CLUSTER)
                 .setSlot(node)
-                .setClock(Clock.newBuilder()
-                        .setMonotonicNanos(nowNanos)
-                        .setWallMillis(settings.clocks().wall().millis()));
+                // A restart of the relay does not affect the locks.
+                .setKeepsLocks(true);
         RelayInfo.Builder relay = RelayInfo.newBuilder().setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(uptimeNanos));
         for (int each = 0; each < table.nodeCount(); each++) {
             addNode(each, welcome, relay);

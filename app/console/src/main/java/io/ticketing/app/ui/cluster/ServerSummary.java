@@ -55,7 +55,7 @@ final class ServerSummary {
                         uptimeMillis > 0 && wallMillis > 0,
                         Formats.dateTime(Instant.ofEpochMilli(wallMillis - uptimeMillis))),
                 // Servers that are too old to send this flag cannot keep their locks either.
-                fact("locks", texts.text(welcome.getKeepsLocks() ? "locks.kept" : "locks.lost")),
+                fact("locks", !welcome.hasRelay(), texts.text(welcome.getKeepsLocks() ? "locks.kept" : "locks.lost")),
                 fact(
                         "history",
                         welcome.getKeepsHistory()
@@ -70,7 +70,9 @@ final class ServerSummary {
         NodeAddress own = welcome.getNodesList().stream().findFirst().orElse(NodeAddress.getDefaultInstance());
         own.getListenersList()
                 .forEach(listener -> all.add(new Fact(
-                        texts.text(listener.getTls() ? "listener.tls" : "listener", listener.getWire()),
+                        welcome.hasRelay()
+                                ? texts.text("listener.relay")
+                                : texts.text(listener.getTls() ? "listener.tls" : "listener", listener.getWire()),
                         listener.getAddress())));
         all.add(fact("observer", !own.getObserverAddress().isEmpty(), own.getObserverAddress()));
         return all;
@@ -132,8 +134,8 @@ final class ServerSummary {
         return List.of(
                 count("clients", figures.getConnections()),
                 count("observers", figures.getObservers()),
-                count("refused", figures.getConnectionsRefused()),
-                count("errors", figures.getProtocolErrors()));
+                serversOwnCount("refused", figures.getConnectionsRefused()),
+                serversOwnCount("errors", figures.getProtocolErrors()));
     }
 
     /** Returns the server's counts since its start. Rows A1 to A5 of {@code docs/matrix.md} are the cases of an acquire. */
@@ -151,6 +153,10 @@ final class ServerSummary {
                 .mapToLong(RowCount::getCount)
                 .sum();
         return fact(id, figures.getRowCountsCount() > 0, Formats.count(sum));
+    }
+
+    private Fact serversOwnCount(String id, long count) {
+        return fact(id, node.hasStatistics() && !welcome.hasRelay(), Formats.count(count));
     }
 
     private Fact count(String id, long count) {

@@ -49,6 +49,7 @@ public final class DetailsView extends StackPane {
     private final QueueChart chart = new QueueChart(texts);
     private final Supplier<ClockMapping> moment;
     private final QueueList queue;
+    private final Label estimatedOrder = Labels.paragraph("", "hint");
     private final RecentEventsPane events;
     private final FlowPane actions = new FlowPane(8, 8);
     private @Nullable KeyDetails shown;
@@ -87,7 +88,7 @@ public final class DetailsView extends StackPane {
                 Panes.column(
                         "details-head", 8, key, Panes.row(8, status, Panes.spacer(), timeline), withoutHolder, contact),
                 holderSection,
-                Panes.column("details-section", 4, heading("queue"), chart, queue),
+                Panes.column("details-section", 4, heading("queue"), chart, estimatedOrder, queue),
                 Panes.column("details-section", 4, heading("events"), events)));
     }
 
@@ -131,11 +132,12 @@ public final class DetailsView extends StackPane {
         int waiters = state == null ? 0 : state.waiters();
         contact.show(lastAddress.orElse(holder == null ? "" : holder.address()), details.key());
         chart.show(model.queueOf(details.key()), waiters, model.isLive(), now);
+        estimatedOrder.setText(model.isRelay() && waiters > 1 ? texts.text("queue.estimated") : "");
         queue.show(state == null ? List.of() : state.queue(), waiters, now);
     }
 
     private void showStatus(KeyStatus next) {
-        status.setText(texts.text("status." + next));
+        status.setText(texts.text(next == KeyStatus.RESERVED && model.isRelay() ? "status.unknown" : "status." + next));
         status.setGraphic(
                 switch (next) {
                     case HELD -> Icons.of(MaterialDesignL.LOCK, "key-held");
@@ -146,10 +148,11 @@ public final class DetailsView extends StackPane {
     }
 
     private void showHolder(@Nullable ReportedKey state, @Nullable ObservedHolder holder, ClockMapping now) {
-        withoutHolder.setText(holder != null ? "" : texts.text(state == null ? "gone" : "free"));
+        withoutHolder.setText(
+                holder != null ? "" : texts.text(model.isRelay() ? "unseen" : state == null ? "gone" : "free"));
         holderSection.setVisible(holder != null);
         if (state != null && holder != null) {
-            facts.show(state, holder, now);
+            facts.show(state, holder, model.isRelay(), now);
         }
     }
 }

@@ -57,6 +57,11 @@ public final class DetailsViewModel {
         return keys.state().link().isLive();
     }
 
+    /** Returns whether lease ends and the order of waiters are a relay's estimates. */
+    boolean isRelay() {
+        return keys.state().nodes().isRelay();
+    }
+
     /** Returns the holder's last known address, if the server no longer knows it. */
     Optional<String> lastAddress(Key key, ObservedHolder holder) {
         return keys.state().inherited().lastAddress(key, holder);

@@ -38,6 +38,7 @@ final class HolderPane extends VBox {
     private final NamedValue connectionRow;
     private final Label set = Labels.paragraph("", "mono");
     private final NamedValue setRow;
+    private boolean isEstimate;
 
     HolderPane(Texts texts, NameLookup lookup) {
         this.lookup = lookup;
@@ -64,12 +65,13 @@ final class HolderPane extends VBox {
     }
 
     /** Shows what does not change with time. The times of day are set only here, so that they cannot flicker. */
-    void show(ReportedKey state, ObservedHolder holder, ClockMapping now) {
+    void show(ReportedKey state, ObservedHolder holder, boolean isRelay, ClockMapping now) {
+        isEstimate = isRelay;
         owner.show(Formats.unsigned(holder.owner()), Formats.unsigned(holder.owner()));
         token.show(Formats.unsigned(holder.fencingToken()), Formats.unsigned(holder.fencingToken()));
         length.setText(Formats.leaseSeconds(holder.leaseMillis()));
         granted.setText(Formats.clockTime(now.wallMillisAt(holder.grantedNanos())));
-        ends.setText(Formats.clockTime(now.wallMillisAt(holder.leaseEndsNanos())));
+        ends.setText(Formats.estimated(Formats.clockTime(now.wallMillisAt(holder.leaseEndsNanos())), isEstimate));
         connection.setText(Formats.unsigned(holder.connection()));
         set.setText(state.setKeys().stream()
                 .filter(other -> !other.equals(state.key()))
@@ -92,7 +94,8 @@ final class HolderPane extends VBox {
         long leftNanos = holder.leaseEndsNanos() - now.nowNanos();
         boolean expired = status == KeyStatus.EXPIRED;
         leaseBar.setShare(expired ? 0 : leftNanos / (holder.leaseMillis() * 1e6));
-        lease.setText(expired ? texts.text("lease.expired") : Formats.seconds(leftNanos));
+        lease.setText(
+                expired ? texts.text("lease.expired") : Formats.estimated(Formats.seconds(leftNanos), isEstimate));
     }
 
     /** Returns why the holder may not be connected, or an empty string if it is. */

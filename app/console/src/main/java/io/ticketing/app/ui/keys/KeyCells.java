@@ -126,7 +126,7 @@ final class KeyCells {
 
     /** Shows the status as an icon, a word and a color. */
     private void showStatus(LiveCell<KeyRow> cell, KeyStatus status) {
-        cell.setText(texts.text("status." + status));
+        cell.setText(nameOf(status));
         switch (status) {
             case HELD -> cell.icon(MaterialDesignL.LOCK, "key-held");
             case EXPIRED -> cell.icon(MaterialDesignT.TIMER_SAND, "key-expired");
@@ -151,9 +151,9 @@ final class KeyCells {
             if (holder != null && status == KeyStatus.HELD) {
                 long leftNanos = holder.leaseEndsNanos() - nowNanos;
                 bar.setShare(leftNanos / (holder.leaseMillis() * 1e6));
-                left.setText(Formats.seconds(leftNanos));
+                left.setText(Formats.estimated(Formats.seconds(leftNanos), isRelay()));
             } else {
-                left.setText(texts.text("status." + status));
+                left.setText(nameOf(status));
             }
             bar.setVisible(status == KeyStatus.HELD);
             left.pseudoClassStateChanged(EXPIRED, status == KeyStatus.EXPIRED);
@@ -162,10 +162,19 @@ final class KeyCells {
         };
     }
 
+    private boolean isRelay() {
+        return state.get().nodes().isRelay();
+    }
+
+    /** Names the status. If a relay knows only the waiters of a key, it does not know whether the key is held. */
+    private String nameOf(KeyStatus status) {
+        return texts.text(status == KeyStatus.RESERVED && isRelay() ? "status.unknown" : "status." + status);
+    }
+
     private String explanation(KeyStatus status) {
         return switch (status) {
             case EXPIRED -> texts.text("expired.hint");
-            case RESERVED -> texts.text("reserved.hint");
+            case RESERVED -> texts.text(isRelay() ? "unknown.hint" : "reserved.hint");
             case HELD, RELEASED -> "";
         };
     }

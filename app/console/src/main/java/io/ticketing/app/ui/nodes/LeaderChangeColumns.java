@@ -15,7 +15,7 @@ final class LeaderChangeColumns extends Columns<LeaderChange> {
         shown("CHANGE", 110, (change, _) -> describe(change)).essential();
         field("from", change -> NodeColumns.name(change.from()));
         field("to", change -> NodeColumns.name(change.to()));
-        field("term", change -> new Cell.Unsigned(change.term()))
+        field("term", change -> change.hasTerm() ? new Cell.Unsigned(change.term()) : Cell.NOTHING)
                 .shown("TERM", 70)
                 .alignedRight()
                 .essential();

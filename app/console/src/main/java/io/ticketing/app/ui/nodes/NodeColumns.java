@@ -47,14 +47,14 @@ final class NodeColumns extends Columns<NodeRow> {
                         row.node().hasStatistics() ? now.time(row.node().facts().statisticsNanos()) : Cell.NOTHING);
         field("role", ifHasStatistics(row -> new Cell.Text(role(row))));
         field("leads", row -> new Cell.Flag(row.leads()));
-        field("term", ifHasStatistics(row -> new Cell.Unsigned(row.node().term())));
+        field("term", ifHasRaftState(row -> new Cell.Unsigned(row.node().term())));
         field("namesLeader", ifHasStatistics(row -> name(row.node().claimedLeader())));
-        field("commitIndex", statisticCell(NodeFigures::getCommitIndex));
-        field("appliedIndex", statisticCell(NodeFigures::getAppliedIndex));
+        field("commitIndex", ifHasRaftState(statisticCell(NodeFigures::getCommitIndex)));
+        field("appliedIndex", ifHasRaftState(statisticCell(NodeFigures::getAppliedIndex)));
         field("entriesBehind", row -> Cell.whole(row.behind()));
         field(
                 "stateChecksum",
-                ifHasStatistics(row -> Cell.unsigned(figuresOf(row).getStateChecksum())));
+                ifHasRaftState(row -> Cell.unsigned(figuresOf(row).getStateChecksum())));
         field("stateDiffers", row -> new Cell.Flag(row.differs()));
         field("keys", statisticCell(NodeFigures::getKeys));
         field("held", statisticCell(NodeFigures::getHeld));
@@ -93,6 +93,10 @@ final class NodeColumns extends Columns<NodeRow> {
 
     private static Function<NodeRow, Cell> ifHasStatistics(Function<NodeRow, Cell> value) {
         return row -> row.node().hasStatistics() ? value.apply(row) : Cell.NOTHING;
+    }
+
+    private static Function<NodeRow, Cell> ifHasRaftState(Function<NodeRow, Cell> value) {
+        return ifHasStatistics(row -> row.node().isRelay() ? Cell.NOTHING : value.apply(row));
     }
 
     private static Function<NodeRow, Cell> statisticCell(Function<NodeFigures, Number> value) {

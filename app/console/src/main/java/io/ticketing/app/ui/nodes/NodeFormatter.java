@@ -21,10 +21,14 @@ final class NodeFormatter {
 
     NodeCellText role(NodeRow row) {
         Role role = figures(row).getRole();
-        String name = role == Role.UNRECOGNIZED ? texts.text("unknown") : texts.text("role." + role);
+        String name = role == Role.UNRECOGNIZED
+                ? texts.text("unknown")
+                : texts.text(row.node().isUnreachableForRelay() ? "role.unreachable" : "role." + role);
         NodeCellText lines = NodeCellText.of(
                 row.node().isLive() ? name : texts.text("was", name),
-                texts.text("term", Formats.unsigned(row.node().term())));
+                row.node().isRelay()
+                        ? ""
+                        : texts.text("term", Formats.unsigned(row.node().term())));
         if (row.hasOlderTerm()) {
             return lines.marked(NodeCellText.Mark.WARNING, texts.text("term.differs"));
         }
@@ -43,6 +47,9 @@ final class NodeFormatter {
     }
 
     NodeCellText index(NodeRow row) {
+        if (row.node().isRelay()) {
+            return NodeCellText.of(texts.text("unknown"), "");
+        }
         NodeFigures figures = figures(row);
         NodeCellText lines = NodeCellText.of(
                 Formats.count(figures.getAppliedIndex()),

@@ -71,7 +71,7 @@ public record NodeRow(
     }
 
     private static OptionalLong behind(Nodes nodes, NodeState node) {
-        if (!isReporting(node)) {
+        if (!isReporting(node) || node.isRelay()) {
             return OptionalLong.empty();
         }
         long commit = highest(nodes, other -> other.facts().figures().getCommitIndex());

@@ -116,7 +116,10 @@ final class Notices {
     }
 
     private void showLeaderChange(LeaderChange change) {
-        show(texts.text("notice.leader", NodeState.nameOf(change.to()), Formats.unsigned(change.term())));
+        show(texts.text(
+                change.hasTerm() ? "notice.leader" : "notice.leader.relay",
+                NodeState.nameOf(change.to()),
+                Formats.unsigned(change.term())));
     }
 
     private void requestNotice(List<RequestEntry> earlier, RequestEntry entry) {

@@ -11,6 +11,7 @@ import io.ticketing.app.ui.overview.OverviewSnapshot;
 import io.ticketing.app.ui.recordings.HistoryControls;
 import io.ticketing.app.ui.recordings.ReplayBar;
 import io.ticketing.app.ui.status.ConnectionBar;
+import io.ticketing.app.ui.status.RelayBanner;
 import io.ticketing.app.ui.waitgraph.WaitBadge;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
@@ -31,6 +32,7 @@ final class TopBar extends VBox {
     private final ConnectionBar bar;
     private final Optional<HistoryControls> historyControls;
     private final DivergenceBanner banner;
+    private final RelayBanner relay = new RelayBanner();
 
     /**
      * Creates the bar.
@@ -62,7 +64,7 @@ final class TopBar extends VBox {
                 tools);
         bar.setReplay(services.isReplay());
         replay.ifPresent(getChildren()::add);
-        getChildren().addAll(bar, banner);
+        getChildren().addAll(bar, relay, banner);
     }
 
     /** Returns the playback controls, which exist only for a recording. */
@@ -81,6 +83,7 @@ final class TopBar extends VBox {
 
     void accept(ConsoleState state) {
         bar.showMarks(state.target());
+        relay.accept(state);
         banner.accept(state);
     }
 

@@ -36,7 +36,11 @@ public final class LinkFormatter {
         }
         return state.nodes()
                 .leader()
-                .map(leader -> texts.text("cluster.led", nodes, leader.name(), Formats.unsigned(leader.term())))
+                .map(leader -> texts.text(
+                        leader.isRelay() ? "cluster.led.relay" : "cluster.led",
+                        nodes,
+                        leader.name(),
+                        Formats.unsigned(leader.term())))
                 .orElseGet(() -> texts.text("cluster.leaderless", nodes));
     }
 
