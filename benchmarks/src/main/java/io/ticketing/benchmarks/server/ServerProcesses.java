@@ -9,9 +9,15 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Starts Ticketing servers and {@link BareResponder}s, each in its own process. {@link #close} stops them all. */
@@ -28,6 +34,66 @@ final class ServerProcesses implements AutoCloseable {
                 "serving " + wire + " on 127.0.0.1:",
                 Main.class,
                 Stream.concat(serve, Stream.of(flags)).toArray(String[]::new));
+    }
+
+    /** Starts {@code ticketing relay} in front of the server, and returns the relay's address. */
+    HostPort startRelay(HostPort server) throws IOException {
+        return start(
+                "relaying to " + server + " on 127.0.0.1:",
+                Main.class,
+                "relay",
+                "--listen",
+                "127.0.0.1:0",
+                "--server",
+                server.toString());
+    }
+
+    /** Starts HAProxy as a TCP proxy in front of the server, with these additional lines in its configuration. */
+    HostPort startHaproxy(HostPort server, String global, String proxy) throws IOException, InterruptedException {
+        HostPort address;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            address = new HostPort("127.0.0.1", free.getLocalPort());
+        }
+        Path config = Files.writeString(
+                Path.of("target/haproxy-" + processes.size() + ".cfg"),
+                """
+                global
+                  maxconn 100
+                  %s
+                listen locks
+                  mode tcp
+                  bind %s
+                  timeout connect 5s
+                  timeout client 1h
+                  timeout server 1h
+                  %s
+                  server only %s
+                """
+                        .formatted(global, address, proxy, server));
+        Process process = new ProcessBuilder("haproxy", "-db", "-f", config.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(LOG))
+                .start();
+        processes.add(process);
+        while (!accepts(address)) {
+            if (process.waitFor(50, TimeUnit.MILLISECONDS)) {
+                throw new IOException("HAProxy did not start; see " + LOG.getAbsolutePath());
+            }
+        }
+        return address;
+    }
+
+    private static boolean accepts(HostPort address) {
+        try (Socket _ = new Socket(address.host(), address.port())) {
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    /** Returns the process that was started last. */
+    Process latest() {
+        return processes.getLast();
     }
 
     HostPort startResponder(String... arguments) throws IOException {

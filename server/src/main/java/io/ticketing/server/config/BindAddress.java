@@ -13,12 +13,12 @@ public final class BindAddress {
      * Parses a listen address, taking a missing host or port from the default address {@code usual}. The text "0" is
      * short for 0.0.0.0.
      */
-    static HostPort read(String text, HostPort usual) {
+    public static HostPort read(String text, HostPort usual) {
         return AddressText.read(text.equals("0") ? "0.0.0.0" : text, usual);
     }
 
     /** Returns whether the host is a loopback IP address or "localhost". No other host name counts as loopback. */
-    static boolean isLoopback(HostPort address) {
+    public static boolean isLoopback(HostPort address) {
         return literal(address).map(InetAddress::isLoopbackAddress).orElseGet(() -> address.host()
                 .equalsIgnoreCase("localhost"));
     }

@@ -146,23 +146,31 @@ final class PortsReader {
                     .map(PortsReader::observerBeside);
         }
         Optional<HostPort> named = check.values().find(OBSERVER).flatMap(address -> address);
-        if (named.isPresent()
-                && !isLoopback(named.get())
-                && token.filter(ObserverToken::isNone).isPresent()) {
+        named.ifPresent(address -> checkObserverToken(check, address, token, " or off"));
+        return named;
+    }
+
+    /**
+     * Checks that an observer port without a token is on loopback.
+     *
+     * @param otherValues the text that follows the suggested loopback address in the message
+     */
+    static void checkObserverToken(
+            ConfigCheck check, HostPort address, Optional<ObserverToken> token, String otherValues) {
+        if (!isLoopback(address) && token.filter(ObserverToken::isNone).isPresent()) {
             check.report(
                     OBSERVER,
-                    "Without an observer token only this machine may observe, but " + named.get()
-                            + " is open to other machines. Use 127.0.0.1:"
-                            + named.get().port() + " or off, or " + howToGive(SecretName.OBSERVER_TOKEN));
+                    "Without an observer token only this machine may observe, but " + address
+                            + " is open to other machines. Use 127.0.0.1:" + address.port() + otherValues + ", or "
+                            + howToGive(SecretName.OBSERVER_TOKEN));
         }
-        return named;
     }
 
     /**
      * Returns the default observer address. It is always on loopback, so that exposing a client port does not expose
      * the observer port.
      */
-    private static HostPort observerBeside(HostPort client) {
+    static HostPort observerBeside(HostPort client) {
         HostPort local = isLoopback(client) ? client : new HostPort("127.0.0.1", client.port());
         boolean isFree = client.port() == 0 || client.port() + HostPort.OBSERVER_PORT_OFFSET > 65_535;
         return isFree ? local.withPort(0) : local.observerByConvention();

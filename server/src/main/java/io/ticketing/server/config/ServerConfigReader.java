@@ -41,9 +41,11 @@ public final class ServerConfigReader {
                 .filter(setting -> !setting.equals(ServerSettings.LISTEN))
                 .forEach(this::checkAlone);
         Optional<ClusterConfig> cluster = ClusterConfigReader.ofThisNode(check);
-        Optional<ClientToken> clientToken =
-                token(SecretName.CLIENT_TOKEN, ServerSettings.CLIENT_TOKEN_FILE).map(ClientToken::of);
-        Optional<ObserverToken> observerToken = token(SecretName.OBSERVER_TOKEN, ServerSettings.OBSERVER_TOKEN_FILE)
+        Optional<ClientToken> clientToken = token(
+                        SecretName.CLIENT_TOKEN, ServerSettings.CLIENT_TOKEN_FILE, check, warnings)
+                .map(ClientToken::of);
+        Optional<ObserverToken> observerToken = token(
+                        SecretName.OBSERVER_TOKEN, ServerSettings.OBSERVER_TOKEN_FILE, check, warnings)
                 .map(ObserverToken::of);
         check.find(ServerSettings.CLIENT_TOKENS_DIRECTORY)
                 .ifPresent(
@@ -123,7 +125,8 @@ public final class ServerConfigReader {
      * Reads a secret access token from its environment variable or from its file. Returns empty if a problem was
      * reported.
      */
-    private Optional<String> token(SecretName name, Setting<String> fileSetting) {
+    static Optional<String> token(
+            SecretName name, Setting<String> fileSetting, ConfigCheck check, List<ConfigProblem> warnings) {
         Optional<SecretFile> file =
                 check.all(fileSetting).stream().findFirst().map(path -> new SecretFile(path.value(), path.source()));
         return switch (SecretLookup.of(name, check.environment(), file)) {

@@ -31,10 +31,19 @@ public record FileHandles(long limit, long open) {
      * descriptors are free, clients get a quarter of the free ones.
      */
     public LockLimits fit(LockLimits wanted) {
-        long free = limit - open;
-        int connections = Math.clamp(Math.max(free - RESERVE, free / 4), 1, wanted.connections());
+        int connections = Math.clamp(spare(), 1, wanted.connections());
         return new LockLimits(
                 wanted.waitersPerKey(), wanted.waiters(), wanted.keys(), connections, wanted.pipelinedPerConnection());
+    }
+
+    /** Returns how many of the wanted connections a relay can pass, which needs two file descriptors for each. */
+    public int fitRelayed(int wanted) {
+        return Math.clamp(spare() / 2, 1, wanted);
+    }
+
+    private long spare() {
+        long free = limit - open;
+        return Math.max(free - RESERVE, free / 4);
     }
 
     /** Returns a warning for the user if there are too few descriptors for the connection limit. */

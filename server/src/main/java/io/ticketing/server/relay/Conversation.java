@@ -167,7 +167,7 @@ final class Conversation {
             context.log()
                     .line(
                             "{}: the connection is passed on but not shown, because it speaks neither wire 0.3 nor 0.4;"
-                                    + " if it uses TLS, give the relay --tls-cert and --tls-key",
+                                    + " if it uses TLS, give the relay --tls-certificate, and --tls or --tls-ca",
                             client);
             end();
         }

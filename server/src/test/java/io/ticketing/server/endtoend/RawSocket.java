@@ -22,7 +22,7 @@ final class RawSocket implements AutoCloseable {
 
     private final Socket socket;
 
-    private RawSocket(Socket socket) {
+    RawSocket(Socket socket) {
         this.socket = socket;
     }
 

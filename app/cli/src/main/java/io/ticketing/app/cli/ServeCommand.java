@@ -110,7 +110,7 @@ final class ServeCommand extends BaseCommand {
         return new CheckReport(textOut());
     }
 
-    private static void logEvents(SettingValues settings) {
+    static void logEvents(SettingValues settings) {
         if (LoggerFactory.getLogger("io.ticketing.server") instanceof ch.qos.logback.classic.Logger logger) {
             Level named = Level.toLevel(settings.get(ServerSettings.LOG_LEVEL));
             logger.setLevel(settings.get(ServerSettings.DEBUG) ? Level.DEBUG : named);

@@ -43,6 +43,7 @@ final class TicketingCommand extends CommandGroup {
             ServeCommand.class,
             ClusterCommand.class,
             DrillCommand.class,
+            RelayCommand.class,
             DemoCommand.class,
             ConsoleCommand.class,
             DiagnoseCommand.class,
