@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExamplesTest extends ExampleFixture {
     private static final Set<String> CLIENTS =
             Set.of("acquire", "release", "force-release", "keys", "watch", "record", "doctor", "diagnose");
-    private static final Set<String> SERVERS = Set.of("serve", "cluster", "demo");
+    private static final Set<String> SERVERS = Set.of("serve", "cluster", "demo", "relay");
     private static final Set<String> OFFLINE = Set.of("replay", "scenario", "support-bundle");
 
     private static final int DRILL_PORT = TestPorts.first();
@@ -158,6 +158,11 @@ class ExamplesTest extends ExampleFixture {
             assertSucceeds("");
         } else if (example.command().equals("cluster")) {
             set("--port", Integer.toString(port));
+            assertServes("", port);
+        } else if (example.command().equals("relay")) {
+            set("--listen", Integer.toString(port));
+            set("--server", Integer.toString(port + 1));
+            replace("--tls-ca", "cert.pem");
             assertServes("", port);
         } else if (arguments.contains("--check")) {
             assertSucceeds(variables);
