@@ -81,7 +81,6 @@ final class LabUiTest {
         assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
         assertThat(result.newLeaderMillis()).isPresent();
         String outage = DrillReportFormatter.LOCALIZED.millis(result.outageMillis());
-        awaitText("#cluster-headline", "Last outage: " + outage);
         awaitText("#drill-list .table-cell", outage);
         assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
         press("#fault-sigterm-" + killed);

@@ -127,7 +127,9 @@ final class ClusterTimeline {
             result.firstGrantMillis().ifPresent(millis -> {
                 long endNanos = result.injection().atNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
                 long startNanos = endNanos - Math.round(result.outageMillis() * 1e6);
-                candidates.addStored(new Downtime(Downtime.Kind.GRANT, startNanos, endNanos));
+                candidates.addStored(
+                        new Downtime(Downtime.Kind.GRANT, startNanos, endNanos),
+                        result.faults().stream().anyMatch(Injection::onLeader));
             });
         }
     }

@@ -41,11 +41,15 @@ final class OutageCandidates {
         }
     }
 
-    /** Adds the outage of a drill's result, which replaces every other measurement of that period. */
-    void addStored(Downtime outage) {
+    /**
+     * Adds the outage of a drill's result, which replaces every other measurement of that period.
+     *
+     * @param hitLeader whether a fault of the drill hit the leader; a short pause is no outage otherwise
+     */
+    void addStored(Downtime outage, boolean hitLeader) {
         measured.removeIf(outage::overlaps);
         addMeasured(outage);
-        if (outage.nanos() > PAUSE_NANOS) {
+        if (hitLeader || outage.nanos() > PAUSE_NANOS) {
             stored.add(outage);
         }
     }

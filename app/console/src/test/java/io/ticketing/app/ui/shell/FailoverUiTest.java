@@ -126,6 +126,17 @@ class FailoverUiTest {
     }
 
     @Test
+    void theChartShowsAResultsOutageHoweverShortItIs() {
+        connectToLab();
+        long begun = now.get();
+        lab(Set.of(), List.of(new Injection(Fault.SIGKILL, 0, begun)), List.of());
+        pass(20, 0, 5, 0, 1, 2);
+        keep(0, begun, 375);
+
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 375 ms without a grant.");
+    }
+
+    @Test
     void aFaultWithoutALeaderChangeHasItsOutageAndItsEndIsMarked() {
         connectToLab();
         Injection cut = new Injection(Fault.CUT_CLIENTS, 0, now.get());
