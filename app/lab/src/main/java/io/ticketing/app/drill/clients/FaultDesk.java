@@ -17,7 +17,7 @@ import java.util.SequencedMap;
 final class FaultDesk {
     /** Above this number, the oldest fault is undone and forgotten. A plan has fewer faults. */
     private static final int MAX_FAULTS = 1_000;
-    /** How long after the end of its wait a client still accepts a reply. The usual clients allow 5 s. */
+    /** How long after the end of its wait a client still accepts a reply. Our own client allows 5 s. */
     private static final Duration CLIENT_GRACE = Duration.ofSeconds(4);
 
     /** A grant of one of these keys is delayed until the instant at which their previous holder gets its own grant. */
