@@ -2,10 +2,10 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.drill.application.ApplicationDrill;
 import io.ticketing.app.drill.application.ApplicationRun;
-import io.ticketing.app.drill.application.CommandResult;
 import io.ticketing.app.drill.application.RunHtml;
 import io.ticketing.app.drill.application.RunJson;
 import io.ticketing.app.drill.application.RunJunit;
+import io.ticketing.app.drill.application.RunOutcome;
 import io.ticketing.app.drill.application.RunText;
 import io.ticketing.app.drill.plan.FaultPlan;
 import io.ticketing.app.drill.plan.PlayedFault;
@@ -63,28 +63,20 @@ final class ApplicationDrillRunner {
     }
 
     private ExitCode codeOf(ApplicationRun run) {
-        return switch (run.verdict()) {
+        return switch (RunOutcome.of(run)) {
             case WRONG -> ExitCode.VIOLATED;
-            case UNCHECKED -> run.command().hasFailed() ? commandFailed(run.command()) : ExitCode.UNCHECKED;
-            case SOUND -> run.command().hasFailed() ? commandFailed(run.command()) : codeOfSound(run);
+            case CRASHED ->
+                command.fail(
+                        ExitCode.COMMAND_FAILED,
+                        "The application exited with code " + run.command().exitCode()
+                                + " before the drill stopped it. Look for the reason in its output above.");
+            case UNCHECKED -> ExitCode.UNCHECKED;
+            case ENDED_EARLY ->
+                command.fail(
+                        ExitCode.UNCHECKED,
+                        "The application ended before all faults had hit it. Let it run until the drill stops it.");
+            case SOUND -> ExitCode.OK;
         };
-    }
-
-    private ExitCode commandFailed(CommandResult application) {
-        return command.fail(
-                ExitCode.COMMAND_FAILED,
-                "The application exited with code " + application.exitCode()
-                        + " before the drill stopped it. Look for the reason in its output above.");
-    }
-
-    private ExitCode codeOfSound(ApplicationRun run) {
-        if (run.command().ending() == CommandResult.Ending.EXITED
-                && !run.faults().stream().allMatch(PlayedFault::exercised)) {
-            return command.fail(
-                    ExitCode.UNCHECKED,
-                    "The application ended before all faults had hit it. Let it run until the drill stops it.");
-        }
-        return ExitCode.OK;
     }
 
     /** Prints to standard error, so that standard output has only the report. */

@@ -23,14 +23,14 @@ public enum ExitCode {
     UNKNOWN(7),
     /** The user did not confirm. */
     DECLINED(8),
-    /** The command that ran while the lock was held exited with a code other than 0. */
+    /** The command that ran under a lock or in a drill exited with a code other than 0. */
     COMMAND_FAILED(9),
     /**
      * The process ran out of memory, or a server had to stop or cannot start yet, for example because the disk is full.
      * A restart may help.
      */
     BROKEN(10),
-    /** A drill or a check found a violation of the lock service's guarantees. */
+    /** A drill or a check found a violation of the lock service's guarantees, or an application failed its drill. */
     VIOLATED(11),
     /** A watched threshold was exceeded, or the diagnosis reported a critical problem or a warning. */
     ALARM(12),

@@ -119,6 +119,11 @@ final class RunBuilder {
         return this;
     }
 
+    RunBuilder exit(int exitCode) {
+        command = new CommandResult("bank", CommandResult.Ending.EXITED, exitCode, "");
+        return this;
+    }
+
     RunBuilder history(Verdict verdict) {
         history = verdict;
         return this;
