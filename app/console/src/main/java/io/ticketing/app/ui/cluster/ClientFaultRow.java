@@ -28,7 +28,7 @@ final class ClientFaultRow extends FlowPane {
     private final Texts texts = Texts.forPackageOf(ClientFaultRow.class);
     private final Map<ClientFault, ToggleButton> buttons = new EnumMap<>(ClientFault.class);
     private final Label name = Labels.uncut("", "strip-title", "client-name");
-    private final Label state = Labels.wrapped("", "hint");
+    private final Label state = Labels.wrapped("", "hint", "fault-state");
     private List<InjectedFault> faults = List.of();
 
     ClientFaultRow(int client, Supplier<Optional<Lab>> lab) {
@@ -58,7 +58,13 @@ final class ClientFaultRow extends FlowPane {
 
     void show(ClientActivity.Client client, List<InjectedFault> itsFaults) {
         faults = itsFaults;
-        name.setText(texts.text("client", client.id()));
+        name.setText(
+                client.pid().isPresent()
+                        ? texts.text(
+                                "client.process",
+                                client.id(),
+                                Long.toString(client.pid().getAsLong()))
+                        : texts.text("client", client.id()));
         buttons.forEach((fault, button) -> {
             Optional<InjectedFault> open = open(fault);
             boolean isWaiting = open.filter(one -> !one.hit()).isPresent();

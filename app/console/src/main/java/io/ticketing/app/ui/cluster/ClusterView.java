@@ -82,9 +82,11 @@ public final class ClusterView extends BorderPane implements View {
     private final EnumToggleBar<Part> partChoice =
             new EnumToggleBar<>("cluster", one -> texts.text("part." + one), part);
     private final MenuButton startMenu = new MenuButton(texts.text("start.menu"));
+    private final ScrollPane page;
     private ClusterTimeline timeline = new ClusterTimeline();
     private ConsoleState state = ConsoleState.EMPTY;
     private long frameNanos;
+    private boolean wasDrilling;
     private Optional<DrillRecord> newest;
 
     private enum Part {
@@ -126,7 +128,8 @@ public final class ClusterView extends BorderPane implements View {
                 stop));
         banner.ifPresent(head.getChildren()::add);
         setTop(head);
-        setCenter(page());
+        this.page = page();
+        setCenter(page);
         Stream.of(partChoice, lanes.spanChoice(), startMenu, stop, starts).forEach(ClusterView::collapseWhileHidden);
         part.addListener(_ -> tick(now.get().nowNanos()));
         getStyleClass().add("cluster-view");
@@ -134,14 +137,14 @@ public final class ClusterView extends BorderPane implements View {
         tick(now.get().nowNanos());
     }
 
-    private Node page() {
-        VBox page = new VBox(nothing, server, addresses, lanes, faults, failures, nodesPane);
-        drillsPane.ifPresent(page.getChildren()::add);
-        page.getChildren().forEach(ClusterView::collapseWhileHidden);
+    private ScrollPane page() {
+        VBox content = new VBox(nothing, server, addresses, lanes, faults, failures, nodesPane);
+        drillsPane.ifPresent(content.getChildren()::add);
+        content.getChildren().forEach(ClusterView::collapseWhileHidden);
         nothing.setMinHeight(USE_PREF_SIZE);
         Stream.concat(Stream.of(nothing, nodesPane), drillsPane.stream())
                 .forEach(each -> VBox.setVgrow(each, Priority.ALWAYS));
-        ScrollPane scroll = Panes.scrolling(page);
+        ScrollPane scroll = Panes.scrolling(content);
         scroll.setFitToHeight(true);
         return scroll;
     }
@@ -248,6 +251,17 @@ public final class ClusterView extends BorderPane implements View {
         }
         // The drills are updated even while they are hidden, because that looks for results of other programs.
         drillsPane.ifPresent(pane -> pane.tick(nowNanos));
+        showLanesWhenADrillStarts();
+    }
+
+    /** A drill disables its form, which would pass the focus to the results and scroll the lanes out of sight. */
+    private void showLanesWhenADrillStarts() {
+        boolean isDrilling = drills.flatMap(DrillViewModel::running).isPresent();
+        if (isDrilling && !wasDrilling && page.isFocusWithin()) {
+            page.requestFocus();
+            page.setVvalue(0);
+        }
+        wasDrilling = isDrilling;
     }
 
     private void arrange() {

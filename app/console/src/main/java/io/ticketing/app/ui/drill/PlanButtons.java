@@ -16,7 +16,7 @@ import javafx.stage.FileChooser;
 public final class PlanButtons extends VBox {
     private final Texts texts = Texts.forPackageOf(PlanButtons.class);
     private final DrillViewModel model;
-    private final Label count = Labels.uncut("", "hint");
+    private final Label count = Labels.uncut("", "hint", "fault-state");
     private final Label note = Labels.note("plan-note", "hint");
     private final Button save = Buttons.of("plan-save", texts.text("plan.save"), this::save);
     private final Button forget;

@@ -58,5 +58,7 @@ public final class Dialogs {
         Ems.maxWidth(label, width);
         label.setMinHeight(Region.USE_PREF_SIZE);
         label.managedProperty().bind(label.textProperty().isNotEmpty());
+        // An unmanaged label keeps its last bounds, and would catch the clicks on whatever has moved there.
+        label.mouseTransparentProperty().bind(label.textProperty().isEmpty());
     }
 }

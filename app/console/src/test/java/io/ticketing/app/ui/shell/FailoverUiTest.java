@@ -193,6 +193,18 @@ class FailoverUiTest {
         assertThat(text("#fault-state-1")).isEmpty();
     }
 
+    @Test
+    void theFirstClientsButtonsCanBeClickedWhereTheHintWas() {
+        connectToLab();
+        UiRobot.settle();
+        assertThat(text("#lab-clients-note")).startsWith("Connect your application");
+        drills.lab.application = ApplicationSnapshots.twoClients();
+        pass(1, 0, 5, 0, 1, 2);
+        UiRobot.settle();
+        robot.clickOn("#fault-cut-connection-1");
+        assertThat(drills.lab.calls).containsExactly("cut-connection 1");
+    }
+
     private String stateOfLostReply(InjectedFault.State state) {
         drills.lab.application =
                 ApplicationSnapshots.twoClients(ApplicationSnapshots.fault(7, ClientFault.LOSE_REPLY, 2, state));
