@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * runs with several settings, and the relay is compared with the fastest. Run it with {@code ./bench relay}.
  */
 final class RelayBenchmark {
-    private static final int WARM_UP_ROUNDS = 6;
+    private static final int WARM_UP_ROUNDS = 40;
     private static final int DEFAULT_ROUNDS = 15;
     private static final int KEYS = 32;
     private static final int LONE_OPERATIONS = 500;
@@ -78,11 +78,10 @@ final class RelayBenchmark {
     }
 
     public static void main(String[] arguments) throws Exception {
-        int rounds = arguments.length == 0 ? DEFAULT_ROUNDS : Integer.parseInt(arguments[0]);
-        for (String wire : List.of("0.3", "0.4")) {
-            try (ServerProcesses processes = new ServerProcesses()) {
-                new RelayBenchmark(processes, wire).run(rounds);
-            }
+        String wire = arguments.length == 0 ? "0.3" : arguments[0];
+        int rounds = arguments.length < 2 ? DEFAULT_ROUNDS : Integer.parseInt(arguments[1]);
+        try (ServerProcesses processes = new ServerProcesses()) {
+            new RelayBenchmark(processes, wire).run(rounds);
         }
     }
 

@@ -5,8 +5,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.ticketing.protocol.Field;
 import io.ticketing.protocol.Key;
-import io.ticketing.wire.FrameReader;
 import io.ticketing.wire.FrameType;
+import io.ticketing.wire.WireReader;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.ErrorReply;
 import io.ticketing.wire.v03.reply.Granted;
@@ -28,7 +28,7 @@ import java.util.function.Function;
  * whose text is over 192 bytes without buffering it. Like the published Python and Rust clients, it skips a frame with
  * an unknown opcode up to the next LF.
  */
-public final class ReplyDecoder extends ByteToMessageDecoder implements FrameReader {
+public final class ReplyDecoder extends ByteToMessageDecoder implements WireReader {
     private static final byte LF = '\n';
     private static final ReplyType[] TYPES = ReplyType.values();
 

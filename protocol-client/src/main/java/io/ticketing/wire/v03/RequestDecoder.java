@@ -4,8 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.ticketing.protocol.Key;
-import io.ticketing.wire.FrameReader;
 import io.ticketing.wire.FrameType;
+import io.ticketing.wire.WireReader;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Malformed;
 import io.ticketing.wire.v03.request.Release;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Keep-alives are not passed on. If a read contained only keep-alives, the decoder answers with one keep-alive,
  * which shows the client that the server is alive.
  */
-public final class RequestDecoder extends ByteToMessageDecoder implements FrameReader {
+public final class RequestDecoder extends ByteToMessageDecoder implements WireReader {
     private static final byte LF = '\n';
     private static final RequestType[] TYPES = RequestType.values();
 

@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.ticketing.problem.Problem;
-import io.ticketing.wire.FrameReader;
 import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
+import io.ticketing.wire.WireReader;
 import java.util.List;
 
 /**
@@ -14,7 +14,7 @@ import java.util.List;
  * header before it waits for the body, so it never buffers more than one valid frame. An invalid frame causes a
  * {@link ProtocolException}, and all further input is discarded.
  */
-abstract class FrameDecoder extends ByteToMessageDecoder implements FrameReader {
+abstract class FrameDecoder extends ByteToMessageDecoder implements WireReader {
     private final FrameType[] table;
     private boolean lost;
 

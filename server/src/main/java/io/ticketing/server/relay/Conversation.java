@@ -3,6 +3,7 @@ package io.ticketing.server.relay;
 import io.netty.buffer.ByteBuf;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.wire.WireReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -53,7 +54,8 @@ final class Conversation {
     private void reportRequests(Opened open, ByteBuf in) {
         long nowNanos = context.nanoTime().getAsLong();
         WireTranslator translator = open.translator();
-        for (Object message; (message = requests.next(translator.requestReader(), in)) != null; ) {
+        WireReader reader = translator.requestReader();
+        for (Object message = requests.next(reader, in); message != null; message = requests.next(reader, in)) {
             RelayedRequest request = translator.request(message, nowNanos);
             if (request != null) {
                 context.listener().requested(open.connection(), request);
@@ -86,7 +88,8 @@ final class Conversation {
         long nowNanos = context.nanoTime().getAsLong();
         WireTranslator translator = open.translator();
         int unsent = start;
-        for (Object message; (message = replies.next(translator.replyReader(), in)) != null; ) {
+        WireReader reader = translator.replyReader();
+        for (Object message = replies.next(reader, in); message != null; message = replies.next(reader, in)) {
             ReplyGate.Verdict verdict = verdictOn(open.connection(), translator.reply(message, nowNanos));
             ByteBuf replacement = translator.replacement(message);
             if (verdict instanceof ReplyGate.Pass && replacement == null) {

@@ -2,8 +2,8 @@ package io.ticketing.server.relay;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.ticketing.wire.FrameReader;
 import io.ticketing.wire.ProtocolException;
+import io.ticketing.wire.WireReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ final class FrameStream {
 
     /** Reads the next message and skips bytes that are not one. Returns null if no complete frame is left. */
     @Nullable
-    Object next(FrameReader reader, ByteBuf in) {
+    Object next(WireReader reader, ByteBuf in) {
         while (in.isReadable()) {
             frameStart = in.readerIndex();
             try {

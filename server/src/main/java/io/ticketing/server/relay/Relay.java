@@ -63,12 +63,7 @@ public final class Relay implements AutoCloseable {
         List<RelayRoute> routes = new CopyOnWriteArrayList<>(options.routes());
         RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(Relay.class), nanoTime);
         RelayContext context = new RelayContext(
-                nanoTime,
-                new GuardedListener(listener, log),
-                gate,
-                new NodeDirectory(routes),
-                new RequestBudget(),
-                log);
+                nanoTime, new GuardedListener(listener, log), gate, new LeaderRoutes(routes), new RequestBudget(), log);
         for (int i = 0; i < routes.size(); i++) {
             int route = i;
             HostPort bound = ports.open(

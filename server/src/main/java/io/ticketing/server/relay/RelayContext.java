@@ -9,6 +9,6 @@ record RelayContext(
         LongSupplier nanoTime,
         RelayListener listener,
         @Nullable ReplyGate gate,
-        NodeDirectory nodes,
+        LeaderRoutes nodes,
         RequestBudget budget,
         RateLimitedLog log) {}

@@ -5,7 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.relay.RelayedReply.Outcome;
-import io.ticketing.wire.FrameReader;
+import io.ticketing.wire.WireReader;
 import io.ticketing.wire.v03.ReplyDecoder;
 import io.ticketing.wire.v03.ReplyEncoder;
 import io.ticketing.wire.v03.RequestDecoder;
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates wire 0.3, where a reply names its request by the key and the owner or the token. */
 final class Translator03 implements WireTranslator {
-    private final FrameReader requestReader = new RequestDecoder();
-    private final FrameReader replyReader = new ReplyDecoder();
+    private final WireReader requestReader = new RequestDecoder();
+    private final WireReader replyReader = new ReplyDecoder();
     private final RelayContext context;
     private final RelayedConnection connection;
     private final int route;
@@ -51,12 +51,12 @@ final class Translator03 implements WireTranslator {
     }
 
     @Override
-    public FrameReader requestReader() {
+    public WireReader requestReader() {
         return requestReader;
     }
 
     @Override
-    public FrameReader replyReader() {
+    public WireReader replyReader() {
         return replyReader;
     }
 

@@ -3,7 +3,7 @@ package io.ticketing.server.relay;
 import io.netty.buffer.ByteBuf;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.relay.RelayedReply.Outcome;
-import io.ticketing.wire.FrameReader;
+import io.ticketing.wire.WireReader;
 import io.ticketing.wire.v04.ReplyDecoder;
 import io.ticketing.wire.v04.RequestDecoder;
 import io.ticketing.wire.v04.reply.Answer;
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates wire 0.4, where a reply names its request by the request id. It replaces no frames. */
 final class Translator04 implements WireTranslator {
-    private final FrameReader requestReader = new RequestDecoder();
-    private final FrameReader replyReader = new ReplyDecoder();
+    private final WireReader requestReader = new RequestDecoder();
+    private final WireReader replyReader = new ReplyDecoder();
     private final RelayContext context;
     private final RelayedConnection connection;
     private final OpenRequests<Long> open;
@@ -42,12 +42,12 @@ final class Translator04 implements WireTranslator {
     }
 
     @Override
-    public FrameReader requestReader() {
+    public WireReader requestReader() {
         return requestReader;
     }
 
     @Override
-    public FrameReader replyReader() {
+    public WireReader replyReader() {
         return replyReader;
     }
 

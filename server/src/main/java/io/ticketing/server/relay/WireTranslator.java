@@ -1,14 +1,14 @@
 package io.ticketing.server.relay;
 
 import io.netty.buffer.ByteBuf;
-import io.ticketing.wire.FrameReader;
+import io.ticketing.wire.WireReader;
 import org.jspecify.annotations.Nullable;
 
 /** Translates the messages of one connection from its wire to the relay's values, and matches replies to requests. */
 interface WireTranslator {
-    FrameReader requestReader();
+    WireReader requestReader();
 
-    FrameReader replyReader();
+    WireReader replyReader();
 
     /** Translates a message of the request reader, or returns null if there is nothing to report. */
     @Nullable

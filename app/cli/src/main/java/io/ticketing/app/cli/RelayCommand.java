@@ -135,7 +135,7 @@ final class RelayCommand extends BaseCommand {
         try {
             routes.forEach(route -> textOut().line("relaying to " + route.server() + " on " + route.listen()));
             observers.addresses().forEach(address -> textOut().line("observers on " + address));
-            relay.thread().terminationFuture().await();
+            var _ = relay.thread().terminationFuture().await();
             return fail(
                     ExitCode.BROKEN, "The relay has stopped, probably because it ran out of memory. Start it again.");
         } finally {

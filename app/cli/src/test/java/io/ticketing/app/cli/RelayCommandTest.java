@@ -29,7 +29,7 @@ class RelayCommandTest {
             String token = run("acquire", "order:42", "--lease", "240", clients).strip();
             assertThat(run("keys", clients, observer)).contains("order:42", token);
 
-            run("force-release", "order:42", "--yes", clients, observer);
+            run("force-release", "order:42", "--token", token, "--yes", clients, observer);
             assertThat(run("keys", clients, observer)).doesNotContain("order:42");
         }
     }

@@ -1,6 +1,5 @@
 package io.ticketing.server.relay.table;
 
-import io.netty.util.collection.LongObjectHashMap;
 import io.ticketing.server.auth.Credential;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
@@ -9,13 +8,15 @@ import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
 import io.ticketing.server.relay.RelayedConnection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** An open connection through the relay, with its unanswered requests. */
 final class SeenConnection {
     final int node;
     final ConnectionInfo info;
     /** The unanswered requests by their {@linkplain RelayedRequest#id id}. */
-    final LongObjectHashMap<SeenRequest> unanswered = new LongObjectHashMap<>();
+    final Map<Long, SeenRequest> unanswered = new LinkedHashMap<>();
 
     /** Registers the connection in the directory. The relay does not know the names of client tokens. */
     SeenConnection(RelayedConnection relayed, ConnectionDirectory directory) {
@@ -24,7 +25,7 @@ final class SeenConnection {
     }
 
     /** Only counts unanswered requests, because a relay never answers in the server's place. */
-    private record NoReplies(LongObjectHashMap<SeenRequest> unanswered) implements ReplySink {
+    private record NoReplies(Map<Long, SeenRequest> unanswered) implements ReplySink {
         @Override
         public int waiting() {
             return unanswered.size();

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class NodeDirectoryTest {
-    private final NodeDirectory nodes = new NodeDirectory(
+class LeaderRoutesTest {
+    private final LeaderRoutes nodes = new LeaderRoutes(
             RouteLists.parse(List.of("6225,6226,6227"), List.of("10.0.0.1,10.0.0.2,10.0.0.3"), List.of()));
 
     @Test

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /** A decoder that also works outside a Netty pipeline, for callers that need to know where each frame ends. */
-public interface FrameReader {
+public interface WireReader {
     /**
      * Reads at most one frame from a buffer that is not empty, and adds its message to {@code out}. It reads nothing if
      * the frame is incomplete, and adds nothing for bytes that it skips.

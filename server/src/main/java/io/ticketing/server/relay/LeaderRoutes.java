@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the route to the leader that a node names. Routes are identified by their position in the list.
  *
- * <p>Wire 0.3 names the leader by an address, which may be spelled differently from every route. The directory then
+ * <p>Wire 0.3 names the leader by an address, which may be spelled differently from every route. This class then
  * learns the route from the traffic, without DNS: a node that redirects to the address is not behind it, and a node
  * that serves a later request is. Until then it guesses, and a wrong guess costs the client one more redirect.
  */
-final class NodeDirectory {
+final class LeaderRoutes {
     private static final int MAX_SPELLINGS = 64;
     private static final int NO_ROUTE = -1;
 
@@ -40,7 +40,7 @@ final class NodeDirectory {
         int guesses;
     }
 
-    NodeDirectory(List<RelayRoute> routes) {
+    LeaderRoutes(List<RelayRoute> routes) {
         this.routes = routes;
     }
 
