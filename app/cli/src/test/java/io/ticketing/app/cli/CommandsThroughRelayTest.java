@@ -86,7 +86,7 @@ class CommandsThroughRelayTest {
                 .strip();
 
         RunningCommand keys = relayed("keys").assertExitCode(0);
-        assertThat(keys.out()).contains("seen", token).doesNotContain("unseen", NOTICE);
+        assertThat(keys.out()).containsPattern("seen +held .* " + token + " ").doesNotContain("unseen", NOTICE);
         assertThat(keys.err()).contains(NOTICE + direct.client(), "are estimates");
 
         RunningCommand unseen = relayed("force-release", "unseen", "--yes", "--token", "1")
@@ -96,7 +96,7 @@ class CommandsThroughRelayTest {
                         .assertExitCode(0)
                         .err())
                 .contains(NOTICE);
-        assertThat(direct("keys").assertExitCode(0).out()).doesNotContain(token);
+        assertThat(direct("keys").assertExitCode(0).out().lines()).noneMatch(line -> line.startsWith("seen"));
     }
 
     @Test

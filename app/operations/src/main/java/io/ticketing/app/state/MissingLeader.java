@@ -57,7 +57,7 @@ public sealed interface MissingLeader {
     record NotSeenByRelay() implements MissingLeader {
         @Override
         public Problem problem() {
-            return AppProblem.of("leader.relay");
+            return AppProblem.of("outage.leaderless.relay");
         }
     }
 }

@@ -66,6 +66,11 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
         return isRelay() && isLive() && facts.figures().getRole() == Role.ROLE_STOPPED;
     }
 
+    /** Returns whether the node's data is current and no relay in front of it has failed to connect to it. */
+    public boolean isReachable() {
+        return isLive() && !isUnreachableForRelay();
+    }
+
     /** Returns whether the node's history can be downloaded now. */
     public boolean offersHistory() {
         return isLive() && facts.welcome().getKeepsHistory();

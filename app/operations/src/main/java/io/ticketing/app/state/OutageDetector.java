@@ -119,12 +119,7 @@ final class OutageDetector {
                 before.slot() != NodeState.NO_SLOT && (before.slot() != now.slot() || before.term() != now.term());
         boolean isNews = isOther || announced.isPresent();
         announced = Optional.empty();
-        return isNews
-                ? Optional.of(AppProblem.of(
-                        after.isRelay() ? "outage.elected.relay" : "outage.elected",
-                        NodeState.nameOf(now.slot()),
-                        Long.toUnsignedString(now.term())))
-                : Optional.empty();
+        return isNews ? Optional.of(elected(now, after)) : Optional.empty();
     }
 
     /**
@@ -152,5 +147,12 @@ final class OutageDetector {
                 .map(facts -> facts.figures().getClock().getWallMillis()
                         + TimeUnit.NANOSECONDS.toMillis(nowNanos - facts.statisticsNanos()))
                 .orElse(0L);
+    }
+
+    private static Problem elected(ObservedLeadership now, Nodes nodes) {
+        String name = NodeState.nameOf(now.slot());
+        return nodes.isRelay()
+                ? AppProblem.of("outage.elected.relay", name)
+                : AppProblem.of("outage.elected", name, Long.toUnsignedString(now.term()));
     }
 }

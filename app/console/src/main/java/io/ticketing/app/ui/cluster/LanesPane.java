@@ -102,7 +102,7 @@ final class LanesPane extends VBox {
                     explained(texts.text("ongoing." + ongoing.get().kind(), length)));
         } else {
             boolean isComplete = timeline.nodes().leader().isPresent()
-                    && timeline.nodes().all().stream().allMatch(NodeState::isLive);
+                    && timeline.nodes().all().stream().allMatch(NodeState::isReachable);
             headline.show(isComplete ? StatusLine.Health.GOOD : StatusLine.Health.WARNING, normalHeadline(nowNanos));
         }
     }
@@ -116,7 +116,7 @@ final class LanesPane extends VBox {
 
     private String normalHeadline(long nowNanos) {
         List<NodeState> all = timeline.nodes().all();
-        long reachable = all.stream().filter(NodeState::isLive).count();
+        long reachable = all.stream().filter(NodeState::isReachable).count();
         String leader = timeline.nodes()
                 .leader()
                 .map(node -> texts.text("calm", node.name(), reachable, all.size()))

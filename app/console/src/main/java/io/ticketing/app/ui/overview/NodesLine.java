@@ -41,7 +41,7 @@ final class NodesLine extends FlowPane {
                 .map(node -> new Entry(
                         node.endpoint().client(),
                         texts.text("node." + role(node, nodes), name(node, state)),
-                        isSeen(node)))
+                        node.isReachable()))
                 .toList();
         if (!next.equals(shown)) {
             shown = next;
@@ -60,12 +60,8 @@ final class NodesLine extends FlowPane {
                 .orElse(node.name());
     }
 
-    private static boolean isSeen(NodeState node) {
-        return node.isLive() && !node.isUnreachableForRelay();
-    }
-
     private static String role(NodeState node, Nodes nodes) {
-        if (!isSeen(node)) {
+        if (!node.isReachable()) {
             return "unseen";
         }
         if (!nodes.isCluster() || nodes.leader().isEmpty()) {
