@@ -41,6 +41,7 @@ final class FaultButtons extends VBox {
     private final List<FaultButton> buttons = new ArrayList<>();
     private final Supplier<Optional<Lab>> lab;
     private final Label hint = Labels.of("", "hint");
+    private final VBox rows = new VBox(4);
     private final Node title = Panes.row(8, Labels.title(texts.text("faults")), hint);
     private final Label problem = Labels.note("lab-problem", "problem");
     private final ClientFaultButtons clients;
@@ -54,17 +55,16 @@ final class FaultButtons extends VBox {
         this.clients = new ClientFaultButtons(lab);
         this.plan = plan;
         getStyleClass().add("fault-buttons");
-        getChildren().add(title);
+        getChildren().addAll(title, rows, clients, problem);
+        plan.ifPresent(getChildren()::add);
     }
 
     void show(LabStatus status, int leaderSlot, ShownClients shown) {
         int nodes = status.faults().size();
         if (buttons.size() != nodes * OFFERED.size()) {
             buttons.clear();
-            getChildren().setAll(title);
-            getChildren().addAll(IntStream.range(0, nodes).mapToObj(this::row).toList());
-            getChildren().addAll(clients, problem);
-            plan.ifPresent(getChildren()::add);
+            rows.getChildren()
+                    .setAll(IntStream.range(0, nodes).mapToObj(this::row).toList());
         }
         clients.show(shown);
         plan.ifPresent(PlanButtons::refresh);

@@ -126,6 +126,8 @@ class ClusterLayoutUiTest {
 
         showADrillResult();
         check("drill");
+        assertThat(robot.lookup("#plan-save").queryLabeled().getText())
+                .isEqualTo(language == Language.GERMAN ? "Als Plan speichern…" : "Save as plan…");
 
         assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
     }
