@@ -67,10 +67,18 @@ public record ApplicationRun(
         if (activity.grants() == 0 || (!faults.isEmpty() && faults.stream().noneMatch(PlayedFault::exercised))) {
             return ApplicationVerdict.NOT_EXERCISED;
         }
+        if (command.hasFailed() || hasEndedEarly()) {
+            return ApplicationVerdict.INCOMPLETE;
+        }
         if (check.isPresent()) {
             return ApplicationVerdict.PASSED;
         }
         return overruns().isEmpty() ? ApplicationVerdict.NO_RISK_SEEN : ApplicationVerdict.AT_RISK;
+    }
+
+    private boolean hasEndedEarly() {
+        return command.ending() == CommandResult.Ending.EXITED
+                && !faults.stream().allMatch(PlayedFault::exercised);
     }
 
     /** Returns the worse of the two verdicts, which decides the exit code. A risk alone does not fail a run. */
@@ -78,7 +86,7 @@ public record ApplicationRun(
         DrillVerdict application =
                 switch (applicationVerdict()) {
                     case PASSED, NO_RISK_SEEN, AT_RISK -> DrillVerdict.SOUND;
-                    case UNCHECKED, NOT_EXERCISED -> DrillVerdict.UNCHECKED;
+                    case UNCHECKED, INCOMPLETE, NOT_EXERCISED -> DrillVerdict.UNCHECKED;
                     case FAILED -> DrillVerdict.WRONG;
                 };
         return application.compareTo(serviceVerdict()) > 0 ? application : serviceVerdict();

@@ -12,6 +12,8 @@ public enum ApplicationVerdict {
     NO_RISK_SEEN,
     /** The check could not be started, or did not end in time. */
     UNCHECKED,
+    /** Nothing wrong was found, but the application crashed, or ended before all faults had hit it. */
+    INCOMPLETE,
     /** No client got a lock, or no fault hit anything. */
     NOT_EXERCISED
 }

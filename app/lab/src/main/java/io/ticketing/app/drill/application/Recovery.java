@@ -4,6 +4,8 @@ import io.ticketing.app.drill.clients.ClientActivity.Client;
 import io.ticketing.app.drill.clients.ClientActivity.Hold;
 import io.ticketing.app.drill.clients.ClientActivity.WaitOutcome;
 import io.ticketing.app.drill.plan.PlayedFault;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,10 +18,13 @@ import java.util.stream.IntStream;
  * from the fault's start at the earliest.
  *
  * @param isComplete whether a grant ended that time; otherwise the run ended first
+ * @param includesLaterFault whether another fault began before that time ended
  */
-record Recovery(Client client, long nanos, boolean isComplete) {
+record Recovery(Client client, long nanos, boolean isComplete, boolean includesLaterFault) {
     /** A handover or a cut is over at once, but its effect can begin a little later. */
     private static final long MIN_FAULT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Gap(long fromNanos, long toNanos, boolean isComplete) {}
 
     /** Returns the recoveries of the clients that used the cluster during the fault. */
     static List<Recovery> allFrom(PlayedFault fault, ApplicationRun run) {
@@ -34,27 +39,41 @@ record Recovery(Client client, long nanos, boolean isComplete) {
     private static Optional<Recovery> of(Client client, PlayedFault fault, ApplicationRun run) {
         long startNanos = fault.startNanos().orElseThrow();
         long endNanos = Math.max(fault.endNanos().orElseThrow(), startNanos + MIN_FAULT_NANOS);
-        if (client.waits().isEmpty()) {
+        if (!isRecordedAt(startNanos, client, run)) {
             return Optional.empty();
         }
-        long previous = client.waits().getFirst().startNanos();
-        if (run.activity().omitted() > 0 && previous > startNanos) {
-            // The grants around the fault are no longer in the record.
-            return Optional.empty();
-        }
-        long longest = -1;
+        List<Gap> gaps = new ArrayList<>();
+        long fromNanos = Math.max(client.waits().getFirst().startNanos(), startNanos);
         for (long granted : grantTimes(client)) {
-            if (granted > startNanos && previous <= endNanos) {
-                longest = Math.max(longest, granted - Math.max(previous, startNanos));
+            if (granted > fromNanos && fromNanos <= endNanos) {
+                gaps.add(new Gap(fromNanos, granted, true));
             }
-            previous = granted;
+            fromNanos = Math.max(fromNanos, granted);
         }
-        long lastNanos = Math.max(previous, startNanos);
-        boolean wantsGrant = fault.client().equals(OptionalInt.of(client.id())) || waitsAfter(client, lastNanos);
-        if (previous <= endNanos && wantsGrant && run.endNanos() - lastNanos > longest) {
-            return Optional.of(new Recovery(client, Math.max(0, run.endNanos() - lastNanos), false));
+        boolean wantsGrant = fault.client().equals(OptionalInt.of(client.id())) || waitsAfter(client, fromNanos);
+        if (wantsGrant && fromNanos <= Math.min(endNanos, run.endNanos())) {
+            gaps.add(new Gap(fromNanos, run.endNanos(), false));
         }
-        return longest < 0 ? Optional.empty() : Optional.of(new Recovery(client, longest, true));
+        // What follows the next fault's start may be that fault's doing, so it does not decide which gap is the
+        // longest.
+        long nextNanos = nextFaultAfter(startNanos, run);
+        return gaps.stream()
+                .max(Comparator.comparingLong(gap -> Math.min(gap.toNanos, nextNanos) - gap.fromNanos))
+                .map(gap -> new Recovery(client, gap.toNanos - gap.fromNanos, gap.isComplete, gap.toNanos > nextNanos));
+    }
+
+    /** Returns false if the client never asked for a lock, or its grants of that time may have been dropped. */
+    private static boolean isRecordedAt(long nanos, Client client, ApplicationRun run) {
+        return !client.waits().isEmpty()
+                && (run.activity().omitted() == 0 || client.waits().getFirst().startNanos() <= nanos);
+    }
+
+    private static long nextFaultAfter(long nanos, ApplicationRun run) {
+        return run.faults().stream()
+                .flatMapToLong(fault -> fault.startNanos().stream())
+                .filter(start -> start > nanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     private static boolean waitsAfter(Client client, long nanos) {

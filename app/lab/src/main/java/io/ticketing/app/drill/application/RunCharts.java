@@ -28,7 +28,7 @@ record RunCharts(ApplicationRun run) {
 
     private static final double WIDTH = 900;
     private static final double EM = 12;
-    private static final double LEFT = 150;
+    private static final double LEFT = 175;
     private static final double RIGHT = WIDTH - 16;
     private static final double LANE = ClientLanes.LANE * EM;
     private static final double BAR = ClientLanes.BAR * EM;
@@ -144,14 +144,17 @@ record RunCharts(ApplicationRun run) {
 
     private void faultNumbers(DrawingBuilder builder, TimeAxis axis, double bottom) {
         builder.text(EM, ROW / 2, "Faults", ThemeColour.MUTED);
+        double free = 0;
         for (int index = 0; index < run.faults().size(); index++) {
             PlayedFault fault = run.faults().get(index);
             if (fault.startNanos().isPresent()) {
                 double from = axis.x(fault.startNanos().getAsLong());
                 double width = Math.max(1, axis.x(fault.endNanos().orElse(run.endNanos())) - from);
                 builder.box(from, ROW, width, bottom - ROW, ThemeColour.ACCENT, width < 2 ? 0.4 : 0.09);
-                builder.add(new DrawingElement.CentredText(
-                        from, ROW / 2, Integer.toString(index + 1), ThemeColour.ACCENT, EM, true));
+                String number = Integer.toString(index + 1);
+                double x = Math.max(from, free);
+                builder.add(new DrawingElement.CentredText(x, ROW / 2, number, ThemeColour.ACCENT, EM, true));
+                free = x + builder.widthOf(number) + EM / 2;
             }
         }
     }

@@ -88,6 +88,7 @@ record RunFormatter(ApplicationRun run) {
             case AT_RISK -> "at risk";
             case NO_RISK_SEEN -> "no risk seen";
             case UNCHECKED -> "not checked";
+            case INCOMPLETE -> "incomplete";
             case NOT_EXERCISED -> "not exercised";
         };
     }
@@ -102,6 +103,7 @@ record RunFormatter(ApplicationRun run) {
                                 .orElseGet(() -> crash().strip() + overrunSummary());
                     case AT_RISK -> overrunSummary().strip() + advice;
                     case NO_RISK_SEEN -> "No client worked past its lease." + advice;
+                    case INCOMPLETE -> whyIncomplete() + overrunSummary();
                     case NOT_EXERCISED -> whyNotExercised() + crash();
                 };
         long missed = run.faults().stream().filter(fault -> !fault.exercised()).count();
@@ -124,8 +126,17 @@ record RunFormatter(ApplicationRun run) {
         long overlaps = overruns.stream()
                 .filter(overrun -> overrun.takeover().isPresent())
                 .count();
-        return " Clients worked past a lease " + times(overruns.size())
-                + (overlaps == 0 ? "." : ", " + times(overlaps) + " after the key was granted again.");
+        String start = " A client worked past its lease " + times(overruns.size());
+        if (overlaps == 0) {
+            return start + ".";
+        }
+        return start + (overlaps == overruns.size() ? "" : ", " + times(overlaps)) + " while the key had a new holder.";
+    }
+
+    private String whyIncomplete() {
+        return run.command().hasFailed()
+                ? "The check found nothing wrong, but the application " + ending(run.command()) + "."
+                : "The application ended before all faults had hit it. Let it run until the drill stops it.";
     }
 
     private String whyNotExercised() {
@@ -171,12 +182,16 @@ record RunFormatter(ApplicationRun run) {
                 .map(reason -> "not exercised: " + printable(reason.toString()))
                 .orElseGet(() -> Recovery.allFrom(fault, run).stream()
                         .max(Comparator.comparingLong(Recovery::nanos))
-                        .map(slowest -> slowest.isComplete()
-                                ? "slowest recovery " + seconds(slowest.nanos()) + " (client "
-                                        + slowest.client().id() + ")"
-                                : "client " + slowest.client().id() + " got no grant in the remaining "
-                                        + seconds(slowest.nanos()))
+                        .map(RunFormatter::slowest)
                         .orElse("exercised, recovery not measured"));
+    }
+
+    private static String slowest(Recovery recovery) {
+        String client = "client " + recovery.client().id();
+        String later = recovery.includesLaterFault() ? ", including a later fault" : "";
+        return recovery.isComplete()
+                ? "slowest recovery " + seconds(recovery.nanos()) + " (" + client + later + ")"
+                : client + " got no grant in the remaining " + seconds(recovery.nanos());
     }
 
     static String recovery(Recovery recovery) {

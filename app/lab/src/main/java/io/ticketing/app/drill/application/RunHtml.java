@@ -75,7 +75,7 @@ public final class RunHtml {
         return switch (run.applicationVerdict()) {
             case PASSED -> DrillVerdict.SOUND;
             case FAILED -> DrillVerdict.WRONG;
-            case AT_RISK, NO_RISK_SEEN, UNCHECKED, NOT_EXERCISED -> DrillVerdict.UNCHECKED;
+            case AT_RISK, NO_RISK_SEEN, UNCHECKED, INCOMPLETE, NOT_EXERCISED -> DrillVerdict.UNCHECKED;
         };
     }
 
@@ -216,7 +216,8 @@ public final class RunHtml {
         html.text("h2", "Recovery");
         html.text(
                 "p class=note",
-                "Each client's longest time without a grant during each fault, beside its usual time between grants.");
+                "Each client's longest time without a grant during each fault, beside its usual time between grants."
+                        + " A time with * includes a later fault.");
         table(titles, () -> charts.shownClients().forEach(client -> recoveryRow(client, columns)));
     }
 
@@ -231,7 +232,8 @@ public final class RunHtml {
                         column.stream()
                                 .filter(recovery -> recovery.client().id() == client.id())
                                 .findFirst()
-                                .map(RunFormatter::recovery)
+                                .map(recovery ->
+                                        RunFormatter.recovery(recovery) + (recovery.includesLaterFault() ? "*" : ""))
                                 .orElse("–"));
             }
         });

@@ -121,7 +121,8 @@ public final class RunJson {
                     .addObject()
                     .put("client", recovery.client().id())
                     .put("millis", TimeUnit.NANOSECONDS.toMillis(recovery.nanos()))
-                    .put("recovered", recovery.isComplete());
+                    .put("recovered", recovery.isComplete())
+                    .put("includesLaterFault", recovery.includesLaterFault());
         }
     }
 

@@ -51,7 +51,7 @@ public final class RunJunit {
                     case FAILED -> Status.FAILURE;
                     case AT_RISK, NO_RISK_SEEN -> Status.SKIPPED;
                     // A pipeline accepts skipped tests, and must not accept a run that tested nothing.
-                    case UNCHECKED, NOT_EXERCISED -> Status.ERROR;
+                    case UNCHECKED, INCOMPLETE, NOT_EXERCISED -> Status.ERROR;
                 };
         return new Case(
                 "application",

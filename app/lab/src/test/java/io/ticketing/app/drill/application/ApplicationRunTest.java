@@ -26,7 +26,7 @@ final class ApplicationRunTest {
     @Test
     void withoutACheckWorkPastALeaseIsARiskAndACrashIsAFailure() {
         assertVerdicts(RunBuilder.withOverlap().build(), ApplicationVerdict.AT_RISK, DrillVerdict.SOUND);
-        assertVerdicts(RunBuilder.withOverlap().crash().build(), ApplicationVerdict.FAILED, DrillVerdict.WRONG);
+        assertVerdicts(RunBuilder.withOverlap().exit(1).build(), ApplicationVerdict.FAILED, DrillVerdict.WRONG);
     }
 
     @Test
@@ -100,6 +100,33 @@ final class ApplicationRunTest {
         assertThat(Recovery.allFrom(run.faults().getFirst(), run))
                 .extracting(recovery -> recovery.client().id(), Recovery::nanos, Recovery::isComplete)
                 .containsExactly(tuple(1, nanos(3), true), tuple(2, nanos(4), true), tuple(3, nanos(10), false));
+    }
+
+    @Test
+    void aRecoveryIsNotBlamedOnAnEarlierFaultWithoutANote() {
+        ApplicationRun run = new RunBuilder()
+                .kill(5, 8)
+                .kill(9, 12)
+                .hold(1, 4, 4.1)
+                .hold(1, 7.5, 7.6)
+                .hold(1, 15, 15.1)
+                .hold(2, 4.5, 4.6)
+                .hold(2, 16, 16.1)
+                .build();
+
+        assertThat(Recovery.allFrom(run.faults().getFirst(), run))
+                .extracting(Recovery::nanos, Recovery::includesLaterFault)
+                .containsExactly(tuple(nanos(2.5), false), tuple(nanos(11), true));
+    }
+
+    @Test
+    void aPassedCheckIsNotEnoughIfTheApplicationCrashedOrMissedFaultsByEnding() {
+        ApplicationRun crashed = RunBuilder.withOverlap().check(0, "").exit(1).build();
+        ApplicationRun early =
+                RunBuilder.withOverlap().check(0, "").missedFault().exit(0).build();
+
+        assertVerdicts(crashed, ApplicationVerdict.INCOMPLETE, DrillVerdict.UNCHECKED);
+        assertVerdicts(early, ApplicationVerdict.INCOMPLETE, DrillVerdict.UNCHECKED);
     }
 
     private static void assertVerdicts(ApplicationRun run, ApplicationVerdict application, DrillVerdict overall) {

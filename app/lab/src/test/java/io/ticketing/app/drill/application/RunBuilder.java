@@ -114,8 +114,8 @@ final class RunBuilder {
         return this;
     }
 
-    RunBuilder crash() {
-        command = new CommandResult("bank", CommandResult.Ending.EXITED, 1, "Traceback");
+    RunBuilder exit(int code) {
+        command = new CommandResult("bank", CommandResult.Ending.EXITED, code, "");
         return this;
     }
 
