@@ -33,7 +33,7 @@ record RunCharts(ApplicationRun run) {
     private static final double LANE = ClientLanes.LANE * EM;
     private static final double BAR = ClientLanes.BAR * EM;
     private static final double ROW = 1.8 * EM;
-    private static final int MAX_TICKS = 12;
+    private static final int MAX_TICKS = 10;
     private static final int MAX_EVIDENCE = 12;
     private static final long MIN_MARGIN_NANOS = 2_000_000;
     private static final Texts ENGLISH = Texts.forPackageOf(RunCharts.class).inEnglish();

@@ -29,7 +29,8 @@ public final class RunHtml {
             .wide { overflow-x: auto } .wide table { border-collapse: collapse } .setup { margin-bottom: 1rem }
             .wide td, .wide th { padding: .15rem 1.2rem .15rem 0; border-bottom: 1px solid var(--TRACK) }
             .wide th, .short { white-space: nowrap } .wide th::first-letter { text-transform: none }
-            pre { padding: .6rem; background: var(--TRACK); border-radius: 4px; max-height: 24rem }
+            pre { padding: .6rem; background: var(--TRACK); border-radius: 4px; max-height: 24rem;
+              white-space: pre-wrap; overflow-wrap: anywhere }
             """;
 
     private final ApplicationRun run;
