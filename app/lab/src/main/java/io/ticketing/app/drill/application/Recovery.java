@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * How long a client took to recover from a fault: its longest time without a grant that overlaps the fault, counted
  * from the fault's start at the earliest.
  *
- * @param isComplete whether a grant ended that time; otherwise the run ended first
+ * @param isComplete whether a grant ended that time; otherwise the client stopped waiting, or the run ended
  * @param includesLaterFault whether another fault began before that time ended
  */
 record Recovery(Client client, long nanos, boolean isComplete, boolean includesLaterFault) {
@@ -50,9 +50,10 @@ record Recovery(Client client, long nanos, boolean isComplete, boolean includesL
             }
             fromNanos = Math.max(fromNanos, granted);
         }
-        boolean wantsGrant = fault.client().equals(OptionalInt.of(client.id())) || waitsAfter(client, fromNanos);
-        if (wantsGrant && fromNanos <= Math.min(endNanos, run.endNanos())) {
-            gaps.add(new Gap(fromNanos, run.endNanos(), false));
+        boolean isTarget = fault.client().equals(OptionalInt.of(client.id()));
+        long lastNanos = isTarget ? run.endNanos() : endOfUnservedWaits(client, run.endNanos());
+        if (fromNanos <= endNanos && fromNanos < lastNanos) {
+            gaps.add(new Gap(fromNanos, lastNanos, false));
         }
         // What follows the next fault's start may be that fault's doing, so it does not decide which gap is the
         // longest.
@@ -76,10 +77,12 @@ record Recovery(Client client, long nanos, boolean isComplete, boolean includesL
                 .orElse(Long.MAX_VALUE);
     }
 
-    private static boolean waitsAfter(Client client, long nanos) {
+    private static long endOfUnservedWaits(Client client, long endOfRunNanos) {
         return client.waits().stream()
-                .anyMatch(wait ->
-                        wait.outcome() != WaitOutcome.GRANTED && wait.endNanos().orElse(Long.MAX_VALUE) > nanos);
+                .filter(wait -> wait.outcome() != WaitOutcome.GRANTED)
+                .mapToLong(wait -> wait.endNanos().orElse(endOfRunNanos))
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     /** Returns the median time between the client's grants, with which its recoveries can be compared. */

@@ -191,7 +191,7 @@ record RunFormatter(ApplicationRun run) {
         String later = recovery.includesLaterFault() ? ", including a later fault" : "";
         return recovery.isComplete()
                 ? "slowest recovery " + seconds(recovery.nanos()) + " (" + client + later + ")"
-                : client + " got no grant in the remaining " + seconds(recovery.nanos());
+                : client + " got no further grant in " + seconds(recovery.nanos());
     }
 
     static String recovery(Recovery recovery) {

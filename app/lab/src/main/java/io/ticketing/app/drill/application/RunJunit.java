@@ -20,10 +20,6 @@ public final class RunJunit {
     /** Returns the XML, which must be written as UTF-8. */
     public static String of(ApplicationRun run) {
         List<Case> cases = new ArrayList<>(List.of(service(run), application(run)));
-        RunOutcome outcome = RunOutcome.of(run);
-        if (outcome == RunOutcome.CRASHED || outcome == RunOutcome.ENDED_EARLY) {
-            cases.add(earlyEnd(run.command()));
-        }
         for (int index = 0; index < run.faults().size(); index++) {
             cases.add(fault(run, index));
         }
@@ -62,16 +58,6 @@ public final class RunJunit {
                         + listed(
                                 run.overruns().stream().map(formatter::sentence).toList()),
                 String.join("\n", RunText.of(run)));
-    }
-
-    private static Case earlyEnd(CommandResult command) {
-        return new Case(
-                "application runs until it is stopped",
-                0,
-                Status.ERROR,
-                "The application exited with code " + command.exitCode() + " before the drill stopped it.",
-                RunFormatter.printable(command.output()),
-                "");
     }
 
     private static Case fault(ApplicationRun run, int index) {

@@ -1,7 +1,6 @@
 package io.ticketing.app.drill.application;
 
 import io.ticketing.app.drill.DrillVerdict;
-import io.ticketing.app.drill.plan.PlayedFault;
 
 /** The one result of a run that a pipeline acts on. The first constant that applies is the result. */
 public enum RunOutcome {
@@ -9,10 +8,10 @@ public enum RunOutcome {
     WRONG,
     /** The application exited by itself with a code other than 0. */
     CRASHED,
-    /** The service or the application could not be judged. */
-    UNCHECKED,
     /** The application exited with code 0 before all faults had hit it. */
     ENDED_EARLY,
+    /** The service or the application could not be judged. */
+    UNCHECKED,
     /** Nothing wrong was found. */
     SOUND;
 
@@ -23,10 +22,9 @@ public enum RunOutcome {
         if (run.command().hasFailed()) {
             return CRASHED;
         }
-        if (run.verdict() == DrillVerdict.UNCHECKED) {
-            return UNCHECKED;
+        if (run.applicationVerdict() == ApplicationVerdict.INCOMPLETE) {
+            return ENDED_EARLY;
         }
-        boolean hasExited = run.command().ending() == CommandResult.Ending.EXITED;
-        return hasExited && !run.faults().stream().allMatch(PlayedFault::exercised) ? ENDED_EARLY : SOUND;
+        return run.verdict() == DrillVerdict.UNCHECKED ? UNCHECKED : SOUND;
     }
 }

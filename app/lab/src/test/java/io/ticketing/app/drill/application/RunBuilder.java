@@ -114,11 +114,6 @@ final class RunBuilder {
         return this;
     }
 
-    RunBuilder exit(int code) {
-        command = new CommandResult("bank", CommandResult.Ending.EXITED, code, "");
-        return this;
-    }
-
     RunBuilder exit(int exitCode) {
         command = new CommandResult("bank", CommandResult.Ending.EXITED, exitCode, "");
         return this;

@@ -9,12 +9,12 @@ class RunOutcomeTest {
 
     @Test
     void aFailedCheckCountsMoreThanACrash() {
-        assertThat(RunOutcome.of(run.crash().check(1, "").build())).isEqualTo(RunOutcome.WRONG);
+        assertThat(RunOutcome.of(run.exit(1).check(1, "").build())).isEqualTo(RunOutcome.WRONG);
     }
 
     @Test
     void aPassedCheckDoesNotHideACrashFromThePipeline() {
-        ApplicationRun crashed = run.crash().check(0, "").build();
+        ApplicationRun crashed = run.exit(1).check(0, "").build();
 
         assertThat(RunOutcome.of(crashed)).isEqualTo(RunOutcome.CRASHED);
         assertThat(RunJunit.of(crashed)).contains("<error");
@@ -23,7 +23,7 @@ class RunOutcomeTest {
     @Test
     void anApplicationThatNeverConnectsIsUncheckedUnlessItCrashed() {
         assertThat(RunOutcome.of(new RunBuilder().check(0, "").build())).isEqualTo(RunOutcome.UNCHECKED);
-        assertThat(RunOutcome.of(new RunBuilder().crash().build())).isEqualTo(RunOutcome.CRASHED);
+        assertThat(RunOutcome.of(new RunBuilder().exit(1).build())).isEqualTo(RunOutcome.CRASHED);
     }
 
     @Test
