@@ -154,6 +154,9 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
     @Override
     public synchronized void closed(RelayedConnection relayed, long atNanos) {
         directory.close(relayed).ifPresent(connection -> {
+            if (!connection.acquires.isEmpty()) {
+                lastActiveNanos = OptionalLong.of(atNanos);
+            }
             connection.acquires.values().forEach(wait -> wait.end(WaitOutcome.UNANSWERED, atNanos));
             connection.acquires.clear();
             connection.delayed.stream()

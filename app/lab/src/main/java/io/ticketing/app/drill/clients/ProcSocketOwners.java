@@ -5,9 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the owner of a connection in Linux's {@code /proc}: first the socket's inode, then a process that has it open. */
@@ -17,6 +19,7 @@ final class ProcSocketOwners implements SocketOwners {
     private static final int INODE_COLUMN = 9;
 
     private final Path proc;
+    private final Set<Long> earlierOwners = new LinkedHashSet<>();
 
     ProcSocketOwners(Path proc) {
         this.proc = proc;
@@ -47,14 +50,32 @@ final class ProcSocketOwners implements SocketOwners {
         }
     }
 
-    /** Tries the highest pids first, because the clients of a drill were started recently. */
+    /**
+     * Tries the owners of earlier connections first. During a failover, a client's connection may close sooner than all
+     * processes can be searched, and would then be shown as a client of its own.
+     */
     private Optional<Long> owner(String socket) {
+        earlierOwners.removeIf(pid -> !Files.exists(proc.resolve(pid.toString())));
+        Optional<Long> owner = earlierOwners.stream()
+                .filter(pid -> hasOpen(pid, socket))
+                .findFirst()
+                .or(() -> anyOwner(socket));
+        owner.ifPresent(earlierOwners::add);
+        return owner;
+    }
+
+    private boolean hasOpen(long pid, String socket) {
+        return entries(proc.resolve(pid + "/fd")).stream().anyMatch(link -> pointsTo(link, socket));
+    }
+
+    /** Tries the highest pids first, because the clients of a drill were started recently. */
+    private Optional<Long> anyOwner(String socket) {
         return entries(proc).stream()
                 .map(directory -> String.valueOf(directory.getFileName()))
                 .filter(name -> name.chars().allMatch(Character::isDigit))
                 .map(Long::valueOf)
                 .sorted(Comparator.reverseOrder())
-                .filter(pid -> entries(proc.resolve(pid + "/fd")).stream().anyMatch(link -> pointsTo(link, socket)))
+                .filter(pid -> hasOpen(pid, socket))
                 .findFirst();
     }
 

@@ -89,6 +89,18 @@ class ClientTrafficTest {
     }
 
     @Test
+    void aWaiterThatLosesItsConnectionWasActiveUntilThen() {
+        fake.acquire(ada, "k");
+        fake.passMillis(100);
+        long killedNanos = fake.nanos();
+
+        fake.close(ada);
+
+        assertThat(traffic.wasActiveSince(killedNanos)).isTrue();
+        assertThat(traffic.wasActiveSince(killedNanos + 1)).isFalse();
+    }
+
+    @Test
     void onlyTheCountedGrantOfMatchingKeysIsLost() {
         int id = inject(ClientFault.LOSE_REPLY, new ClientEvent(2, Kind.GRANT, Optional.of(new KeyPattern("a:*"))));
 

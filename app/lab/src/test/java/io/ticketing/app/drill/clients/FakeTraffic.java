@@ -83,6 +83,11 @@ public final class FakeTraffic implements Machine {
         return traffic.decide(connection, new RelayedReply.Answer(request, outcome, token, nowNanos));
     }
 
+    /** Sends an acquire that gets no reply. */
+    void acquire(RelayedConnection connection, String key) {
+        traffic.requested(connection, new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, 10, 3, nowNanos));
+    }
+
     void close(RelayedConnection connection) {
         traffic.closed(connection, nowNanos);
     }
