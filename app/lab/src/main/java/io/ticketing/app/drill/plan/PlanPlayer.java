@@ -129,7 +129,9 @@ public final class PlanPlayer {
         if (fault.hit()) {
             active.put(index, new ActiveFault.OfClient(planned, id, clients));
         } else {
-            skip(index, fault.obstacle().orElseGet(() -> missed("plan.noevent", patience)));
+            skip(
+                    index,
+                    fault.obstacle().orElseGet(() -> missed(AppProblem.of("plan.noevent", PlanWriter.text(patience)))));
         }
     }
 
@@ -137,13 +139,13 @@ public final class PlanPlayer {
             throws IOException, InterruptedException {
         Duration patience = patience(planned);
         if (planned.event().isPresent() && !await(clients.watch(planned.event().get()), patience)) {
-            skip(index, missed("plan.noevent", patience));
+            skip(index, missed(AppProblem.of("plan.noevent", PlanWriter.text(patience))));
             return;
         }
         var _ = await(() -> choose(action.node(), choice).isPresent(), patience);
         OptionalInt slot = choose(action.node(), choice);
         if (slot.isEmpty()) {
-            skip(index, missed("plan.nonode", patience));
+            skip(index, missed(AppProblem.of("plan.nonode", PlanWriter.text(patience))));
             return;
         }
         try {
@@ -196,10 +198,8 @@ public final class PlanPlayer {
                 .plusMillis(2 * electionMillis);
     }
 
-    private Problem missed(String code, Duration patience) {
-        return applicationRuns.getAsBoolean()
-                ? AppProblem.of(code, PlanWriter.text(patience))
-                : AppProblem.of("plan.ended");
+    private Problem missed(Problem reason) {
+        return applicationRuns.getAsBoolean() ? reason : AppProblem.of("plan.ended");
     }
 
     private void awaitQuiet() throws IOException, InterruptedException {
