@@ -85,7 +85,7 @@ final class ConnectionPair {
                     .line(
                             "cannot connect to {}, so its clients are disconnected: {}",
                             serverAddress,
-                            cause.getMessage());
+                            String.valueOf(cause.getMessage()));
         }
         if (client.isOpen()) {
             client.config().setOption(ChannelOption.SO_LINGER, 0);

@@ -156,7 +156,7 @@ final class RelayAgreementTest {
 
     private TicketingClient client(WireVersion wire) {
         List<HostPort> addresses = routes.stream()
-                .skip((long) wire.ordinal() * TestCluster.SIZE)
+                .skip(wire == WireVersion.V0_3 ? 0 : TestCluster.SIZE)
                 .limit(TestCluster.SIZE)
                 .map(RelayRoute::listen)
                 .toList();
@@ -205,7 +205,7 @@ final class RelayAgreementTest {
     }
 
     private CompletableFuture<Void> startWorker(int number) {
-        WireVersion wire = WireVersion.values()[number % 2];
+        WireVersion wire = number % 2 == 0 ? WireVersion.V0_3 : WireVersion.V0_4;
         TicketingClient client = client(wire);
         Random random = new Random(number);
         return CompletableFuture.runAsync(

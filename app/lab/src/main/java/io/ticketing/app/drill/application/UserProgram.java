@@ -32,7 +32,10 @@ final class UserProgram implements AutoCloseable {
 
     private final String text;
     private final GuardedProcess guarded;
+
+    @SuppressWarnings("JdkObsolete") // One thread writes the output while another may read it.
     private final StringBuffer output = new StringBuffer();
+
     private final Thread reader;
 
     private UserProgram(String text, GuardedProcess guarded, Consumer<String> echo) {

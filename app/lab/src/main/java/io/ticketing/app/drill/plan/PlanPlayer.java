@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -40,9 +40,9 @@ public final class PlanPlayer {
     private final Consumer<PlayedFault> progress;
 
     /** Both maps are keyed by the fault's index in the plan. */
-    private final SortedMap<Integer, ActiveFault> active = new TreeMap<>();
+    private final NavigableMap<Integer, ActiveFault> active = new TreeMap<>();
 
-    private final SortedMap<Integer, PlayedFault> played = new TreeMap<>();
+    private final NavigableMap<Integer, PlayedFault> played = new TreeMap<>();
 
     /**
      * Creates a player.
