@@ -44,13 +44,27 @@ class ArchitectureTest {
             .resideInAnyPackage("io.netty..", "io.ticketing.server..", "io.ticketing.wire..");
 
     @ArchTest
-    static final ArchRule ONLY_SANDBOX_SCENARIOS_COMMANDS_AND_LOCAL_CLUSTERS_KNOW_THE_SERVER = noClasses()
+    static final ArchRule ONLY_THE_LAB_AND_THE_COMMANDS_KNOW_THE_SERVER = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "..app.sandbox..", "..app.cli..", "..app.localcluster..", "..app.scenario..", "..app.rehearsal..")
+                    "..app.sandbox..",
+                    "..app.cli..",
+                    "..app.localcluster..",
+                    "..app.scenario..",
+                    "..app.rehearsal..",
+                    "..app.drill.clients..",
+                    "..app.drill.application..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.ticketing.server..");
+
+    @ArchTest
+    static final ArchRule DRILLS_KNOW_ONLY_THE_RELAY_OF_THE_SERVER = noClasses()
+            .that()
+            .resideInAPackage("..app.drill..")
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("io.ticketing.server..")
+                    .and(JavaClass.Predicates.resideOutsideOfPackage("io.ticketing.server.relay")));
 
     @ArchTest
     static final ArchRule VIEW_MODELS_KNOW_NO_SCENE = noClasses()

@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import io.ticketing.file.NameSuggester;
 import io.ticketing.file.PathText;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;

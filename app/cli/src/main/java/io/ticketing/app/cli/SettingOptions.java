@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import static io.ticketing.server.config.ServerSettings.LIMIT_OPTION;
 
-import io.ticketing.server.config.NameSuggester;
+import io.ticketing.file.NameSuggester;
 import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.Setting;
 import java.util.ArrayList;

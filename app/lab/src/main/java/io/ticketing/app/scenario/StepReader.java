@@ -1,10 +1,10 @@
 package io.ticketing.app.scenario;
 
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.file.NameSuggester;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.config.NameSuggester;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.ticketing.app.scenario;
 
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.file.NameSuggester;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.DurationText;
-import io.ticketing.server.config.NameSuggester;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;

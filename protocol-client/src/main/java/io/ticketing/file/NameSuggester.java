@@ -1,4 +1,4 @@
-package io.ticketing.server.config;
+package io.ticketing.file;
 
 import io.ticketing.problem.Problem;
 import java.util.Collection;
