@@ -22,6 +22,7 @@ final class RecordingFile {
     static ExitCode read(Path file, CommandPart command, Reader reader) {
         try (Recording recording = Recording.open(file)) {
             warnAboutDefects(file, recording.defects(), command);
+            RelayNotice.print(recording, command);
             return reader.read(recording);
         } catch (NoSuchFileException missing) {
             throw command.usageError("There is no file " + missing.getFile() + ".");

@@ -109,6 +109,7 @@ final class ReplayCommand extends BaseCommand {
     private void compare(Recording recording, Path second) throws IOException {
         try (Comparison comparison = Comparison.open(file, second)) {
             RecordingFile.warnAboutDefects(second, comparison.defectsOfSecond(), this);
+            RelayNotice.print(comparison.secondRecording(), this);
             if (at == null) {
                 compareEntireRecordings(comparison);
             } else {

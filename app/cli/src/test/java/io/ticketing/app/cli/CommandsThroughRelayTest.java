@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Target;
@@ -16,6 +17,7 @@ import io.ticketing.server.relay.RelayRoute;
 import io.ticketing.server.relay.table.RelayObserverPorts;
 import io.ticketing.server.relay.table.RelayTable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands that read the observer port of a relay. */
 class CommandsThroughRelayTest {
@@ -110,6 +115,32 @@ class CommandsThroughRelayTest {
         RunningCommand throughRelay = relayed("diagnose", "--json").assertExitCode(0);
         assertThat(throughRelay.out()).doesNotContain("capacity");
         assertThat(throughRelay.err()).contains(NOTICE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void everyCommandThatReadsARecordingSaysIfItWasMadeThroughARelay(int nodes, @TempDir Path folder)
+            throws IOException {
+        openRelay(nodes);
+        String relayed = folder.resolve("relayed.rec").toString();
+        String plain = folder.resolve("plain.rec").toString();
+        try (RunningCommand _ = relayed("record", relayed);
+                RunningCommand _ = direct("record", plain)) {
+            await().untilAsserted(() -> {
+                assertThat(errorsOf("replay", relayed)).contains(NOTICE);
+                new RunningCommand("diagnose", plain).assertExitCode(0);
+            });
+        }
+
+        String notice = relayed + " was recorded through a relay. " + NOTICE + direct.client();
+        assertThat(errorsOf("diagnose", relayed)).containsOnlyOnce(notice);
+        assertThat(errorsOf("diagnose", relayed, "--at", "+0s")).containsOnlyOnce(notice);
+        assertThat(errorsOf("replay", plain, "--compare", relayed)).containsOnlyOnce(notice);
+        assertThat(errorsOf("diagnose", plain)).doesNotContain(NOTICE);
+    }
+
+    private static String errorsOf(String... words) {
+        return new RunningCommand(words).assertExitCode(0).err();
     }
 
     @Test

@@ -77,6 +77,11 @@ public final class Comparison implements AutoCloseable {
         return second.defects();
     }
 
+    /** Returns the second recording, which stays open until this comparison is closed. */
+    public Recording secondRecording() {
+        return second;
+    }
+
     /** Returns the event counts and durations of every key that has events in either recording. */
     public List<KeyTotals> keyTotals() {
         return KeyTotals.of(firstTotals, secondTotals);

@@ -26,6 +26,11 @@ public record ObservedRelay(List<String> servers, long sinceWallMillis, List<Str
                 .map(node -> of(node.facts().welcome(), nodes));
     }
 
+    /** Returns the relay that sent this welcome, or empty if a server did. No server is listed as unreachable. */
+    public static Optional<ObservedRelay> of(Welcome welcome) {
+        return welcome.hasRelay() ? Optional.of(of(welcome, Nodes.NONE)) : Optional.empty();
+    }
+
     private static ObservedRelay of(Welcome welcome, Nodes nodes) {
         List<String> servers = List.copyOf(welcome.getRelay().getServersList());
         List<String> unreachable = nodes.all().stream()
