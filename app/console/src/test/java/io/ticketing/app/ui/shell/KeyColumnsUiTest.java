@@ -16,7 +16,6 @@ import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,16 +34,10 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
 import javafx.scene.text.Text;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
 /** Tests what the key table, the details and the force-release dialogs show in the space that they have. */
-@ExtendWith(UiRobot.class)
-class KeyColumnsUiTest {
+class KeyColumnsUiTest extends ConsoleTestBase {
     private static final long SECOND = 1_000_000_000L;
     private static final String UUID = BusyServer.UUID_KEY;
     private static final String LONG_KEY = "tenant:" + UUID + ":payment:settle:2026-12";
@@ -53,25 +46,7 @@ class KeyColumnsUiTest {
     private static final long TOKEN = 17_982_345_608_002L;
     private static final List<String> ESSENTIAL = List.of("KEY", "ADDRESS", "TOKEN", "REMAINING", "WAITERS");
 
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-    private ConsoleFixture console;
     private TableView<?> table;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-        console.close();
-    }
 
     @Test
     void keyHolderTokenLeaseAndWaitersAreWholeInGermanAt1024By700WithTheDetailsOpen() throws IOException {
@@ -250,16 +225,12 @@ class KeyColumnsUiTest {
         assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).isEqualTo(key);
     }
 
-    private Path settings() {
-        return folder.resolve("s.json");
-    }
-
     private void open(int width, int height, Language language, String savedSettings) throws IOException {
         if (!savedSettings.isEmpty()) {
             Files.writeString(settings(), "{version: 3, " + savedSettings + "}");
         }
-        console = onFx(() -> new ConsoleFixture(stage, settings(), Theme.LIGHT, width, height));
-        robot.interact(() -> console.window.switchLanguage(language));
+        openConsole(Theme.LIGHT, width, height);
+        switchLanguage(language);
         console.connectAndAwaitKeys();
         table = robot.lookup("#keys-table").query();
         console.network.snapshot();

@@ -35,43 +35,17 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Screen;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.framework.junit5.Start;
 
 /** Tests the Keys view with the keyboard, with service names, and in a small window. */
-@ExtendWith(UiRobot.class)
-class KeysUiTest {
+class KeysUiTest extends ConsoleTestBase {
     private static final Key SETTLE = Key.of("payment:settle");
 
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Settings.Language.SYSTEM));
-        console.close();
-    }
-
     private void open(Settings.Theme theme, int width, int height) {
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        openConsole(theme, width, height);
     }
 
     private void fill() {
@@ -221,9 +195,9 @@ class KeysUiTest {
 
     @Test
     void aConsoleStartsInItsSavedSizeAndForceReleaseIsVisibleInASmallWindow() throws Exception {
-        Files.writeString(folder.resolve("s.json"), "{version: 3, comfort: {percent: 200}}");
+        Files.writeString(settings(), "{version: 3, comfort: {percent: 200}}");
         open(Settings.Theme.DARK, 1_024, 700);
-        robot.interact(() -> console.window.switchLanguage(Settings.Language.GERMAN));
+        switchLanguage(Settings.Language.GERMAN);
         fill();
         assertThat(robot.lookup(".keys-table").queryTableView().getFixedCellSize())
                 .isEqualTo(48);

@@ -9,7 +9,6 @@ import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,45 +16,23 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.control.ToggleButton;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.framework.junit5.Start;
 
 /**
  * Opens every view and each of its modes, with UUID keys, IPv6 addresses and tokens of 14 digits, and fails on any
  * {@link LayoutFaults layout fault}. {@code -Dticketing.views=keys,events} limits it to some views. Screenshots go to
  * {@code target/screenshots}.
  */
-@ExtendWith(UiRobot.class)
-class LayoutUiTest {
+class LayoutUiTest extends ConsoleTestBase {
     /** Showing a table, measuring its cells and hiding a column each take a pulse. */
     private static final int PULSES_TO_SETTLE = 4;
 
     private final List<String> faults = new ArrayList<>();
 
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-    private ConsoleFixture console;
     private String suffix;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        speak(Language.SYSTEM);
-        console.close();
-    }
 
     @Test
     void theSmallestWindowFitsGerman() throws Exception {
@@ -78,8 +55,8 @@ class LayoutUiTest {
     @Tag("pictures")
     void everyViewFits(int width, int height, Language language, Theme theme) throws Exception {
         suffix = ("-" + width + "-" + language + "-" + theme).toLowerCase(Locale.ROOT);
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
-        speak(language);
+        openConsole(theme, width, height);
+        switchLanguage(language);
         checkViews("empty-");
 
         console.connectAndAwaitKeys();
@@ -139,12 +116,5 @@ class LayoutUiTest {
             return null;
         });
         Screenshots.save("layout-" + name + suffix, console.window);
-    }
-
-    private void speak(Language language) {
-        onFx(() -> {
-            console.window.switchLanguage(language);
-            return null;
-        });
     }
 }

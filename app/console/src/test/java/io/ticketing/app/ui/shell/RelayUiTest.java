@@ -16,48 +16,22 @@ import io.ticketing.observer.proto.RelayInfo;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import javafx.scene.control.Labeled;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.framework.junit5.Start;
 
 /** Tests what the console says about a cluster that it sees through a relay. */
-@ExtendWith(UiRobot.class)
-class RelayUiTest {
+class RelayUiTest extends ConsoleTestBase {
     private static final Key KEY = Key.of("order:42");
-
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-        console.close();
-    }
 
     @ParameterizedTest
     @CsvSource({"1280, 800, ENGLISH, DARK, Term", "1024, 700, GERMAN, LIGHT, Amtszeit"})
     void theConsoleNamesTheRelayMarksEstimatesAndShowsNoTerm(
             int width, int height, Language language, Theme theme, String term) throws Exception {
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
-        robot.interact(() -> console.window.switchLanguage(language));
+        openConsole(theme, width, height);
+        switchLanguage(language);
         connect();
         robot.interact(() -> console.window.show(KEY));
 
