@@ -60,6 +60,9 @@ public final class DrillReportFormatter {
         if (result.undoneTenth().isPresent()) {
             lines.add(line("undone", millis(result.undoneOutageMillis())));
         }
+        if (result.unexplainedPauseMillis().isPresent()) {
+            lines.add(line("unexplained", millis(result.unexplainedPauseMillis())));
+        }
         lines.add(line("acquires", counts(result.acquires())));
         lines.add(line("releases", counts(result.releases())));
         lines.add(violationLine("tokens", result, Rule.TOKEN_FELL, Rule.TOKEN_TWICE, Rule.TOKEN_ZERO));

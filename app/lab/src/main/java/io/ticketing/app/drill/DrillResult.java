@@ -16,8 +16,11 @@ import java.util.stream.Stream;
  *
  * @param injection the fault that started the measurement
  * @param otherFaults the other faults that were active during the measurement; empty in results of earlier releases
- * @param outageMillis the longest gap between grants that began before the fault was undone
- * @param undoneOutageMillis the longest gap between grants after the fault was undone; 0 if it was not undone
+ * @param outageMillis the longest gap between grants that a fault or a leader change explains, and that began before
+ *     the fault was undone
+ * @param undoneOutageMillis the longest further outage after the fault was undone; 0 if it was not undone
+ * @param unexplainedPauseMillis the longest notable gap that is no outage; empty if there was none, and in results of
+ *     earlier releases
  * @param keyOutageMillis for each key, the longest gap between its grants from the fault on
  * @param lockedKeys how many keys stayed locked for a whole lease while the cluster served other keys; empty if the
  *     outage was too long to judge that, and in results of earlier releases
@@ -39,6 +42,7 @@ public record DrillResult(
         List<Injection> otherFaults,
         double outageMillis,
         double undoneOutageMillis,
+        OptionalLong unexplainedPauseMillis,
         Map<String, Double> keyOutageMillis,
         OptionalInt lockedKeys,
         OptionalLong newLeaderMillis,

@@ -4,12 +4,14 @@ import io.ticketing.history.History;
 import io.ticketing.history.HistoryChecker;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Computes a drill's result from its recorded requests and replies. It has no side effects.
@@ -33,15 +35,20 @@ record Measurements(
 
     DrillResult result(QueueProbe.Order queue, List<Injection> otherFaults) {
         Verdict verdict = HistoryChecker.STRICT.check(history);
-        GrantGap outage = sinceFault(counts.grants(), undoneNanos);
+        List<Injection> faults =
+                Stream.concat(Stream.of(injection), otherFaults.stream()).toList();
+        OutageCauses causes = new OutageCauses(faults, undoneNanos, endNanos, newLeaders());
+        List<GrantGap> gaps = gapsSinceFault(counts.grants());
+        GrantGap outage = longest(gaps.stream().filter(causes::explainDuringFault));
         Map<String, Double> keyOutages = keyOutages();
         return new DrillResult(
                 injection,
                 otherFaults,
                 outage.millis(),
-                undoneOutageMillis(),
+                recoveryOutage(gaps, causes, outage).millis(),
+                unexplainedPauseMillis(gaps, causes),
                 keyOutages,
-                lockedKeys(keyOutages, Math.max(outage.millis(), undoneOutageMillis())),
+                lockedKeys(keyOutages, longest(gaps.stream()).millis()),
                 newLeaderMillis(),
                 firstGrantMillis(outage),
                 counts.acquires(),
@@ -60,39 +67,45 @@ record Measurements(
         return undoneNanos < endNanos;
     }
 
-    private double undoneOutageMillis() {
-        return isUndone() ? longest(counts.grants(), undoneNanos, endNanos).millis() : 0;
+    /** The fault's own outage is not counted again if it outlasts the fault, unless the cluster never recovered. */
+    private GrantGap recoveryOutage(List<GrantGap> gaps, OutageCauses causes, GrantGap outage) {
+        return longest(gaps.stream()
+                .filter(causes::explainDuringRecovery)
+                .filter(gap -> !gap.equals(outage) || causes.neverEnded(gap)));
     }
 
-    /** Returns the longest period without a grant, starting the search at the last grant before the fault. */
-    private GrantGap sinceFault(GrantTimestamps grants, long untilNanos) {
-        return longest(grants, grants.lastUpTo(injection.atNanos(), counts.startNanos()), untilNanos);
+    private static OptionalLong unexplainedPauseMillis(List<GrantGap> gaps, OutageCauses causes) {
+        return gaps.stream()
+                .filter(gap -> gap.nanos() > GrantGap.NOTABLE_NANOS)
+                .filter(gap -> !causes.explainDuringFault(gap) && !causes.explainDuringRecovery(gap))
+                .mapToLong(gap -> Math.round(gap.millis()))
+                .max();
     }
 
-    /**
-     * Returns the longest period without a grant that began between these instants. The period after the last grant
-     * lasts until the end of the drill.
-     */
-    private GrantGap longest(GrantTimestamps grants, long fromNanos, long untilNanos) {
-        GrantGap longest = new GrantGap(fromNanos, fromNanos);
-        long lastNanos = fromNanos;
-        for (long atNanos : grants.after(fromNanos)) {
-            longest = longer(longest, lastNanos, atNanos, untilNanos);
+    /** Returns the periods without a grant, from the last grant before the fault until the end of the drill. */
+    private List<GrantGap> gapsSinceFault(GrantTimestamps grants) {
+        List<GrantGap> gaps = new ArrayList<>();
+        long lastNanos = grants.lastUpTo(injection.atNanos(), counts.startNanos());
+        for (long atNanos : grants.after(lastNanos)) {
+            gaps.add(new GrantGap(lastNanos, atNanos));
             lastNanos = atNanos;
         }
-        return longer(longest, lastNanos, Math.max(endNanos, lastNanos), untilNanos);
+        gaps.add(new GrantGap(lastNanos, Math.max(endNanos, lastNanos)));
+        gaps.removeIf(gap -> gap.fromNanos() > endNanos);
+        return gaps;
     }
 
-    private static GrantGap longer(GrantGap longest, long fromNanos, long toNanos, long untilNanos) {
-        GrantGap next = new GrantGap(fromNanos, toNanos);
-        return fromNanos <= untilNanos && next.millis() > longest.millis() ? next : longest;
+    /** Returns the first of the longest gaps, or a gap of no length if there is none. */
+    private GrantGap longest(Stream<GrantGap> gaps) {
+        return gaps.reduce((longest, next) -> next.nanos() > longest.nanos() ? next : longest)
+                .orElseGet(() -> new GrantGap(injection.atNanos(), injection.atNanos()));
     }
 
     private Map<String, Double> keyOutages() {
         Map<String, Double> outages = new TreeMap<>();
         counts.grantsOfKeys()
-                .forEach((key, grants) ->
-                        outages.put(key, sinceFault(grants, endNanos).millis()));
+                .forEach((key, grants) -> outages.put(
+                        key, longest(gapsSinceFault(grants).stream()).millis()));
         return outages;
     }
 
@@ -113,9 +126,14 @@ record Measurements(
                 .count());
     }
 
-    private OptionalLong newLeaderMillis() {
+    private List<LeaderSighting> newLeaders() {
         return leaders.stream()
                 .filter(change -> change.atNanos() > injection.atNanos())
+                .toList();
+    }
+
+    private OptionalLong newLeaderMillis() {
+        return newLeaders().stream()
                 .mapToLong(change -> Math.round((change.atNanos() - injection.atNanos()) / NANOS_PER_MILLI))
                 .findFirst();
     }

@@ -64,6 +64,7 @@ public final class ReportJson {
                         .toList());
         run.put("outageMillis", result.outageMillis());
         run.put("undoneOutageMillis", result.undoneOutageMillis());
+        run.put("unexplainedPauseMillis", result.unexplainedPauseMillis());
         run.put("keyOutageMillis", result.keyOutageMillis());
         run.put("lockedKeys", result.lockedKeys());
         run.put("newLeaderMillis", result.newLeaderMillis());

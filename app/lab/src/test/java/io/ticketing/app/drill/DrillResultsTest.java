@@ -43,10 +43,11 @@ final class DrillResultsTest {
     }
 
     @Test
-    void aResultOfAReleaseThatDidNotCountLockedKeysStillOpens() throws IOException {
-        String stored =
-                DrillRecordJson.text(DrillStories.storedRecord(1, 0, 900)).replace("\"lockedKeys\":1,", "");
-        assertThat(stored).doesNotContain("lockedKeys");
+    void aResultOfAReleaseThatDidNotCountLockedKeysOrPausesStillOpens() throws IOException {
+        String stored = DrillRecordJson.text(DrillStories.storedRecord(1, 0, 900))
+                .replace("\"lockedKeys\":1,", "")
+                .replace("\"unexplainedPauseMillis\":null,", "");
+        assertThat(stored).doesNotContain("lockedKeys", "unexplained");
         Files.writeString(folder.resolve("drill-0000000000001.json"), stored);
 
         DrillResult result = opened().all().getFirst().result();
@@ -55,7 +56,7 @@ final class DrillResultsTest {
         assertThat(DrillReportFormatter.ENGLISH.lines(result))
                 .extracting(DrillReportFormatter.Line::id)
                 .contains("keyoutage")
-                .doesNotContain("locked");
+                .doesNotContain("locked", "unexplained");
     }
 
     @Test

@@ -87,6 +87,7 @@ public final class DrillStories {
                 List.of(),
                 outageMillis,
                 31,
+                OptionalLong.empty(),
                 Map.of("drill-0", 1_180.0, "drill-1", 3_340.0),
                 OptionalInt.of(1),
                 OptionalLong.of(outageMillis - 82),

@@ -56,6 +56,73 @@ final class MeasurementsTest {
     }
 
     @Test
+    void aLongerLullLaterOnIsReportedBesideTheOutageAndNotInItsPlace() {
+        grantsBetween(900, 1_000);
+        grantsBetween(1_300, 4_000);
+        grantsBetween(5_600, 10_000);
+        leaders.add(new LeaderSighting(1, 1_280 * MILLI));
+
+        DrillResult result = tenSecondsWith(Fault.SIGKILL, 8_000);
+
+        assertThat(result.outageMillis()).isEqualTo(300);
+        assertThat(result.firstGrantMillis()).hasValue(300);
+        assertThat(result.lockedKeys()).isEmpty();
+        assertThat(DrillReportFormatter.ENGLISH.lines(result))
+                .contains(new DrillReportFormatter.Line("unexplained", "longest unexplained pause", "1,600 ms"));
+        assertThat(ReportJson.of(List.of(result))).contains("\"unexplainedPauseMillis\" : 1600");
+    }
+
+    @Test
+    void aLateGapIsTheOutageIfALeaderChangeAFurtherFaultOrAnOperatorExplainsIt() {
+        grantsBetween(900, 4_000);
+        grantsBetween(4_700, 10_000);
+
+        assertThat(tenSecondsWith(Fault.SLOW_DISK, 8_000).outageMillis()).isEqualTo(50);
+        assertThat(tenSecondsWith(Fault.BY_HAND, 10_000).outageMillis()).isEqualTo(700);
+        assertThat(tenSecondsWith(Fault.SLOW_DISK, 8_000, new Injection(Fault.PAUSE, 1, 3_990 * MILLI))
+                        .outageMillis())
+                .isEqualTo(700);
+        leaders.add(new LeaderSighting(1, 4_750 * MILLI));
+        assertThat(tenSecondsWith(Fault.SLOW_DISK, 8_000).outageMillis()).isEqualTo(700);
+        assertThat(tenSecondsWith(Fault.SLOW_DISK, 8_000).unexplainedPauseMillis())
+                .isEmpty();
+    }
+
+    @Test
+    void aLateGapThatOnlyTheUndoingEndsIsTheOutageOfTheFault() {
+        grantsBetween(900, 4_000);
+        grantsBetween(8_200, 10_000);
+
+        DrillResult result = tenSecondsWith(Fault.SLOW_DISK, 8_000);
+
+        assertThat(result.outageMillis()).isEqualTo(4_200);
+        assertThat(result.undoneOutageMillis()).isEqualTo(50);
+    }
+
+    @Test
+    void aLateGapThatNeverEndsIsAnOutageWithOneNumber() {
+        grantsBetween(900, 4_000);
+
+        DrillResult result = tenSecondsWith(Fault.SLOW_DISK, 8_000);
+
+        assertThat(result.outageMillis()).isEqualTo(6_000);
+        assertThat(result.undoneOutageMillis()).isEqualTo(6_000);
+        assertThat(result.firstGrantMillis()).isEmpty();
+    }
+
+    @Test
+    void theOutageThatAWakingLeaderCausesCountsInFullAndOnlyForTheRecovery() {
+        grantsBetween(900, 1_000);
+        grantsBetween(1_600, 8_000);
+        grantsBetween(8_900, 10_000);
+
+        DrillResult result = tenSecondsWith(Fault.PAUSE, 8_020);
+
+        assertThat(result.outageMillis()).isEqualTo(600);
+        assertThat(result.undoneOutageMillis()).isEqualTo(900);
+    }
+
+    @Test
     void pausesBeforeTheFaultAreNoOutage() {
         held("a", 0);
         held("a", 950);
@@ -275,7 +342,7 @@ final class MeasurementsTest {
                 .result(LOST_QUEUE);
 
         assertThat(result.outageMillis()).isEqualTo(800);
-        assertThat(result.undoneOutageMillis()).isEqualTo(100);
+        assertThat(result.undoneOutageMillis()).isEqualTo(50);
     }
 
     @Test
@@ -343,6 +410,20 @@ final class MeasurementsTest {
     private DrillResult resultOfAFaultAt(long millis, History history) {
         Injection injection = new Injection(Fault.SIGKILL, 0, millis * MILLI);
         return new Measurements(history, counts(), 2_000 * MILLI, 2_000 * MILLI, injection, leaders).result(LOST_QUEUE);
+    }
+
+    /** Measures a drill whose first fault begins after one second. */
+    private DrillResult tenSecondsWith(Fault fault, long undoneMillis, Injection... others) {
+        Injection injection = new Injection(fault, 0, 1_000 * MILLI).undoneAt(undoneMillis * MILLI);
+        return new Measurements(
+                        History.of(operations), counts(), undoneMillis * MILLI, 10_000 * MILLI, injection, leaders)
+                .result(LOST_QUEUE, List.of(others));
+    }
+
+    private void grantsBetween(long firstMillis, long lastMillis) {
+        for (long at = firstMillis; at <= lastMillis; at += 50) {
+            held("a", at);
+        }
     }
 
     private OperationCounts counts() {
