@@ -82,6 +82,7 @@ final class LabUiTest {
         assertThat(result.newLeaderMillis()).isPresent();
         String outage = DrillReportFormatter.LOCALIZED.millis(result.outageMillis());
         awaitText("#drill-list .table-cell", outage);
+        awaitText("#drill-figure-outage", outage);
         assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
         press("#fault-sigterm-" + killed);
         awaitAllThree();
@@ -150,6 +151,9 @@ final class LabUiTest {
         press("#fault-full-disk-" + full);
         awaitLane(full, "Unreachable");
         assertThat(awaitText("#lab-failures", "Node " + full + " exited")).contains("No space left on device");
+        press("#cluster-status");
+        awaitText("#nodes-table .label", "No space left on device");
+        press("#cluster-drills");
         press("#fault-sigterm-" + full);
         awaitAllThree();
         assertThat(awaitResult(2).verdict()).isEqualTo(DrillVerdict.SOUND);

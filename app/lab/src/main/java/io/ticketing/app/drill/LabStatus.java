@@ -1,10 +1,13 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.localcluster.NodeFailure;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * An immutable snapshot of the local cluster's faults and their effect on clients.
@@ -23,10 +26,16 @@ public record LabStatus(
         List<Injection> injections,
         List<List<ClientSpans.Span>> clients,
         List<GrantGap> gaps,
-        List<Problem> failures,
+        List<NodeFailure> failures,
         boolean isMeasuring,
         Optional<Problem> problem) {
     /** The status while no cluster runs. */
     public static final LabStatus NONE =
             new LabStatus(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false, Optional.empty());
+
+    /** Returns the reason of each node that has exited by itself, by the node's monitoring address. */
+    public Map<HostPort, Problem> exitReasons() {
+        return failures.stream()
+                .collect(Collectors.toMap(failure -> observers.get(failure.slot()), NodeFailure::reason));
+    }
 }

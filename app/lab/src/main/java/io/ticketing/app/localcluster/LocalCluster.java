@@ -3,7 +3,6 @@ package io.ticketing.app.localcluster;
 import io.ticketing.app.process.CleanupGuard;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverToken;
-import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -79,7 +78,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Returns the reason of each node that has exited without being asked to. */
-    public List<Problem> failures() {
+    public List<NodeFailure> failures() {
         return nodes.stream().flatMap(node -> node.failure().stream()).toList();
     }
 
@@ -128,9 +127,9 @@ public final class LocalCluster implements AutoCloseable {
         try (LeaderWatch _ = LeaderWatch.open(plan.observers(), token, plan.tls(), check)) {
             long startNanos = System.nanoTime();
             while (!check.await(EXIT_POLL)) {
-                List<Problem> failures = failures();
+                List<NodeFailure> failures = failures();
                 if (!failures.isEmpty()) {
-                    throw new ProblemException(failures.getFirst());
+                    throw new ProblemException(failures.getFirst().problem());
                 }
                 if (System.nanoTime() - startNanos >= patience.toNanos()) {
                     throw new ProblemException(AppProblem.of(

@@ -38,7 +38,7 @@ public final class LocalNode {
     private @Nullable Process process;
     private NodeOutput output = new NodeOutput();
     private boolean isExitRequested;
-    private Optional<Problem> failure = Optional.empty();
+    private Optional<NodeFailure> failure = Optional.empty();
 
     LocalNode(ClusterPlan plan, int slot, NodeEvents events, Signals signals) {
         this.plan = plan;
@@ -123,12 +123,12 @@ public final class LocalNode {
 
     private synchronized void recordExit(long pid, int exitCode) {
         if (process != null && process.pid() == pid && !isExitRequested) {
-            failure = Optional.of(AppProblem.of("cluster.exited", slot, exitCode, output.summary()));
+            failure = Optional.of(new NodeFailure(slot, exitCode, output.summary()));
         }
     }
 
     /** Returns why the process exited, unless it runs or was ended by {@link #stop} or {@link #kill}. */
-    public synchronized Optional<Problem> failure() {
+    public synchronized Optional<NodeFailure> failure() {
         return failure;
     }
 

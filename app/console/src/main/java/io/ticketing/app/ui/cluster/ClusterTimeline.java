@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +31,7 @@ final class ClusterTimeline {
     static final long TENTH_NANOS = 100_000_000L;
 
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
-    private static final long PAUSE_NANOS = OutageCandidates.PAUSE_NANOS;
+    private static final long PAUSE_NANOS = GrantGap.NOTABLE_NANOS;
     /**
      * How long there may be no grant, while the console itself generates load, before an outage is shown. Events arrive
      * in batches, so the newest grant is always slightly old.
@@ -141,10 +140,7 @@ final class ClusterTimeline {
                 .filter(time -> time.toNanos() > nowNanos - KEPT_NANOS
                         && ongoing.filter(time::overlaps).isEmpty())
                 .flatMap(time -> outageOf(time).stream());
-        Stream<Downtime> ofFaults = faults().stream()
-                .flatMapToLong(fault -> LongStream.concat(LongStream.of(fault.atNanos()), fault.undoneNanos().stream()))
-                .mapToObj(candidates::causedAt)
-                .flatMap(Optional::stream);
+        Stream<Downtime> ofFaults = faults().stream().flatMap(candidates::causedBy);
         return Stream.concat(Stream.concat(ofLeaders, ofFaults), candidates.stored().stream())
                 .distinct()
                 .sorted(Comparator.comparingLong(Downtime::toNanos))

@@ -10,6 +10,7 @@ import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.localcluster.NodeFailure;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.drill.DrillBanner;
@@ -231,7 +232,11 @@ public final class ClusterView extends BorderPane implements View {
         arrange();
         banner.ifPresent(DrillBanner::refresh);
         LabStatus status = lab().map(Lab::status).orElse(LabStatus.NONE);
-        failures.setText(status.failures().stream().map(Texts::localized).collect(Collectors.joining("\n")));
+        nodes.setExitReasons(status.exitReasons());
+        failures.setText(status.failures().stream()
+                .map(NodeFailure::problem)
+                .map(Texts::localized)
+                .collect(Collectors.joining("\n")));
         failures.setVisible(!status.failures().isEmpty());
         ApplicationStatus application = lab().map(Lab::application).orElse(ApplicationStatus.NONE);
         ShownClients clients =

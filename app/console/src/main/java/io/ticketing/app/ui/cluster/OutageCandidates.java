@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.cluster;
 
+import io.ticketing.app.drill.GrantGap;
+import io.ticketing.app.drill.Injection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,12 +14,6 @@ import java.util.stream.Stream;
  * monotonic clock.
  */
 final class OutageCandidates {
-    /** A shorter period is an outage only if the leader changed during it. */
-    static final long PAUSE_NANOS = 400_000_000L;
-
-    /** How long a fault, or its undoing, may take to stop the grants. */
-    private static final long EFFECT_NANOS = 1_000_000_000L;
-
     /** The periods that the console's own clients measured. They replace the inferred ones that they overlap. */
     private final List<Downtime> measured = new ArrayList<>();
 
@@ -49,7 +45,7 @@ final class OutageCandidates {
     void addStored(Downtime outage, boolean hitLeader) {
         measured.removeIf(outage::overlaps);
         addMeasured(outage);
-        if (hitLeader || outage.nanos() > PAUSE_NANOS) {
+        if (hitLeader || isNotable(outage)) {
             stored.add(outage);
         }
     }
@@ -58,10 +54,22 @@ final class OutageCandidates {
         Stream.of(measured, inferred, stored).forEach(all -> all.removeIf(each -> each.toNanos() < nanos));
     }
 
-    /** Returns the outage that a fault, or its undoing, caused at this instant. */
-    Optional<Downtime> causedAt(long nanos) {
-        return longest(new Downtime(Downtime.Kind.GRANT, nanos, nanos + EFFECT_NANOS))
-                .filter(outage -> outage.nanos() > PAUSE_NANOS);
+    /**
+     * Returns the outages that a fault and its undoing caused. A short one counts only at the start of a fault of the
+     * leader, where the drill's result will report it too.
+     */
+    Stream<Downtime> causedBy(Injection fault) {
+        return Stream.concat(
+                longestAfter(fault.atNanos()).filter(gap -> fault.onLeader() || isNotable(gap)),
+                fault.undoneNanos().stream().boxed().flatMap(this::longestAfter).filter(OutageCandidates::isNotable));
+    }
+
+    private Stream<Downtime> longestAfter(long causeNanos) {
+        return longest(new Downtime(Downtime.Kind.GRANT, causeNanos, causeNanos + GrantGap.EFFECT_NANOS)).stream();
+    }
+
+    private static boolean isNotable(Downtime gap) {
+        return gap.nanos() > GrantGap.NOTABLE_NANOS;
     }
 
     List<Downtime> stored() {

@@ -35,10 +35,8 @@ final class ResultColumns extends Columns<DrillRecord> {
                 .shown("GAP", 96, (kept, _) -> words.millis(kept.result().outageMillis()))
                 .alignedRight()
                 .essential();
-        field("firstGrantMillis", kept -> Cell.whole(kept.result().firstGrantMillis()))
-                .shown("GRANT", 100, (kept, _) -> words.millis(kept.result().firstGrantMillis()))
-                .alignedRight()
-                .optional();
+        // This field is only exported. Beside the outage, it would read as a second number for the same thing.
+        field("firstGrantMillis", kept -> Cell.whole(kept.result().firstGrantMillis()));
     }
 
     private static String date(DrillRecord kept) {

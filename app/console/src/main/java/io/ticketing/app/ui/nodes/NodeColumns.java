@@ -32,9 +32,7 @@ final class NodeColumns extends Columns<NodeRow> {
         statisticsColumn("LOAD", 112, (row, _) -> formatter.load(row.node())).optional();
         statisticsColumn("NETWORK", 104, (row, _) -> formatter.network(row.node()))
                 .optional();
-        twoLines("LINK", 150, (row, now) -> formatter.link(row.node(), now))
-                .cutAtEnd()
-                .essential();
+        twoLines("LINK", 150, (row, now) -> formatter.link(row, now)).cutAtEnd().essential();
 
         screenOrder("NODE", "ROLE", "LINK", "LAG", "INDEX", "LEADER");
         field("node", row -> new Cell.Text(row.node().name()));

@@ -95,7 +95,14 @@ final class NodeFormatter {
                 : lines;
     }
 
-    NodeCellText link(NodeState node, long nowNanos) {
+    NodeCellText link(NodeRow row, long nowNanos) {
+        return row.exitReason()
+                .map(Texts::localized)
+                .map(reason -> NodeCellText.of(texts.text("exited"), reason).marked(NodeCellText.Mark.ALARM, reason))
+                .orElseGet(() -> connection(row.node(), nowNanos));
+    }
+
+    private NodeCellText connection(NodeState node, long nowNanos) {
         String more = linkDetail(node, nowNanos);
         NodeCellText lines = NodeCellText.of(
                 texts.text("link." + node.link().getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT)), more);

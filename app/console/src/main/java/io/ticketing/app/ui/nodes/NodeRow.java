@@ -3,8 +3,10 @@ package io.ticketing.app.ui.nodes;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
 import io.ticketing.observer.proto.FollowerLag;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
@@ -20,6 +22,7 @@ import java.util.function.ToLongFunction;
  * @param behind the number of entries by which this node lags the highest known commit; empty if the node is not live,
  *     or if it looks up to date but an unobserved node may be further ahead
  * @param seenByLeader the leader's report on this node; empty for the leader itself
+ * @param exitReason why the node exited by itself, which is known only for a node that the console started
  */
 public record NodeRow(
         NodeState node,
@@ -28,18 +31,19 @@ public record NodeRow(
         boolean hasOlderTerm,
         boolean differs,
         OptionalLong behind,
-        Optional<FollowerLag> seenByLeader) {
+        Optional<FollowerLag> seenByLeader,
+        Optional<Problem> exitReason) {
     /** Returns the address of the node's observer (monitoring) port, which identifies the node. */
     HostPort id() {
         return node.id();
     }
 
     /** Returns a row for each node, in order. */
-    static List<NodeRow> of(Nodes nodes) {
-        return nodes.all().stream().map(node -> row(nodes, node)).toList();
+    static List<NodeRow> of(Nodes nodes, Map<HostPort, Problem> exitReasons) {
+        return nodes.all().stream().map(node -> row(nodes, node, exitReasons)).toList();
     }
 
-    private static NodeRow row(Nodes nodes, NodeState node) {
+    private static NodeRow row(Nodes nodes, NodeState node, Map<HostPort, Problem> exitReasons) {
         Optional<NodeState> leader = nodes.leader();
         return new NodeRow(
                 node,
@@ -50,7 +54,8 @@ public record NodeRow(
                 behind(nodes, node),
                 leader.flatMap(found -> found.facts().figures().getFollowersList().stream()
                         .filter(lag -> lag.getSlot() == node.slot())
-                        .findFirst()));
+                        .findFirst()),
+                Optional.ofNullable(exitReasons.get(node.id())));
     }
 
     private static boolean isReporting(NodeState node) {

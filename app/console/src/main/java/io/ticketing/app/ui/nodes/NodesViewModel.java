@@ -3,12 +3,14 @@ package io.ticketing.app.ui.nodes;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.LeaderChange;
+import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.ObservedLeadership;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
@@ -29,6 +31,7 @@ public final class NodesViewModel {
     private final boolean isRecorded;
     private Optional<HostPort> wanted = Optional.empty();
     private ConsoleState state = ConsoleState.EMPTY;
+    private Map<HostPort, Problem> exitReasons = Map.of();
 
     /**
      * Creates a model without nodes.
@@ -109,8 +112,7 @@ public final class NodesViewModel {
     @SuppressWarnings("ReferenceEquality") // The value is large, and is the same object while unchanged.
     public void accept(Frame frame) {
         if (frame.state().nodes() != state.nodes()) {
-            List<NodeRow> rows = NodeRow.of(frame.state().nodes());
-            ItemLists.update(lines, LiveRow.updated(lines, rows, NodeRow::id));
+            updateLines(frame.state().nodes());
             ItemLists.update(changes, frame.state().nodes().leadership().changes());
         }
         state = frame.state();
@@ -118,6 +120,18 @@ public final class NodesViewModel {
             selected.set(null);
         }
         chooseReplica();
+    }
+
+    /** Sets why nodes of the local cluster have exited by themselves, by the addresses of their observer ports. */
+    public void setExitReasons(Map<HostPort, Problem> reasons) {
+        if (!reasons.equals(exitReasons)) {
+            exitReasons = reasons;
+            updateLines(state.nodes());
+        }
+    }
+
+    private void updateLines(Nodes nodes) {
+        ItemLists.update(lines, LiveRow.updated(lines, NodeRow.of(nodes, exitReasons), NodeRow::id));
     }
 
     /**

@@ -112,9 +112,7 @@ final class ReplicaPane extends StackPane {
                 row.leads() ? "replica.title.leader" : "replica.title",
                 row.node().name()));
         problem.setText(
-                row.node().isLive()
-                        ? ""
-                        : nodeFormatter.link(row.node(), nowNanos).bottom());
+                row.node().isLive() ? "" : nodeFormatter.link(row, nowNanos).bottom());
         summary.setText(formatter.summary(row, replica));
         ages.setText(replica.filter(ReplicaState::isRead)
                 .map(_ -> formatter.ages(row, model.leader().map(LiveRow::value), nowNanos))

@@ -14,6 +14,7 @@ import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.LabStatus;
 import io.ticketing.app.drill.clients.ClientFault;
 import io.ticketing.app.drill.clients.InjectedFault;
+import io.ticketing.app.localcluster.NodeFailure;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.state.ClusterObservations;
@@ -30,7 +31,6 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,28 +39,24 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TableView;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.framework.junit5.Start;
 
 /**
  * Fails on any {@link LayoutFaults layout fault} in the Cluster view of three nodes with IPv6 addresses and long terms,
  * and in the result of a drill. Screenshots go to {@code target/screenshots}.
  */
-@ExtendWith(UiRobot.class)
-class ClusterLayoutUiTest {
+class ClusterLayoutUiTest extends ConsoleTestBase {
     /** Showing a table, measuring its cells and hiding a column each take a pulse. */
     private static final int PULSES_TO_SETTLE = 4;
 
     private static final long TERM = 17_645_904_000_123L;
     private static final long INDEX = 9_876_543_210L;
     private static final long SECOND = 1_000_000_000L;
+    private static final String FULL_DISK =
+            "The log cannot be written: No space left on device. Check that the disk is healthy and has free space.";
     private static final Target CLUSTER = new Target(
             "prod-eu",
             IntStream.range(0, 3)
@@ -68,26 +64,9 @@ class ClusterLayoutUiTest {
                     .toList(),
             Tokens.NONE);
 
-    private final UiRobot robot = new UiRobot();
     private final List<String> faults = new ArrayList<>();
 
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-    private ConsoleFixture console;
     private String suffix;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-        console.close();
-    }
 
     @Test
     void theSmallestWindowFitsGerman() throws Exception {
@@ -105,8 +84,8 @@ class ClusterLayoutUiTest {
     @Tag("pictures")
     void theNodesAndADrillResultFit(int width, int height, Language language, Theme theme) throws Exception {
         suffix = ("-" + width + "-" + language + "-" + theme).toLowerCase(Locale.ROOT);
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
-        robot.interact(() -> console.window.switchLanguage(language));
+        openConsole(theme, width, height);
+        switchLanguage(language);
         connect();
         check("nodes");
 
@@ -128,6 +107,9 @@ class ClusterLayoutUiTest {
         check("drill");
         assertThat(robot.lookup("#plan-save").queryLabeled().getText())
                 .isEqualTo(language == Language.GERMAN ? "Als Plan speichern…" : "Save as plan…");
+
+        console.open("nodes");
+        check("exited");
 
         assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
     }
@@ -183,7 +165,7 @@ class ClusterLayoutUiTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(),
+                List.of(new NodeFailure(0, 9, Problem.verbatim(FULL_DISK))),
                 false,
                 Optional.empty());
         robot.interact(() -> {

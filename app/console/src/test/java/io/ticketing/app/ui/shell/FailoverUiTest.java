@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.drawing.DrawingElement;
 import io.ticketing.app.drill.ApplicationSnapshots;
@@ -18,6 +19,7 @@ import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.localcluster.NodeFailure;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ClusterObservations;
@@ -66,7 +68,7 @@ class FailoverUiTest {
     private final AtomicLong now = new AtomicLong(TENTH);
     private final Steps steps = new Steps(now::get);
     private final List<GrantGap> gaps = new CopyOnWriteArrayList<>();
-    private final List<Problem> failures = new CopyOnWriteArrayList<>();
+    private final List<NodeFailure> failures = new CopyOnWriteArrayList<>();
     private ClusterView view;
 
     @Start
@@ -102,7 +104,8 @@ class FailoverUiTest {
         assertThat(drawn("cluster-lanes")).contains("1,312 ms").doesNotContain("1,300 ms");
         assertThat(robot.lookup("#drill-list .table-cell").<Labeled>queryAll())
                 .extracting(Labeled::getText)
-                .contains("Kill", "0.1.0", "1,312 ms");
+                .contains("Kill", "0.1.0", "1,312 ms")
+                .doesNotContain("1,304 ms");
 
         restartFirstNode();
         assertThat(drawn("cluster-lanes")).contains("n0 restarted");
@@ -151,11 +154,41 @@ class FailoverUiTest {
 
     @Test
     void aNodeThatExitedByItselfGivesItsReasonOnBothTabs() {
-        failures.add(Problem.verbatim("Node 0 exited: the disk is full."));
         connectToLab();
-        assertThat(UiRobot.isShown(robot, "Node 0 exited: the disk is full.")).isTrue();
+        killLeader();
+        failures.add(new NodeFailure(0, 9, Problem.verbatim("The disk is full.")));
+        pass(0, NOBODY, 0);
+        assertThat(UiRobot.isShown(robot, "Node 0 exited with code 9: The disk is full."))
+                .isTrue();
         robot.clickOn("#cluster-status");
-        assertThat(UiRobot.isShown(robot, "Node 0 exited: the disk is full.")).isTrue();
+        // The table needs several refreshes to choose its columns.
+        await().until(() -> {
+            pass(0, NOBODY, 0);
+            return nodeTableTexts().contains("Connected");
+        });
+        assertThat(nodeTableTexts())
+                .containsOnlyOnce("Exited", "The disk is full.")
+                .doesNotContain("Disconnected");
+
+        failures.clear();
+        pass(1, NOBODY, 0);
+        assertThat(nodeTableTexts()).contains("Disconnected").doesNotContain("Exited");
+    }
+
+    private List<String> nodeTableTexts() {
+        return onFx(() -> view.lookupAll("#nodes-table .label").stream()
+                .map(label -> ((Labeled) label).getText())
+                .toList());
+    }
+
+    @Test
+    void aShortOutageOfTheLeaderHasItsNumberBeforeTheResultIsStored() {
+        connectToLab();
+        lab(Set.of(), List.of(new Injection(Fault.TRANSFER, 0, now.get())), List.of());
+        gaps.add(new GrantGap(now.get() + TENTH, now.get() + 3 * TENTH));
+        pass(20, 0, 5, 0, 1, 2);
+
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 200 ms without a grant.");
     }
 
     @Test
