@@ -52,6 +52,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,7 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Puts random load on both wires through a relay while the cluster's leader is stopped twice, and compares what the
- * relay's observer ports report with what the nodes' own ports report.
+ * relay's observer ports report with what the nodes' own ports report. The second leader's last replies are lost, as in a crash.
  */
 @Tag("clusters")
 final class RelayAgreementTest {
@@ -88,6 +89,7 @@ final class RelayAgreementTest {
     private final Set<Long> released = ConcurrentHashMap.newKeySet();
     private final List<Port> ofNodes = new ArrayList<>();
     private final List<Port> ofRelay = new ArrayList<>();
+    private final LossyNetwork network = new LossyNetwork();
     private TestCluster cluster;
     private List<RelayRoute> routes;
     private volatile boolean isLoadOver;
@@ -118,9 +120,12 @@ final class RelayAgreementTest {
     void startTheClusterAndTheRelay() throws IOException {
         cluster = closedAfterwards(TestCluster.start(directory));
         cluster.awaitLeader();
-        List<RelayRoute> wanted = Stream.of(WireVersion.values())
+        List<RelayRoute> toNodes = Stream.of(WireVersion.values())
                 .flatMap(wire -> IntStream.range(0, TestCluster.SIZE)
                         .mapToObj(slot -> new RelayRoute(slot, FREE, cluster.clientAddress(slot, wire))))
+                .toList();
+        List<RelayRoute> wanted = closedAfterwards(network).open(toNodes).stream()
+                .map(link -> new RelayRoute(link.node(), FREE, link.listen()))
                 .toList();
         RelayTable table = RelayTable.of(closedAfterwards(relay), wanted, clocks.nanoTime());
         routes = relay.open(RelayOptions.plain(wanted), table);
@@ -170,13 +175,8 @@ final class RelayAgreementTest {
         keep(keeper, KeySet.of(Key.of("inherited-a"), Key.of("inherited-b")));
         List<CompletableFuture<Void>> workers =
                 IntStream.range(0, WORKERS).mapToObj(this::startWorker).toList();
-        for (int failover = 0; failover < 2; failover++) {
-            awaitMoreGrants();
-            cluster.stop(cluster.awaitLeader());
-            awaitMoreGrants();
-            cluster.startAll();
-            cluster.awaitVoters();
-        }
+        failOver(cluster::stop);
+        failOver(leader -> network.loseRepliesFromNextGrant(leader, () -> cluster.stop(leader)));
         isLoadOver = true;
         workers.forEach(CompletableFuture::join);
         int leader = cluster.awaitLeader();
@@ -191,6 +191,14 @@ final class RelayAgreementTest {
             compareTables(ofRelay.get(leader).keys, ofNodes.get(leader).keys);
             compareEvents();
         });
+    }
+
+    private void failOver(IntConsumer endLeader) {
+        awaitMoreGrants();
+        endLeader.accept(cluster.awaitLeader());
+        awaitMoreGrants();
+        cluster.startAll();
+        cluster.awaitVoters();
     }
 
     private void keep(TicketingClient client, KeySet keys) {
