@@ -26,7 +26,8 @@ public record ClientActivity(
     }
 
     /**
-     * One process or, if the process of a connection is unknown, one connection.
+     * One process or, if the process of a connection is unknown, one connection. All connections that closed before
+     * their process was found are one client.
      *
      * @param id the client's number, counted from 1 in the order of appearance
      * @param program the file name of the process's program, such as {@code python3}; empty text if it is unknown

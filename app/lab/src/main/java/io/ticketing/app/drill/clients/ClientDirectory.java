@@ -16,6 +16,7 @@ final class ClientDirectory {
     private final Map<Long, TrackedConnection> open = new HashMap<>();
     private final Map<Long, TrackedClient> byPid = new HashMap<>();
     private final List<TrackedClient> clients = new ArrayList<>();
+    private Optional<TrackedClient> shortLived = Optional.empty();
 
     TrackedConnection open(RelayedConnection relayed, long atNanos) {
         TrackedConnection connection = new TrackedConnection(relayed, atNanos);
@@ -29,6 +30,10 @@ final class ClientDirectory {
 
     Optional<TrackedConnection> close(RelayedConnection relayed) {
         return Optional.ofNullable(open.remove(relayed.id()));
+    }
+
+    boolean isOpen(TrackedConnection connection) {
+        return open.containsKey(connection.relayed.id());
     }
 
     void identified(TrackedConnection connection, Optional<ClientProcess> process) {
@@ -45,8 +50,15 @@ final class ClientDirectory {
     /** Clients also connect to followers, so a connection of an unknown process is a client only once it is served. */
     private void nameIfAnonymous(TrackedConnection connection) {
         if (connection.anonymous && connection.served && connection.client.isEmpty()) {
-            connection.client = Optional.of(add(Optional.empty()));
+            connection.client = Optional.of(isOpen(connection) ? add(Optional.empty()) : shortLivedClient());
         }
+    }
+
+    /** Connections that closed before their process was found share one client, since one process can open thousands. */
+    private TrackedClient shortLivedClient() {
+        TrackedClient client = shortLived.orElseGet(() -> add(Optional.empty()));
+        shortLived = Optional.of(client);
+        return client;
     }
 
     private TrackedClient clientOf(ClientProcess process) {

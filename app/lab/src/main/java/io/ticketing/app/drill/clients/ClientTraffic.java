@@ -22,6 +22,9 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
     /** A process closes its connections shortly before it is gone. */
     private static final Duration EXIT_TIME = Duration.ofMillis(300);
 
+    /** The system's table of sockets is read in pieces, so a lookup can miss a socket while others open and close. */
+    private static final int MAX_LOOKUPS = 3;
+
     private final Machine machine;
     private final ClientDirectory directory = new ClientDirectory();
     private final ActivityLedger ledger = new ActivityLedger();
@@ -39,11 +42,20 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
     @Override
     public synchronized void opened(RelayedConnection relayed, long atNanos) {
         TrackedConnection connection = directory.open(relayed, atNanos);
-        machine.identify(relayed, process -> identified(connection, process));
+        identify(connection, MAX_LOOKUPS);
     }
 
-    private synchronized void identified(TrackedConnection connection, Optional<ClientProcess> process) {
-        directory.identified(connection, process);
+    private void identify(TrackedConnection connection, int attempts) {
+        machine.identify(connection.relayed, process -> identified(connection, process, attempts - 1));
+    }
+
+    private synchronized void identified(
+            TrackedConnection connection, Optional<ClientProcess> process, int attemptsLeft) {
+        if (process.isEmpty() && attemptsLeft > 0 && directory.isOpen(connection)) {
+            identify(connection, attemptsLeft);
+        } else {
+            directory.identified(connection, process);
+        }
     }
 
     @Override
@@ -114,7 +126,9 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
         if (wait == null || !(answer.request() instanceof RelayedRequest.Acquire acquire)) {
             return PASS;
         }
-        directory.served(connection);
+        if (answer.outcome() != RelayedReply.Outcome.INDETERMINATE) {
+            directory.served(connection);
+        }
         if (answer.outcome() == RelayedReply.Outcome.GRANTED) {
             return granted(wait, acquire, answer);
         }

@@ -64,15 +64,18 @@ final class LocalMachine implements Machine, AutoCloseable {
     }
 
     private static ClientProcess describe(long pid) {
-        String command = ProcessHandle.of(pid)
-                .flatMap(process -> process.info().command())
-                .orElse("");
+        String command = commandOf(pid).orElse("");
         return new ClientProcess(pid, command.substring(command.lastIndexOf('/') + 1));
     }
 
+    private static Optional<String> commandOf(long pid) {
+        return ProcessHandle.of(pid).flatMap(process -> process.info().command());
+    }
+
+    /** A process that has ended keeps its pid until its parent waits for it, but no longer has a program. */
     @Override
     public boolean isAlive(long pid) {
-        return ProcessHandle.of(pid).isPresent();
+        return commandOf(pid).isPresent();
     }
 
     @Override

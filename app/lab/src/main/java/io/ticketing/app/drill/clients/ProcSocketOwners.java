@@ -59,9 +59,22 @@ final class ProcSocketOwners implements SocketOwners {
         Optional<Long> owner = earlierOwners.stream()
                 .filter(pid -> hasOpen(pid, socket))
                 .findFirst()
-                .or(() -> anyOwner(socket));
+                .or(() -> anyOwner(socket))
+                .map(pid -> eldestOwner(pid, socket));
         owner.ifPresent(earlierOwners::add);
         return owner;
+    }
+
+    /** A forked child inherits its parent's sockets, but the client is the process that connected. */
+    private long eldestOwner(long pid, String socket) {
+        return parentOf(pid)
+                .filter(parent -> hasOpen(parent, socket))
+                .map(parent -> eldestOwner(parent, socket))
+                .orElse(pid);
+    }
+
+    private static Optional<Long> parentOf(long pid) {
+        return ProcessHandle.of(pid).flatMap(ProcessHandle::parent).map(ProcessHandle::pid);
     }
 
     private boolean hasOpen(long pid, String socket) {

@@ -24,7 +24,7 @@ final class TrackedConnection {
     Optional<TrackedClient> client = Optional.empty();
     /** Whether the lookup has ended without finding a process. */
     boolean anonymous;
-    /** Whether a node has answered a request, rather than only redirected it. */
+    /** Whether a node has decided an acquire, rather than only redirected it or lost its leadership. */
     boolean served;
     /** Replies reach the client no earlier than this, because they queue behind a delayed one. */
     long blockedUntilNanos;

@@ -2,12 +2,15 @@ package io.ticketing.app.drill.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.server.relay.Relay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,6 +26,49 @@ class ClientProcessesTest {
                     .contains(ProcessHandle.current().pid());
             assertThat(owners.find(client.getLocalPort(), client.getLocalPort()))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux has /proc.")
+    void aChildThatInheritedAConnectionIsNotItsOwner() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String script = "exec 3<>/dev/tcp/127.0.0.1/" + server.getLocalPort() + "; sleep 600 & echo forked; wait";
+            Process parent = new ProcessBuilder("bash", "-c", script).start();
+            try (Socket accepted = server.accept()) {
+                assertThat(parent.inputReader().readLine()).isEqualTo("forked");
+
+                assertThat(new ProcSocketOwners(Path.of("/proc")).find(accepted.getPort(), server.getLocalPort()))
+                        .contains(parent.pid());
+            } finally {
+                parent.descendants().forEach(ProcessHandle::destroy);
+            }
+        }
+    }
+
+    @Test
+    @Timeout(30)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux has /proc.")
+    void aProcessHasEndedEvenIfItsParentHasNotWaitedForIt() throws Exception {
+        Process parent = new ProcessBuilder("sh", "-c", "sleep 600 & echo $!; exec sleep 600").start();
+        try (Relay relay = new Relay(System::nanoTime);
+                LocalMachine machine = new LocalMachine(relay, new PausePermission())) {
+            long child = Long.parseLong(parent.inputReader().readLine());
+            awaitStatus(parent.pid(), "(sleep)");
+            assertThat(machine.isAlive(child)).isTrue();
+
+            parent.children().forEach(ProcessHandle::destroyForcibly);
+            awaitStatus(child, ") Z ");
+
+            assertThat(machine.isAlive(child)).isFalse();
+        } finally {
+            parent.destroy();
+        }
+    }
+
+    private static void awaitStatus(long pid, String part) throws IOException, InterruptedException {
+        while (!Files.readString(Path.of("/proc/" + pid + "/stat")).contains(part)) {
+            Thread.sleep(5);
         }
     }
 

@@ -9,6 +9,7 @@ import io.ticketing.app.drill.clients.ClientEvent.Kind;
 import io.ticketing.app.drill.clients.InjectedFault.State;
 import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.server.relay.RelayedConnection;
+import io.ticketing.server.relay.RelayedReply;
 import io.ticketing.server.relay.ReplyGate;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,6 +41,36 @@ class ClientTrafficTest {
 
         assertThat(client(3).pid()).isEmpty();
         assertThat(client(3).holds()).hasSize(1);
+    }
+
+    @Test
+    void aLookupThatMissesAnOpenConnectionIsRepeated() {
+        fake.failingLookups = 1;
+        fake.grant(fake.connect(100), "k", 1);
+
+        assertThat(traffic.activity().clients()).hasSize(2);
+        assertThat(client(1).holds()).hasSize(1);
+    }
+
+    @Test
+    void anAttemptAtADeposedLeaderIsNoNewClient() {
+        fake.answer(fake.connect(0), RelayedReply.Outcome.INDETERMINATE);
+
+        assertThat(traffic.activity().clients()).hasSize(2);
+    }
+
+    @Test
+    void connectionsThatCloseBeforeTheirLookupShareOneClient() {
+        for (int token = 1; token <= 5; token++) {
+            RelayedConnection brief = fake.open(0);
+            fake.grant(brief, "k", token);
+            fake.release(brief, "k", token);
+            fake.close(brief);
+            fake.passMillis(1);
+        }
+
+        assertThat(traffic.activity().clients()).hasSize(3);
+        assertThat(client(3).holds()).hasSize(5);
     }
 
     @Test

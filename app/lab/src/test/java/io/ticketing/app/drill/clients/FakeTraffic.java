@@ -29,6 +29,7 @@ public final class FakeTraffic implements Machine {
     final Set<Long> foreign = new HashSet<>();
     final Set<Long> ended = new HashSet<>();
     final List<RelayedConnection> cut = new ArrayList<>();
+    int failingLookups;
 
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::order));
@@ -54,10 +55,16 @@ public final class FakeTraffic implements Machine {
     }
 
     public RelayedConnection connect(int pid) {
+        RelayedConnection connection = open(pid);
+        pass(Duration.ZERO);
+        return connection;
+    }
+
+    /** Opens a connection whose process is looked up only when time passes. */
+    RelayedConnection open(int pid) {
         HostPort address = new HostPort("127.0.0.1", pid);
         RelayedConnection connection = new RelayedConnection(++lastId, 0, address, address, WireVersion.V0_3);
         traffic.opened(connection, nowNanos);
-        pass(Duration.ZERO);
         return connection;
     }
 
@@ -83,6 +90,14 @@ public final class FakeTraffic implements Machine {
         return traffic.decide(connection, new RelayedReply.Answer(request, outcome, token, nowNanos));
     }
 
+    void answer(RelayedConnection connection, RelayedReply.Outcome outcome) {
+        exchange(
+                connection,
+                new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of("k")), 1, 10, 3, nowNanos),
+                outcome,
+                0);
+    }
+
     /** Sends an acquire that gets no reply. */
     void acquire(RelayedConnection connection, String key) {
         traffic.requested(connection, new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, 10, 3, nowNanos));
@@ -104,7 +119,7 @@ public final class FakeTraffic implements Machine {
 
     @Override
     public void identify(RelayedConnection connection, Consumer<Optional<ClientProcess>> found) {
-        int pid = connection.client().port();
+        int pid = failingLookups-- > 0 ? 0 : connection.client().port();
         schedule(
                 Duration.ZERO,
                 () -> found.accept(pid == 0 ? Optional.empty() : Optional.of(new ClientProcess(pid, "bank"))));
