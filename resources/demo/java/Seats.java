@@ -85,6 +85,7 @@ public class Seats {
     }
 
     private static void seller(Sale sale) throws IOException, InterruptedException {
+        turnLoggingOff();
         List<HostPort> nodes = AddressText.clients(System.getenv("TICKETING_SERVERS"));
         ClientOptions options = ClientOptions.to(nodes.get(0))
                 .withAddresses(nodes)
@@ -99,6 +100,12 @@ public class Seats {
                 }
             }
         }
+    }
+
+    /** The class path may contain Logback, which prints every debug message unless it is configured. */
+    private static void turnLoggingOff() {
+        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "WARN");
     }
 
     private static void runSellers(String mode) throws IOException, InterruptedException {
