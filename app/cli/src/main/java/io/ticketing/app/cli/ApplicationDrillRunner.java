@@ -14,6 +14,7 @@ import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.util.List;
 
@@ -108,6 +109,11 @@ final class ApplicationDrillRunner {
             command.errors()
                     .line("[" + finished + "/" + plan.faults().size() + "] "
                             + fault.planned().label() + " " + outcome);
+        }
+
+        @Override
+        public void onNodeFailure(Problem failure) {
+            command.errors().line(failure.toString());
         }
 
         @Override

@@ -12,8 +12,10 @@ import io.ticketing.app.drill.plan.PlayedFault;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LeaderWatch;
 import io.ticketing.app.localcluster.LocalCluster;
+import io.ticketing.app.localcluster.NodeFailure;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
@@ -73,6 +75,9 @@ public final class ApplicationDrill {
         /** Called when a fault is over, or was given up. */
         void onFault(PlayedFault fault);
 
+        /** Called after the application has ended, for each node that is down although no fault stopped it. */
+        void onNodeFailure(Problem failure);
+
         /** Called before the check starts. */
         void onCheck();
     }
@@ -121,13 +126,17 @@ public final class ApplicationDrill {
             List<PlayedFault> played = new PlanPlayer(
                             request.plan(),
                             request.seed(),
-                            NodeControl.of(faults, roles::leader),
+                            NodeControl.of(faults, () -> roles.leaderAt(System.nanoTime())),
                             clients.control(),
                             PlanClock.SYSTEM,
                             application::isRunning,
                             progress::onFault)
                     .play();
             CommandResult command = application.finish();
+            cluster.plan().slots().forEach(slot -> cluster.node(slot)
+                    .failure()
+                    .map(NodeFailure::problem)
+                    .ifPresent(progress::onNodeFailure));
             // The arguments are evaluated in order, so the locks that the check takes are not part of the record.
             return new ApplicationRun(
                     new ApplicationRun.Setup(request.planName(), request.plan(), request.seed(), roles.version()),

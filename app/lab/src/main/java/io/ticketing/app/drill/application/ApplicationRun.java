@@ -67,13 +67,30 @@ public record ApplicationRun(
         if (activity.grants() == 0 || (!faults.isEmpty() && faults.stream().noneMatch(PlayedFault::exercised))) {
             return ApplicationVerdict.NOT_EXERCISED;
         }
-        if (command.hasFailed() || hasEndedEarly()) {
+        if (command.hasFailed() || hasEndedEarly() || hasStalled()) {
             return ApplicationVerdict.INCOMPLETE;
         }
         if (check.isPresent()) {
             return ApplicationVerdict.PASSED;
         }
         return overruns().isEmpty() ? ApplicationVerdict.NO_RISK_SEEN : ApplicationVerdict.AT_RISK;
+    }
+
+    /** Returns whether the application still ran after the last fault, but never got a lock again. */
+    boolean hasStalled() {
+        return command.ending() == CommandResult.Ending.STOPPED
+                && faults.stream()
+                        .filter(PlayedFault::exercised)
+                        .flatMapToLong(fault -> fault.endNanos().stream())
+                        .max()
+                        .stream()
+                        .anyMatch(this::hasNoGrantAfter);
+    }
+
+    private boolean hasNoGrantAfter(long nanos) {
+        return activity.clients().stream()
+                .flatMap(client -> client.holds().stream())
+                .noneMatch(hold -> hold.grantedNanos() > nanos);
     }
 
     private boolean hasEndedEarly() {

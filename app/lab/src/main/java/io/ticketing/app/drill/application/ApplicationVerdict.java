@@ -12,7 +12,7 @@ public enum ApplicationVerdict {
     NO_RISK_SEEN,
     /** The check could not be started, or did not end in time. */
     UNCHECKED,
-    /** Nothing wrong was found, but the application crashed, or ended before all faults had hit it. */
+    /** Nothing wrong was found, but the application crashed, ended too early, or got no lock after the last fault. */
     INCOMPLETE,
     /** No client got a lock, or no fault hit anything. */
     NOT_EXERCISED

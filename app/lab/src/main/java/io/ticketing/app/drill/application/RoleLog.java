@@ -29,9 +29,14 @@ public final class RoleLog implements LeaderWatch.Listener {
         leader = OptionalInt.of(slot);
     }
 
-    /** Returns the node that led in the highest term so far. */
-    public synchronized OptionalInt leader() {
-        return leader;
+    /** Returns the leader of the highest term so far, unless it has stepped down or fallen silent. */
+    public synchronized OptionalInt leaderAt(long nowNanos) {
+        return leader.stream().filter(node -> stillLeads(node, nowNanos)).findFirst();
+    }
+
+    private boolean stillLeads(int node, long nowNanos) {
+        RoleSpan last = current.get(node);
+        return last != null && last.role() == NodeRole.LEADER && nowNanos - last.toNanos() <= MAX_GAP_NANOS;
     }
 
     @Override

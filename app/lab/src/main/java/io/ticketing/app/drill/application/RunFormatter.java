@@ -134,6 +134,10 @@ record RunFormatter(ApplicationRun run) {
     }
 
     private String whyIncomplete() {
+        if (run.hasStalled()) {
+            return "No client got a lock after the last fault that hit, so the application may hang."
+                    + " It must keep taking locks until the drill stops it.";
+        }
         return run.command().hasFailed()
                 ? "The check found nothing wrong, but the application " + ending(run.command()) + "."
                 : "The application ended before all faults had hit it. Let it run until the drill stops it.";
@@ -141,12 +145,17 @@ record RunFormatter(ApplicationRun run) {
 
     private String whyNotExercised() {
         if (run.activity().clients().isEmpty()) {
-            return "No client connected. The application must use the addresses in TICKETING_SERVERS.";
+            return "No client connected. The application must use the addresses in TICKETING_SERVERS." + wireAdvice();
         }
         if (run.activity().grants() == 0) {
-            return "No client got a lock.";
+            return "No client got a lock." + (run.activity().acquires() == 0 ? wireAdvice() : "");
         }
         return "No fault hit anything. The application must keep taking locks until the drill stops it.";
+    }
+
+    private String wireAdvice() {
+        return " The cluster spoke wire " + run.setup().plan().wire().label()
+                + "; pass --wire if your client needs the other one.";
     }
 
     static String ending(CommandResult result) {
@@ -203,8 +212,8 @@ record RunFormatter(ApplicationRun run) {
         if (!client.program().isEmpty()) {
             details.add(KeyText.escaped(client.program()));
         }
-        client.pid().ifPresent(pid -> details.add("pid " + pid));
-        return "Client " + client.id() + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")");
+        details.add(client.pid().isPresent() ? "pid " + client.pid().getAsLong() : "process unknown");
+        return "Client " + client.id() + " (" + String.join(", ", details) + ")";
     }
 
     String sentence(Overrun overrun) {

@@ -4,6 +4,7 @@ import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.clients.ClientEvent;
 import io.ticketing.app.drill.clients.ClientFault;
 import io.ticketing.app.scenario.YamlFields;
+import io.ticketing.app.state.NodeState;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.NameSuggester;
 import io.ticketing.problem.Problem;
@@ -66,7 +67,8 @@ final class FaultReader {
             case "follower" -> Optional.of(NodeChoice.FOLLOWER);
             default ->
                 IntStream.range(0, nodes)
-                        .filter(slot -> Integer.toString(slot).equals(text))
+                        .filter(slot -> Integer.toString(slot).equals(text)
+                                || NodeState.nameOf(slot).equals(text))
                         .<NodeChoice>mapToObj(NodeChoice.Slot::new)
                         .findFirst();
         };

@@ -1,5 +1,6 @@
 package io.ticketing.app.drill.plan;
 
+import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.clients.ClientControl;
 import io.ticketing.app.drill.clients.ClientEvent;
 import io.ticketing.app.drill.clients.FaultOrder;
@@ -11,11 +12,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Injects the faults of a plan in order, and undoes them. An instance plays once, on the thread that calls it. */
@@ -30,6 +35,7 @@ public final class PlanPlayer {
     private static final Duration MAX_LEASE_PATIENCE = Duration.ofMinutes(2);
     private static final Duration SETTLING = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(5);
+    private static final Set<Fault> HALTING = Set.of(Fault.SIGKILL, Fault.SIGTERM, Fault.PAUSE);
 
     private final FaultPlan plan;
     private final Random random;
@@ -96,8 +102,7 @@ public final class PlanPlayer {
 
     private void play(int index, long originNanos) throws IOException, InterruptedException {
         PlannedFault planned = plan.faults().get(index);
-        // Each fault draws the same amount of randomness, so that its choices do not depend on the earlier faults'
-        // luck.
+        // Each fault draws the same amount of randomness, so that earlier faults do not change its choices.
         double delayChoice = random.nextDouble();
         double nodeChoice = random.nextDouble();
         switch (planned.start()) {
@@ -142,8 +147,7 @@ public final class PlanPlayer {
             skip(index, missed(AppProblem.of("plan.noevent", PlanWriter.text(patience))));
             return;
         }
-        var _ = await(() -> choose(action.node(), choice).isPresent(), patience);
-        OptionalInt slot = choose(action.node(), choice);
+        OptionalInt slot = awaitNode(action, choice, patience);
         if (slot.isEmpty()) {
             skip(index, missed(AppProblem.of("plan.nonode", PlanWriter.text(patience))));
             return;
@@ -164,25 +168,46 @@ public final class PlanPlayer {
         return action.fault().isUndone() ? planned.duration().orElse(DEFAULT_DURATION) : Duration.ZERO;
     }
 
-    private OptionalInt choose(NodeChoice node, double choice) {
+    private OptionalInt choose(PlannedFault.OnNode action, double choice) {
+        int[] slots = candidates(action.node())
+                .filter(slot -> canHit(action.fault(), slot))
+                .toArray();
+        return slots.length == 0 ? OptionalInt.empty() : OptionalInt.of(slots[(int) (choice * slots.length)]);
+    }
+
+    private IntStream candidates(NodeChoice node) {
         return switch (node) {
-            case NodeChoice.Slot given -> OptionalInt.of(given.slot());
-            case NodeChoice.Leader _ -> nodes.leader();
-            case NodeChoice.Follower _ -> {
-                OptionalInt leader = nodes.leader();
-                int[] followers = IntStream.range(0, plan.nodes())
-                        .filter(slot -> leader.isPresent() && slot != leader.getAsInt() && !hasFault(slot))
-                        .toArray();
-                yield followers.length == 0
-                        ? OptionalInt.empty()
-                        : OptionalInt.of(followers[(int) (choice * followers.length)]);
-            }
+            case NodeChoice.Slot given -> IntStream.of(given.slot());
+            // A leader that was halted a moment ago has not been missed yet.
+            case NodeChoice.Leader _ -> nodes.leader().stream().filter(slot -> !hasFault(slot, HALTING::contains));
+            case NodeChoice.Follower _ ->
+                nodes.leader().stream().flatMap(leader -> IntStream.range(0, plan.nodes())
+                        .filter(slot -> slot != leader && !hasFault(slot, _ -> true)));
         };
     }
 
-    private boolean hasFault(int slot) {
+    /** Returns false if the fault would do nothing to this node, so that it must not count as exercised. */
+    private boolean canHit(Fault fault, int slot) {
+        if (fault == Fault.TRANSFER) {
+            return nodes.leader().equals(OptionalInt.of(slot));
+        }
+        boolean isEnded = hasFault(slot, earlier -> earlier == Fault.SIGKILL || earlier == Fault.SIGTERM);
+        return !hasFault(slot, fault::equals) && !(isEnded && HALTING.contains(fault));
+    }
+
+    private boolean hasFault(int slot, Predicate<Fault> kind) {
         return active.values().stream()
-                .anyMatch(fault -> fault instanceof ActiveFault.OfNode ofNode && ofNode.slot() == slot);
+                .anyMatch(fault -> fault instanceof ActiveFault.OfNode ofNode
+                        && ofNode.slot() == slot
+                        && kind.test(ofNode.fault()));
+    }
+
+    private OptionalInt awaitNode(PlannedFault.OnNode action, double choice, Duration patience)
+            throws IOException, InterruptedException {
+        // The choice is kept, because the roles may have changed again by the time the wait returns.
+        AtomicReference<OptionalInt> chosen = new AtomicReference<>(OptionalInt.empty());
+        var _ = await(() -> chosen.updateAndGet(_ -> choose(action, choice)).isPresent(), patience);
+        return Objects.requireNonNull(chosen.get());
     }
 
     private Duration patience(PlannedFault planned) {

@@ -48,6 +48,16 @@ final class ApplicationRunTest {
     }
 
     @Test
+    void anApplicationThatHangsAfterAFaultDoesNotPass() {
+        ApplicationRun run =
+                new RunBuilder().kill(10, 12).hold(1, 10.1, 10.2).check(0, "").build();
+
+        assertVerdicts(run, ApplicationVerdict.INCOMPLETE, DrillVerdict.UNCHECKED);
+        assertThat(RunOutcome.of(run)).isEqualTo(RunOutcome.UNCHECKED);
+        assertThat(new RunFormatter(run).applicationReason()).contains("may hang");
+    }
+
+    @Test
     void aRunWithoutClientsPassesNothing() {
         ApplicationRun run = new RunBuilder().check(0, "").build();
 

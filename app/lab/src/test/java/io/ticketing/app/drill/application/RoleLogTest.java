@@ -12,6 +12,17 @@ final class RoleLogTest {
     private final RoleLog log = new RoleLog();
 
     @Test
+    void aLeaderThatFellSilentOrSteppedDownIsNoLongerTheLeader() {
+        report(Role.ROLE_LEADER, 0);
+        log.onLeader(0, 1, 0);
+        assertThat(log.leaderAt(nanos(0.1))).hasValue(0);
+        assertThat(log.leaderAt(nanos(1))).isEmpty();
+
+        report(Role.ROLE_FOLLOWER, 2);
+        assertThat(log.leaderAt(nanos(2))).isEmpty();
+    }
+
+    @Test
     void aNewRoleLeavesThePastAloneAndSilenceLeavesAGap() {
         report(Role.ROLE_LEADER, 0);
         report(Role.ROLE_LEADER, 0.5);

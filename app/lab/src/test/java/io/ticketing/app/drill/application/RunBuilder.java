@@ -49,7 +49,8 @@ final class RunBuilder {
                 .takenOver(1, 1, 5, NEVER, 2)
                 .hold(2, 4, 4.5)
                 .kill(10, 12)
-                .hold(2, 11.5, 12);
+                .hold(2, 11.5, 12)
+                .hold(2, 12.5, 13);
     }
 
     static long nanos(double seconds) {

@@ -28,10 +28,10 @@ final class RunReportsTest {
     void everyFormatForPeopleNamesTheSetupAndTheFindings() {
         for (String report : List.of(RunHtml.of(FAILED), RunJunit.of(FAILED), text(FAILED))) {
             assertThat(report)
-                    .contains("3 local nodes, wire 0.3", "1.2.3", "2 clients, 3 acquires", "built-in, seed 7")
+                    .contains("3 local nodes, wire 0.3", "1.2.3", "2 clients, 4 acquires", "built-in, seed 7")
                     .contains("Client 1 (python3, pid 4001) got account:1 with token 1 at 1.0 s. Its lease ended at"
                             + " 4.0 s, and it sent the release 1.0 s later. Client 2 was granted account:1")
-                    .contains("never received the grant of account:1 with token 4 at 14.0 s")
+                    .contains("never received the grant of account:1 with token 5 at 14.0 s")
                     .contains("slowest recovery 1.5 s (client 2)", "not exercised: ", "LOST UPDATES");
         }
     }
@@ -43,7 +43,7 @@ final class RunReportsTest {
         "/application/verdict, failed",
         "/cluster/nodes, 3",
         "/version, 1.2.3",
-        "/load/acquires, 3",
+        "/load/acquires, 4",
         "/check/exitCode, 1",
         "/faults/0/recoveries/0/millis, 1500",
         "/faults/1/exercised, false",
@@ -73,7 +73,9 @@ final class RunReportsTest {
         ApplicationRun empty = new RunBuilder().check(0, "").build();
 
         assertThat(junit(empty, "/testsuite/@errors")).isEqualTo("2");
-        assertThat(RunHtml.of(empty)).contains("No client connected.").doesNotContain("passed");
+        assertThat(RunHtml.of(empty))
+                .contains("No client connected.", "spoke wire 0.3")
+                .doesNotContain("passed");
         assertThat(junit(RunBuilder.withOverlap().build(), "//testcase[2]/skipped/@message"))
                 .startsWith("at risk");
     }

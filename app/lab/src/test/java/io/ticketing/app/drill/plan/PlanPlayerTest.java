@@ -87,6 +87,28 @@ class PlanPlayerTest {
     }
 
     @Test
+    void aFaultOfTheLeaderWaitsForTheSuccessorOfAHaltedOne() throws Exception {
+        stage.traffic.schedule(Duration.ofSeconds(3), () -> stage.leader = OptionalInt.of(2));
+
+        stage.play(1, "fault: pause, for: 10s", "fault: sigkill, at: 0s");
+
+        assertThat(stage.log).startsWith("1000 pause 0", "3000 sigkill 2");
+    }
+
+    @Test
+    void aFaultThatWouldDoNothingToItsNodeIsNotExercised() throws Exception {
+        List<PlayedFault> played = stage.play(
+                1,
+                "fault: sigkill, node: 1, for: 10s",
+                "fault: pause, node: 1, at: 0s, within: 1s",
+                "fault: cut, node: 2, at: 0s",
+                "fault: cut, node: 2, at: 0s, within: 1s",
+                "fault: transfer, node: 2, within: 1s");
+
+        assertThat(reasons(played)).containsExactly("", "plan.nonode", "", "plan.nonode", "plan.nonode");
+    }
+
+    @Test
     void anEventStartsTheFaultOfANode() throws Exception {
         stage.play(1, "fault: sigkill, on: 'third grant of account:*'");
 

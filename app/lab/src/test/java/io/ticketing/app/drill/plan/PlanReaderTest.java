@@ -61,6 +61,11 @@ class PlanReaderTest {
     }
 
     @Test
+    void aNodeCanBeNamedAsInTheReport() {
+        assertThat(valid("faults: [{fault: cut, node: n1}]")).isEqualTo(valid("faults: [{fault: cut, node: 1}]"));
+    }
+
+    @Test
     void aWrittenPlanIsReadBackUnchanged() {
         for (FaultPlan plan : List.of(valid(FULL), PlanReader.builtIn(), valid("faults: []"))) {
             assertThat(valid(PlanWriter.write(plan))).isEqualTo(plan);
