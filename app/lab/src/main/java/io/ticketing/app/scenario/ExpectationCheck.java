@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class ExpectationCheck {
 
     /** Returns a description of the mismatch, unless the key's state is the one that the step expects. */
     static Optional<Problem> check(Step.Check step, Optional<ScenarioKey> picture) {
-        String holder = picture.map(ScenarioKey::holder).orElse(Step.Check.NOBODY);
+        String holder = picture.map(ScenarioKey::holder).orElse(ScenarioKey.NOBODY);
         List<String> waiters = picture.map(ScenarioKey::waiters).orElse(List.of());
         boolean expired = picture.map(ScenarioKey::expired).orElse(false);
         boolean same = step.holder().map(holder::equals).orElse(true)

@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
@@ -84,8 +85,8 @@ public final class ScenarioReader {
             fields.problem("actors", AppProblem.of("scenario.actors.many", MAX_ACTORS));
         }
         for (String actor : actors) {
-            if (!ACTOR.matcher(actor).matches() || actor.equals(Step.Check.NOBODY)) {
-                fields.problem("actors", AppProblem.of("scenario.actor.name", actor, Step.Check.NOBODY));
+            if (!ACTOR.matcher(actor).matches() || actor.equals(ScenarioKey.NOBODY)) {
+                fields.problem("actors", AppProblem.of("scenario.actor.name", actor, ScenarioKey.NOBODY));
             }
         }
         return actors;

@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.server.single.InMemoryLockLoop;

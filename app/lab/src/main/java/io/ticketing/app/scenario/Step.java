@@ -77,9 +77,6 @@ public sealed interface Step {
     /** Checks the state of a key. An empty {@code Optional} means that this property is not checked. */
     record Check(Note note, Key key, Optional<String> holder, Optional<List<String>> waiters, Optional<Boolean> expired)
             implements Step {
-        /** The holder name that a scenario uses for a key without a holder. */
-        public static final String NOBODY = "nobody";
-
         @Override
         public List<Expectation> expected() {
             return List.of();

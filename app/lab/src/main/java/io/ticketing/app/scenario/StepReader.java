@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.NameSuggester;
 import io.ticketing.problem.Problem;
@@ -158,8 +159,8 @@ final class StepReader {
 
     private Step check(Step.Note note, YamlFields fields) {
         fields.allowOnly(List.of("check", "holder", "waiters", "expired", "ask", "say"));
-        Optional<String> holder = fields.text("holder", AppProblem.of("scenario.is.holder", Step.Check.NOBODY));
-        holder.filter(name -> !name.equals(Step.Check.NOBODY)).ifPresent(name -> known(fields, "holder", name));
+        Optional<String> holder = fields.text("holder", AppProblem.of("scenario.is.holder", ScenarioKey.NOBODY));
+        holder.filter(name -> !name.equals(ScenarioKey.NOBODY)).ifPresent(name -> known(fields, "holder", name));
         Optional<List<String>> waiters = fields.has("waiters")
                 ? Optional.of(fields.texts("waiters", AppProblem.of("scenario.is.actors")))
                 : Optional.empty();

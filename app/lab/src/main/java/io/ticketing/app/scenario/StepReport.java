@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.Optional;

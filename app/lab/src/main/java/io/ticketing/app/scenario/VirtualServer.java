@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;

@@ -1,6 +1,6 @@
 package io.ticketing.app.teaching;
 
-import io.ticketing.app.scenario.ScenarioKey;
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;

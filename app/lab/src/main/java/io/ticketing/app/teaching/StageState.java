@@ -1,7 +1,7 @@
 package io.ticketing.app.teaching;
 
-import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.scene.ScenarioKey;
 import java.util.List;
 import java.util.Optional;
 

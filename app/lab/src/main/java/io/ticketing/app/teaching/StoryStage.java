@@ -1,11 +1,11 @@
 package io.ticketing.app.teaching;
 
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.StepEffect;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.teaching.Person.Status;
 import io.ticketing.app.teaching.StageState.Resource;
 import io.ticketing.protocol.Key;

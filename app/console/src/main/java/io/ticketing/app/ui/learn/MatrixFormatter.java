@@ -1,13 +1,13 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.StepEffect;
 import io.ticketing.app.scenario.StepOutcome;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeySet;

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.stage;
 
 import io.ticketing.app.fx.Ticker;
-import io.ticketing.app.scenario.ScenarioKey;
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.teaching.StageState;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.words.Formats;

@@ -1,4 +1,4 @@
-package io.ticketing.app.scenario;
+package io.ticketing.app.scene;
 
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The state of one key in a scenario's lock table at one instant.
  *
- * @param holder the name of the holding client, or {@link Step.Check#NOBODY} if the key is reserved for a waiter
+ * @param holder the name of the holding client, or {@link #NOBODY} if the key is reserved for a waiter
  * @param fencingToken the unsigned token; 0 without a holder
  * @param leaseNanos the granted lease; 0 without a holder
  * @param leaseLeftNanos the remaining lease; 0 if it has expired or there is no holder
@@ -21,9 +21,12 @@ public record ScenarioKey(
         long leaseLeftNanos,
         boolean expired,
         List<String> waiters) {
+    /** The holder name that a scenario uses for a key without a holder. */
+    public static final String NOBODY = "nobody";
+
     /** Returns a key that has no holder. */
     public static ScenarioKey unheld(Key key, List<String> waiters) {
-        return new ScenarioKey(key, Step.Check.NOBODY, 0, 0, 0, false, waiters);
+        return new ScenarioKey(key, NOBODY, 0, 0, 0, false, waiters);
     }
 
     /** Returns whether the key has a holder, even one whose lease has ended. */
