@@ -2,6 +2,7 @@ package io.ticketing.app.scenario;
 
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.world.StepEffect;
 import io.ticketing.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;

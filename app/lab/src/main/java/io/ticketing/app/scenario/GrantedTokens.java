@@ -1,6 +1,8 @@
 package io.ticketing.app.scenario;
 
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.KeySet;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.world.SentRequest;
 import java.util.HashMap;
 import java.util.Map;
 

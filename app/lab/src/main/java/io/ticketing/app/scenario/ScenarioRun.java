@@ -2,6 +2,9 @@ package io.ticketing.app.scenario;
 
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
+import io.ticketing.app.world.StepOutcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.server.single.InMemoryLockLoop;
 import java.util.ArrayDeque;

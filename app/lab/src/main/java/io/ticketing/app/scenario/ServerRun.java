@@ -1,6 +1,9 @@
 package io.ticketing.app.scenario;
 
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
+import io.ticketing.app.world.StepOutcome;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ConnectionState;

@@ -2,6 +2,7 @@ package io.ticketing.app.scenario;
 
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.world.StepOutcome;
 import io.ticketing.file.NameSuggester;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;

@@ -1,6 +1,8 @@
 package io.ticketing.app.scenario;
 
 import io.ticketing.app.scene.ScenarioKey;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
 import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.Optional;

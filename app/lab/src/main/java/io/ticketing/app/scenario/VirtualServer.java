@@ -1,6 +1,9 @@
 package io.ticketing.app.scenario;
 
 import io.ticketing.app.scene.ScenarioKey;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
+import io.ticketing.app.world.StepOutcome;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ticketing.app.state.RequestEntry.Frame;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;

@@ -73,7 +73,7 @@ public final class YamlFields {
         }
     }
 
-    int line() {
+    public int line() {
         return ScenarioProblems.lineOf(node);
     }
 
@@ -86,7 +86,7 @@ public final class YamlFields {
     }
 
     /** Returns the one name from {@code names} that the mapping contains, or empty if it contains none or several. */
-    Optional<String> oneOf(Collection<String> names) {
+    public Optional<String> oneOf(Collection<String> names) {
         List<String> there = names.stream().filter(values::containsKey).toList();
         return there.size() == 1 ? Optional.of(there.getFirst()) : Optional.empty();
     }
@@ -107,7 +107,7 @@ public final class YamlFields {
         return text(name, what).orElse("");
     }
 
-    Optional<String> text(String name, Problem what) {
+    public Optional<String> text(String name, Problem what) {
         return find(name).flatMap(value -> scalar(value, AppProblem.of("scenario.is", name, what)));
     }
 
@@ -123,7 +123,7 @@ public final class YamlFields {
     }
 
     /** Returns the strings of a list. A single value counts as a list of one. */
-    List<String> texts(String name, Problem what) {
+    public List<String> texts(String name, Problem what) {
         return find(name)
                 .map(value -> textsOf(value, AppProblem.of("scenario.is", name, what)))
                 .orElse(List.of());
@@ -145,7 +145,7 @@ public final class YamlFields {
     }
 
     /** Returns an integer within the range, or {@code otherwise} if the field is absent or invalid. */
-    long number(String name, long min, long max, long otherwise) {
+    public long number(String name, long min, long max, long otherwise) {
         return number(name, min, max).orElse(otherwise);
     }
 
@@ -154,7 +154,7 @@ public final class YamlFields {
     }
 
     /** Returns a duration in whole seconds, or {@code otherwise} if the field is absent or invalid. */
-    long seconds(String name, long min, long max, long otherwise) {
+    public long seconds(String name, long min, long max, long otherwise) {
         return number(name, min, max, text -> DurationText.whole(text, ChronoUnit.SECONDS))
                 .orElse(otherwise);
     }

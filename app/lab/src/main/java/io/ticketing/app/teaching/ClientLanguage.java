@@ -1,7 +1,7 @@
 package io.ticketing.app.teaching;
 
-import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
+import io.ticketing.app.world.SentRequest;
 
 /**
  * Generates example code for the published 0.3 clients for Python and Rust, and for {@code io.ticketing.lock.Locks} in

@@ -2,12 +2,12 @@ package io.ticketing.app.teaching;
 
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.Step;
-import io.ticketing.app.scenario.StepEffect;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.scenario.WriteResult;
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.teaching.Person.Status;
 import io.ticketing.app.teaching.StageState.Resource;
+import io.ticketing.app.world.StepEffect;
 import io.ticketing.protocol.Key;
 import java.util.LinkedHashMap;
 import java.util.List;

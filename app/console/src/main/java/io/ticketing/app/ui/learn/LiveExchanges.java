@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.SentRequest;
-import io.ticketing.app.scenario.StepEffect;
-import io.ticketing.app.scenario.StepOutcome;
 import io.ticketing.app.scenario.WireBytes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
+import io.ticketing.app.world.StepOutcome;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeySet;

@@ -1,15 +1,15 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
-import io.ticketing.app.scenario.StepEffect;
-import io.ticketing.app.scenario.StepOutcome;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.scenario.WriteResult;
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
+import io.ticketing.app.world.StepOutcome;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.MatrixRow;

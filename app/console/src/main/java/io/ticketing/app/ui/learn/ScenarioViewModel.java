@@ -2,13 +2,13 @@ package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioRun;
-import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
-import io.ticketing.app.scenario.StepEffect;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.scenario.WireBytes;
 import io.ticketing.app.teaching.StageState;
 import io.ticketing.app.teaching.StoryStage;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
 import java.util.List;

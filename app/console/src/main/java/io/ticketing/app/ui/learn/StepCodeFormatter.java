@@ -1,13 +1,13 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
-import io.ticketing.app.scenario.StepEffect;
-import io.ticketing.app.scenario.StepOutcome;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.scenario.WriteResult;
 import io.ticketing.app.teaching.ClientLanguage;
 import io.ticketing.app.words.Texts;
+import io.ticketing.app.world.SentRequest;
+import io.ticketing.app.world.StepEffect;
+import io.ticketing.app.world.StepOutcome;
 import java.util.ArrayList;
 import java.util.List;
 

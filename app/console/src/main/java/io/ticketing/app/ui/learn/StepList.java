@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.StepOutcome;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.scenario.WriteResult;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.app.world.StepOutcome;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 

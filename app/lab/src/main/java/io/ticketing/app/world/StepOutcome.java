@@ -1,4 +1,4 @@
-package io.ticketing.app.scenario;
+package io.ticketing.app.world;
 
 import java.util.Arrays;
 import java.util.List;
@@ -37,13 +37,13 @@ public enum StepOutcome {
         };
     }
 
-    static Optional<StepOutcome> of(String word) {
+    public static Optional<StepOutcome> of(String word) {
         return Arrays.stream(values())
                 .filter(outcome -> outcome.word().equals(word))
                 .findFirst();
     }
 
-    static List<String> words() {
+    public static List<String> words() {
         return Arrays.stream(values()).map(StepOutcome::word).toList();
     }
 }

@@ -1,4 +1,4 @@
-package io.ticketing.app.scenario;
+package io.ticketing.app.world;
 
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
