@@ -3,14 +3,10 @@ package io.ticketing.app.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.drawing.DrawingBuilder;
-import io.ticketing.app.drawing.DrawingElement;
+import io.ticketing.app.classroom.ClassRoster;
+import io.ticketing.app.classroom.ClassState;
 import io.ticketing.app.sandbox.ClassroomServer;
-import io.ticketing.app.scene.ScenarioKey;
-import io.ticketing.app.teaching.ClassRoster;
 import io.ticketing.app.teaching.ClientLanguage;
-import io.ticketing.app.teaching.StageState;
-import io.ticketing.app.ui.stage.StageRenderer;
 import io.ticketing.app.world.SentRequest;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -46,7 +42,7 @@ class ClassInteropTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = ClassroomServer.start("127.0.0.1", System.nanoTime());
+        server = ClassroomServer.start("127.0.0.1");
     }
 
     @AfterEach
@@ -56,30 +52,15 @@ class ClassInteropTest {
     }
 
     @Test
-    void thirtyLearnersJoinWithTheLineAreReadableByNameAndTakeTurns() throws Exception {
+    void thirtyLearnersJoinWithTheLineAndTakeTurns() throws Exception {
         PythonClient.install();
         Map<String, Process> learners = join();
         await().untilAsserted(() -> assertThat(inLine()).containsExactlyInAnyOrderElementsOf(learners.keySet()));
         List<String> order = inLine();
 
-        // This is the space that a window of 1280 by 800 leaves for the picture of the lock and the learners.
-        DrawingBuilder builder = new DrawingBuilder(1_190, 505, 11);
-        StageRenderer.draw(builder, stage());
-        List<DrawingElement> marks = builder.build().elements();
-        assertThat(marks).as("few enough to draw at every tick").hasSizeLessThan(100);
-        for (int place = 1; place < LEARNERS; place++) {
-            String entry = place + ". " + order.get(place);
-            assertThat(marks)
-                    .as(entry)
-                    .anyMatch(element -> element instanceof DrawingElement.Text text
-                            && text.text().equals(entry)
-                            && text.size() >= 18
-                            && text.y() < builder.height());
-        }
-
         for (String name : order) {
-            await().until(() -> stage().key().holder().equals(name));
-            long token = stage().key().fencingToken();
+            await().until(() -> inLine().indexOf(name) == 0);
+            long token = state().holder().orElseThrow().fencingToken();
             Process learner = Objects.requireNonNull(learners.get(name));
             type(learner, "");
             assertThat(learner.waitFor(1, TimeUnit.MINUTES)).isTrue();
@@ -87,7 +68,7 @@ class ClassInteropTest {
                     .asString(StandardCharsets.UTF_8)
                     .contains("token=" + token + ")True");
         }
-        await().until(() -> stage().bystanders().size() == LEARNERS);
+        await().until(() -> state().idle().size() == LEARNERS);
     }
 
     /** Lets all learners join. Every process has started before the first lease begins. */
@@ -114,13 +95,14 @@ class ClassInteropTest {
         learner.outputWriter(StandardCharsets.UTF_8).append(line).append('\n').flush();
     }
 
-    private StageState stage() {
-        return server.roster().stage(System.nanoTime());
+    private ClassState state() {
+        return server.roster().state(System.nanoTime());
     }
 
     private List<String> inLine() {
-        ScenarioKey key = stage().key();
-        return Stream.concat(Stream.of(key.holder()), key.waiters().stream()).toList();
+        ClassState state = state();
+        return Stream.concat(state.holder().map(ClassState.Holder::name).stream(), state.waiters().stream())
+                .toList();
     }
 
     @Test

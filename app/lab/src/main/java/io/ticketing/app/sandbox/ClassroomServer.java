@@ -1,6 +1,6 @@
 package io.ticketing.app.sandbox;
 
-import io.ticketing.app.teaching.ClassRoster;
+import io.ticketing.app.classroom.ClassRoster;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
@@ -39,9 +39,9 @@ public final class ClassroomServer implements AutoCloseable {
     private final ClassRoster roster;
     private final ObserverClient observer;
 
-    private ClassroomServer(TicketingServer server, long nowNanos) {
+    private ClassroomServer(TicketingServer server) {
         this.server = server;
-        this.roster = new ClassRoster(nowNanos);
+        this.roster = new ClassRoster();
         this.observer = ObserverClient.start(
                 ObserverOptions.to(server.observerAddress().orElseThrow(), "class"),
                 ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(ClassRoster.KEY)),
@@ -53,12 +53,12 @@ public final class ClassroomServer implements AutoCloseable {
      *
      * @throws IOException if the server cannot start
      */
-    public static ClassroomServer start(String host, long nowNanos) throws IOException {
+    public static ClassroomServer start(String host) throws IOException {
         List<Listener> listeners = List.of(new Listener(WireVersion.V0_3, new HostPort(host, 0)));
         ServerConfig config =
                 new ServerConfig(listeners, Optional.of(HostPort.DEFAULT.withPort(0)), LIMITS, ClientToken.NONE);
         return switch (TicketingServer.start(config)) {
-            case StartOutcome.Started(TicketingServer started) -> new ClassroomServer(started, nowNanos);
+            case StartOutcome.Started(TicketingServer started) -> new ClassroomServer(started);
             case StartOutcome.Failed(String problem, boolean _) ->
                 throw new ProblemException(StartFailure.on(host, problem));
         };

@@ -39,6 +39,11 @@ public final class DrawingBuilder {
         this.em = em;
     }
 
+    /** Returns an empty builder for the same screen, whose drawing can be added with {@link #put}. */
+    public DrawingBuilder part(double partWidth, double partHeight, double partEm) {
+        return new DrawingBuilder(partWidth, partHeight, partEm, drawable);
+    }
+
     /** Returns the width in pixels. */
     public double width() {
         return width;

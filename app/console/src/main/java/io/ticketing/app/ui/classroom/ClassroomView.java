@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.classroom;
 
-import io.ticketing.app.teaching.ClassRoster;
+import io.ticketing.app.classroom.ClassRoster;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.ConsoleDialog;
@@ -9,7 +9,6 @@ import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
-import io.ticketing.app.ui.stage.StagePane;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class ClassroomView extends BorderPane implements View {
 
     private final Texts texts = Texts.forPackageOf(ClassroomView.class);
     private final ClassroomViewModel model;
-    private final StagePane stage = new StagePane();
+    private final ClassPane picture = new ClassPane();
     private final Label status = Labels.note("class-status", "class-status");
     private final Label line = Labels.note("class-line", "client-code");
     private final Button start;
@@ -73,7 +72,7 @@ public final class ClassroomView extends BorderPane implements View {
         List.of(instructions, start).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
         VBox joining = new VBox(4, status, instructions);
         joining.setPadding(new Insets(0, 12, 0, 12));
-        setCenter(stage);
+        setCenter(picture);
         setBottom(new VBox(joining, new Toolbar(start, open, stop, copy, shows)));
         EventHandler<WindowEvent> closed = _ -> model.stop();
         sceneProperty().flatMap(Scene::windowProperty).addListener((_, _, window) -> {
@@ -113,6 +112,6 @@ public final class ClassroomView extends BorderPane implements View {
         status.setText(address.map(at -> texts.text(at.host().equals(LOOPBACK) ? "local" : "opened", at))
                 .or(() -> model.problem().map(problem -> texts.text("failed", problem)))
                 .orElse(texts.text("stopped")));
-        stage.show(model.stage());
+        picture.show(model.state());
     }
 }

@@ -1,9 +1,8 @@
 package io.ticketing.app.ui.classroom;
 
+import io.ticketing.app.classroom.ClassState;
 import io.ticketing.app.sandbox.ClassroomServer;
 import io.ticketing.app.state.SerialExecutor;
-import io.ticketing.app.teaching.ClassRoster;
-import io.ticketing.app.teaching.StageState;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -50,7 +49,7 @@ final class ClassroomViewModel {
         stop();
         worker.execute(() -> {
             try {
-                server = Optional.of(ClassroomServer.start(host, nanoTime.getAsLong()));
+                server = Optional.of(ClassroomServer.start(host));
             } catch (IOException cannot) {
                 problem = Optional.of(Problem.from(cannot));
             }
@@ -75,10 +74,8 @@ final class ClassroomViewModel {
         return problem;
     }
 
-    StageState stage() {
-        long now = nanoTime.getAsLong();
-        return server.map(ClassroomServer::roster)
-                .orElseGet(() -> new ClassRoster(now))
-                .stage(now);
+    ClassState state() {
+        return server.map(running -> running.roster().state(nanoTime.getAsLong()))
+                .orElse(ClassState.EMPTY);
     }
 }

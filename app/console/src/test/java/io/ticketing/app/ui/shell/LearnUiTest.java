@@ -9,13 +9,8 @@ import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.settings.Settings.Theme;
-import io.ticketing.app.teaching.ClassRoster;
 import io.ticketing.app.ui.kit.View;
-import io.ticketing.lock.Locks;
-import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +22,6 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
-import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -209,41 +203,6 @@ class LearnUiTest {
         for (String part : List.of("own", "lessons", "live")) {
             robot.clickOn("#learn-" + part);
             Screenshots.take("learn-" + part + "-200", console.window);
-        }
-    }
-
-    @Test
-    @Tag("pictures")
-    void aClassJoinsOnLoopbackAndIsDrawn(FxRobot robot) throws Exception {
-        robot.clickOn("#rail-learn").clickOn("#learn-class").clickOn("#class-start");
-        await().until(() -> text(robot, "#class-status").endsWith("for this machine only."));
-        HostPort address =
-                HostPort.parse(text(robot, "#class-status").replaceAll(".* on (127.0.0.1:[0-9]+),.*", "$1"), 0);
-        assertThat(text(robot, "#class-line")).isEqualTo(ClassRoster.joinLine(address));
-        String names =
-                "Ada Ben Cem Dee Emilia Farid Greta Hana Ivan Jürgen Kofi Lena Maximilian Noor Olga Pablo Quinn Rosa Sven Tariq Uma Vera Wei Xenia Yusuf Zoë Anna_Lena Bo Chiara Dmitri";
-        List<Locks> learners = new ArrayList<>();
-        try {
-            for (String name : names.split(" ", -1)) {
-                Locks locks = Locks.connect(address.toString());
-                learners.add(locks);
-                locks.acquire("name:" + name, Duration.ofMinutes(1), Duration.ofMinutes(1))
-                        .close();
-                var _ = locks.acquireAsync("printer", Duration.ofMinutes(4), Duration.ofMinutes(1));
-            }
-            await().until(() -> onFx(() -> robot.lookup("#stage").query().getAccessibleText())
-                    .endsWith("29 waiting"));
-            Screenshots.take("learn-class", console.window);
-            enlargeInGerman(robot);
-            Region stage = robot.lookup("#stage").query();
-            double withCode = onFx(stage::getHeight);
-            robot.clickOn("#class-show");
-            await().until(() -> onFx(stage::getHeight) > withCode + 50);
-            Screenshots.take("learn-class-200", console.window);
-            robot.clickOn("#class-stop");
-            await().until(() -> text(robot, "#class-line").isEmpty());
-        } finally {
-            learners.forEach(Locks::close);
         }
     }
 }

@@ -10,7 +10,6 @@ import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.scenario.ScenarioRun;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.scene.ScenarioKey;
-import io.ticketing.app.teaching.ClassRoster;
 import io.ticketing.app.teaching.StageState;
 import io.ticketing.app.teaching.StoryStage;
 import java.util.Collections;
@@ -83,7 +82,7 @@ class StageRendererTest {
 
     @Test
     void aQueueTooLongToListIsCounted() {
-        ScenarioKey key = ScenarioKey.unheld(ClassRoster.KEY, Collections.nCopies(200, "ada"));
+        ScenarioKey key = ScenarioKey.unheld(io.ticketing.protocol.Key.of("printer"), Collections.nCopies(200, "ada"));
         assertThat(drawn(new StageState(0, key, List.of(), List.of(), Optional.empty())))
                 .hasSizeLessThan(100)
                 .last()
