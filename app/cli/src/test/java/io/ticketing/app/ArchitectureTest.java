@@ -48,6 +48,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages(
                     "..app.sandbox..",
+                    "..app.virtualcluster..",
                     "..app.cli..",
                     "..app.localcluster..",
                     "..app.scenario..",
