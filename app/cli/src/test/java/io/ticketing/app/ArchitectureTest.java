@@ -52,6 +52,8 @@ class ArchitectureTest {
                     "..app.cli..",
                     "..app.localcluster..",
                     "..app.scenario..",
+                    "..app.world..",
+                    "..app.yaml..",
                     "..app.rehearsal..",
                     "..app.drill.clients..",
                     "..app.drill.application..")

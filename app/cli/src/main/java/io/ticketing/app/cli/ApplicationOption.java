@@ -3,7 +3,7 @@ package io.ticketing.app.cli;
 import io.ticketing.app.drill.application.ApplicationDrill;
 import io.ticketing.app.drill.plan.FaultPlan;
 import io.ticketing.app.drill.plan.PlanReader;
-import io.ticketing.app.scenario.ScenarioProblem;
+import io.ticketing.app.yaml.ScenarioProblem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

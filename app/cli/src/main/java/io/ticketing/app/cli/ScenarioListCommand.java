@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.scenario.read.ScenarioFiles;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;

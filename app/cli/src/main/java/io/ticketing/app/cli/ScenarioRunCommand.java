@@ -1,16 +1,16 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.scenario.ReadOutcome;
-import io.ticketing.app.scenario.RealServerCheck;
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioFiles;
-import io.ticketing.app.scenario.ScenarioProblem;
-import io.ticketing.app.scenario.ScenarioReader;
-import io.ticketing.app.scenario.ScenarioRun;
-import io.ticketing.app.scenario.ServerRun;
-import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.scenario.read.ReadOutcome;
+import io.ticketing.app.scenario.read.ScenarioFiles;
+import io.ticketing.app.scenario.read.ScenarioReader;
+import io.ticketing.app.scenario.run.RealServerCheck;
+import io.ticketing.app.scenario.run.ScenarioRun;
+import io.ticketing.app.scenario.run.ServerRun;
+import io.ticketing.app.scenario.run.StepReport;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
+import io.ticketing.app.yaml.ScenarioProblem;
 import io.ticketing.file.PathText;
 import java.nio.file.InvalidPathException;
 import java.security.SecureRandom;

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.scenario.read.ScenarioFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

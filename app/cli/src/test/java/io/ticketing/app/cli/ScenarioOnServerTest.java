@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.ticketing.app.sandbox.Servers;
-import io.ticketing.app.scenario.ReadOutcome;
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioReader;
-import io.ticketing.app.scenario.ServerRun;
-import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.scenario.read.ReadOutcome;
+import io.ticketing.app.scenario.read.ScenarioReader;
+import io.ticketing.app.scenario.run.ServerRun;
+import io.ticketing.app.scenario.run.StepReport;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record Expectation(MatrixRow row, StepOutcome outcome, String actor, Optional<Key> key) {
     /** Returns whether what actually happened meets this expectation. */
-    boolean matches(StepEffect effect) {
+    public boolean matches(StepEffect effect) {
         return row == effect.row() && matchesIgnoringRow(effect);
     }
 
@@ -23,7 +23,7 @@ public record Expectation(MatrixRow row, StepOutcome outcome, String actor, Opti
      * Returns whether what actually happened meets this expectation, ignoring which rule of the specification (such as
      * A1) applied. A real server does not report the rule to its clients.
      */
-    boolean matchesIgnoringRow(StepEffect effect) {
+    public boolean matchesIgnoringRow(StepEffect effect) {
         return outcome == effect.outcome()
                 && actor.equals(effect.actor())
                 && key.map(effect.keys().keys()::contains).orElse(true);

@@ -1,8 +1,11 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.world.Cast;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.config.LockLimits;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -17,7 +20,7 @@ import java.util.Set;
  *     sweep
  * @param limits the limits of the lock table
  * @param ownLimits whether the file sets limits
- * @param actors the names of the clients in order, each with its own connection and owner id
+ * @param nodes the number of nodes, which is 1 for a single server
  * @param steps the steps with repeats expanded; empty if the user adds steps interactively
  */
 public record Scenario(
@@ -29,7 +32,8 @@ public record Scenario(
         boolean cluster,
         LockLimits limits,
         boolean ownLimits,
-        List<String> actors,
+        int nodes,
+        Cast cast,
         List<Step> steps) {
     /** The maximum number of steps after repeats are expanded. */
     public static final int MAX_STEPS = 1_000;
@@ -44,8 +48,8 @@ public record Scenario(
     public static Scenario open() {
         LockLimits usual = LockLimits.DEFAULT;
         LockLimits small = new LockLimits(2, 8, 8, usual.connections(), usual.pipelinedPerConnection());
-        return new Scenario(
-                "", "", Set.of(), "", "", false, small, true, List.of("ada", "ben", "cem", "dee"), List.of());
+        Cast cast = new Cast(List.of("ada", "ben", "cem", "dee"), Map.of(), List.of(Key.of("printer")), List.of());
+        return new Scenario("", "", Set.of(), "", "", false, small, true, 1, cast, List.of());
     }
 
     /** Returns whether the steps are added interactively, in which case they have no expectations. */
@@ -53,9 +57,14 @@ public record Scenario(
         return steps.isEmpty();
     }
 
-    /** Returns the owner id that this client sends if a step names none. */
-    public long ownerOf(String actor) {
-        return 1_001L + actors.indexOf(actor);
+    /** Returns the names of the clients in order. Each has its own connection and owner id. */
+    public List<String> actors() {
+        return cast.clients();
+    }
+
+    /** Returns the owner id that this step sends. */
+    public long ownerOf(Step.Acquire step) {
+        return step.owner().orElse(cast.ownerOf(step.actor()));
     }
 
     /** Returns the file name without its directory and extension. */

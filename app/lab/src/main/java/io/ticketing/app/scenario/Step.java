@@ -1,5 +1,11 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.scene.Content;
+import io.ticketing.app.scene.NodeState;
+import io.ticketing.app.scene.SceneEvent.Fate;
+import io.ticketing.app.world.NodeAction;
+import io.ticketing.app.world.Route;
+import io.ticketing.app.world.Sending;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.util.List;
@@ -12,7 +18,46 @@ public sealed interface Step {
     Note note();
 
     /** Returns everything that the step must cause, such as grants and timeouts, in order. */
-    List<Expectation> expected();
+    default List<Expectation> expected() {
+        return List.of();
+    }
+
+    /** Returns false if a resource must reject a read or a write in this step. */
+    default boolean accepted() {
+        return true;
+    }
+
+    /** A step in which a client sends a request. */
+    sealed interface Request extends Step {
+        String actor();
+
+        Route route();
+    }
+
+    /** A request to the lock service. */
+    sealed interface LockRequest extends Request {
+        KeySet keys();
+
+        Sending sending();
+
+        @Override
+        default Route route() {
+            return sending().route();
+        }
+    }
+
+    /** A read or a write. */
+    sealed interface ResourceRequest extends Request {
+        String resource();
+
+        TokenChoice token();
+
+        /** Returns whether the resource rejects a token lower than the highest that it has seen. */
+        boolean fencing();
+    }
+
+    /** A step that only checks the state, and changes nothing. */
+    sealed interface Assertion extends Step {}
 
     /**
      * The data that every kind of step has.
@@ -40,12 +85,17 @@ public sealed interface Step {
             int waitSeconds,
             int leaseSeconds,
             Optional<String> as,
-            List<Expectation> expected)
-            implements Step {}
+            List<Expectation> expected,
+            Sending sending)
+            implements LockRequest {
+        public Content.Acquire content() {
+            return new Content.Acquire(keys, waitSeconds, leaseSeconds);
+        }
+    }
 
     /** Releases a lock. */
-    record Release(Note note, String actor, KeySet keys, TokenChoice token, List<Expectation> expected)
-            implements Step {}
+    record Release(Note note, String actor, KeySet keys, TokenChoice token, List<Expectation> expected, Sending sending)
+            implements LockRequest {}
 
     /**
      * Advances the time.
@@ -62,24 +112,57 @@ public sealed interface Step {
     /** Closes the named client's connection. The client may connect again later. */
     record Disconnect(Note note, String actor, List<Expectation> expected) implements Step {}
 
+    /** Reads the value of a resource. */
+    record Read(
+            Note note, String actor, String resource, TokenChoice token, boolean fencing, boolean accepted, Route route)
+            implements ResourceRequest {}
+
     /**
-     * Writes to a resource. With {@code fencing}, the resource rejects any token lower than the highest that it has
-     * seen.
+     * Writes to a resource.
+     *
+     * @param add what the client adds to the value that it has last read; empty if the resource has no value
      */
-    record Write(Note note, String actor, String resource, TokenChoice token, boolean fencing, boolean accepted)
-            implements Step {
-        @Override
-        public List<Expectation> expected() {
-            return List.of();
-        }
-    }
+    record Write(
+            Note note,
+            String actor,
+            String resource,
+            TokenChoice token,
+            boolean fencing,
+            boolean accepted,
+            OptionalLong add,
+            Route route)
+            implements ResourceRequest {}
+
+    /**
+     * Lets a delayed message arrive.
+     *
+     * @param reply what happens to the reply, if the message is a request
+     */
+    record Deliver(Note note, MessageChoice message, Fate reply, List<Expectation> expected, boolean accepted)
+            implements Step {}
+
+    /** Loses a delayed message. */
+    record Drop(Note note, MessageChoice message) implements Step {}
+
+    /** Pauses a client's program until it is resumed or takes its next step. */
+    record Pause(Note note, String actor) implements Step {}
+
+    /** Ends a client's pause. */
+    record Resume(Note note, String actor) implements Step {}
+
+    /** Crashes, restarts, cuts off or reconnects a node of the cluster. */
+    record ChangeNode(Note note, NodeAction action, int slot, List<Expectation> expected) implements Step {}
 
     /** Checks the state of a key. An empty {@code Optional} means that this property is not checked. */
     record Check(Note note, Key key, Optional<String> holder, Optional<List<String>> waiters, Optional<Boolean> expired)
-            implements Step {
-        @Override
-        public List<Expectation> expected() {
-            return List.of();
-        }
-    }
+            implements Assertion {}
+
+    /** Checks the value that a resource stores. */
+    record CheckValue(Note note, String resource, long value) implements Assertion {}
+
+    /** Checks the reply to a client's latest request. */
+    record CheckClient(Note note, String actor, Heard heard) implements Assertion {}
+
+    /** Checks the role that a node believes it has. */
+    record CheckNode(Note note, int slot, NodeState.Role role) implements Assertion {}
 }

@@ -2,7 +2,7 @@ package io.ticketing.app.scenario;
 
 /** Selects the fencing token that a step sends. */
 public sealed interface TokenChoice {
-    /** The token of the client's latest grant of the step's keys. A write uses the client's latest grant of any key. */
+    /** The token of the client's latest grant of the step's keys. A read or a write uses the client's latest grant of any key. */
     record Latest() implements TokenChoice {}
 
     /** The token that an earlier step gave this name. */

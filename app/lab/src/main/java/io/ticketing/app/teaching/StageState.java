@@ -1,6 +1,6 @@
 package io.ticketing.app.teaching;
 
-import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.scenario.run.WriteResult;
 import io.ticketing.app.scene.ScenarioKey;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.ticketing.app.teaching;
 
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.Step;
-import io.ticketing.app.scenario.StepReport;
-import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.scenario.run.StepReport;
+import io.ticketing.app.scenario.run.WriteResult;
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.teaching.Person.Status;
 import io.ticketing.app.teaching.StageState.Resource;
@@ -72,7 +72,14 @@ public final class StoryStage {
             case Step.Pass pass -> pass.paused().ifPresent(actor -> mark(actor, Status.PAUSED));
             case Step.Disconnect disconnect -> mark(disconnect.actor(), Status.DISCONNECTED);
             case Step.Write write -> mark(write.actor(), Status.NONE);
-            case Step.Await _ -> {}
+            case Step.Await _,
+                    Step.Read _,
+                    Step.Deliver _,
+                    Step.Drop _,
+                    Step.Pause _,
+                    Step.Resume _,
+                    Step.ChangeNode _,
+                    Step.Assertion _ -> {}
         }
         report.effects()
                 .forEach(effect -> people.computeIfPresent(effect.actor(), (_, person) -> changed(person, effect)));

@@ -1,8 +1,8 @@
 package io.ticketing.app.world;
 
+import io.ticketing.app.yaml.YamlFields;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** The outcome of a request or a grant. Scenario files write it in lower case with hyphens. */
@@ -26,7 +26,7 @@ public enum StepOutcome {
 
     /** Returns the name used in scenario files. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return YamlFields.wordOf(this);
     }
 
     /** Returns whether this outcome sends a reply to a client. */

@@ -2,6 +2,9 @@ package io.ticketing.app.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.scenario.read.ReadOutcome;
+import io.ticketing.app.scenario.read.ScenarioFiles;
+import io.ticketing.app.scenario.run.ScenarioRun;
 import io.ticketing.protocol.MatrixRow;
 import java.util.EnumSet;
 import java.util.HashSet;

@@ -2,6 +2,9 @@ package io.ticketing.app.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.scenario.read.ReadOutcome;
+import io.ticketing.app.scenario.read.ScenarioReader;
+import io.ticketing.app.scenario.run.ScenarioRun;
 import io.ticketing.testing.FuzzTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.scenario.run.StepReport;
 import io.ticketing.app.teaching.ClientLanguage;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;

@@ -4,6 +4,8 @@ import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.TokenChoice;
 import io.ticketing.app.ui.requests.AcquireForm;
 import io.ticketing.app.ui.requests.ReleaseForm;
+import io.ticketing.app.world.Route;
+import io.ticketing.app.world.Sending;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.KeyText;
@@ -53,7 +55,15 @@ record CustomStepForm(
             case RELEASE -> isKeyValid() && isTokenValid() ? Optional.of(release()) : Optional.empty();
             case WRITE ->
                 isTokenValid()
-                        ? Optional.of(new Step.Write(NO_NOTE, actor, "ledger", tokenChoice(), true, true))
+                        ? Optional.of(new Step.Write(
+                                NO_NOTE,
+                                actor,
+                                "ledger",
+                                tokenChoice(),
+                                true,
+                                true,
+                                OptionalLong.empty(),
+                                Route.DIRECT))
                         : Optional.empty();
         };
     }
@@ -67,7 +77,8 @@ record CustomStepForm(
                 typed().parsedWaitSeconds().orElseThrow(),
                 typed().parsedLeaseSeconds().orElseThrow(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Sending.DIRECT);
     }
 
     private TokenChoice tokenChoice() {
@@ -76,7 +87,8 @@ record CustomStepForm(
     }
 
     private Step release() {
-        return new Step.Release(NO_NOTE, actor, KeySet.of(Key.of(KeyText.ofField(key))), tokenChoice(), List.of());
+        return new Step.Release(
+                NO_NOTE, actor, KeySet.of(Key.of(KeyText.ofField(key))), tokenChoice(), List.of(), Sending.DIRECT);
     }
 
     /** Returns a step that advances the time. */

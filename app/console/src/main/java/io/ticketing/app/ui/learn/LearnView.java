@@ -2,7 +2,7 @@ package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.sandbox.ClassroomServer;
-import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.scenario.read.ScenarioFiles;
 import io.ticketing.app.ui.classroom.ClassroomView;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.kit.EnumToggleBar;

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.WireBytes;
+import io.ticketing.app.scenario.run.WireBytes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.app.world.SentRequest;

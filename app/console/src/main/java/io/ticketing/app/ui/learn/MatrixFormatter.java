@@ -2,8 +2,8 @@ package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.Step;
-import io.ticketing.app.scenario.StepReport;
-import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.scenario.run.StepReport;
+import io.ticketing.app.scenario.run.WriteResult;
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -91,6 +91,15 @@ final class MatrixFormatter {
             case Step.Await await -> texts.text("step.await", await.actor());
             case Step.Disconnect disconnect -> texts.text("step.disconnect", disconnect.actor());
             case Step.Write write -> texts.text("step.write", write.actor(), write.resource());
+            case Step.Read read -> texts.text("step.read", read.actor(), read.resource());
+            case Step.Deliver _ -> texts.text("step.deliver");
+            case Step.Drop _ -> texts.text("step.drop");
+            case Step.Pause pause -> texts.text("step.pause", pause.actor());
+            case Step.Resume resume -> texts.text("step.resume", resume.actor());
+            case Step.ChangeNode change -> texts.text("step.node." + change.action(), String.valueOf(change.slot()));
+            case Step.CheckValue check -> texts.text("step.check", check.resource());
+            case Step.CheckClient check -> texts.text("step.check", check.actor());
+            case Step.CheckNode check -> texts.text("step.check.node", String.valueOf(check.slot()));
             case Step.Check check -> texts.text("step.check", KeyText.escaped(check.key()));
         };
     }

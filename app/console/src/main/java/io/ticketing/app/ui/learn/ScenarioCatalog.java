@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.ReadOutcome;
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioProblem;
-import io.ticketing.app.scenario.ScenarioReader;
+import io.ticketing.app.scenario.read.ReadOutcome;
+import io.ticketing.app.scenario.read.ScenarioReader;
+import io.ticketing.app.yaml.ScenarioProblem;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.MatrixRow;

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.scenario.read.ScenarioFiles;
 import io.ticketing.app.words.Texts;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioRun;
 import io.ticketing.app.scenario.Step;
-import io.ticketing.app.scenario.StepReport;
-import io.ticketing.app.scenario.WireBytes;
+import io.ticketing.app.scenario.run.ScenarioRun;
+import io.ticketing.app.scenario.run.StepReport;
+import io.ticketing.app.scenario.run.WireBytes;
 import io.ticketing.app.teaching.StageState;
 import io.ticketing.app.teaching.StoryStage;
 import io.ticketing.app.world.SentRequest;

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Step;
-import io.ticketing.app.scenario.StepReport;
-import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.scenario.run.StepReport;
+import io.ticketing.app.scenario.run.WriteResult;
 import io.ticketing.app.teaching.ClientLanguage;
 import io.ticketing.app.words.Texts;
 import io.ticketing.app.world.SentRequest;

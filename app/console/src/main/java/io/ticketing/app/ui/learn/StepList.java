@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.StepReport;
-import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.scenario.run.StepReport;
+import io.ticketing.app.scenario.run.WriteResult;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.scenario.run.StepReport;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;

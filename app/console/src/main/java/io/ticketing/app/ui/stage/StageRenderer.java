@@ -2,7 +2,7 @@ package io.ticketing.app.ui.stage;
 
 import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.ThemeColour;
-import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.scenario.run.WriteResult;
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.teaching.Person;
 import io.ticketing.app.teaching.StageState;

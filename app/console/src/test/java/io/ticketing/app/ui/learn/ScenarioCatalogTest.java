@@ -3,7 +3,7 @@ package io.ticketing.app.ui.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.scenario.read.ScenarioFiles;
 import io.ticketing.protocol.MatrixRow;
 import java.io.IOException;
 import java.nio.file.Files;

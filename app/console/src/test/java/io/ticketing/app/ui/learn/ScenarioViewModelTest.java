@@ -3,9 +3,9 @@ package io.ticketing.app.ui.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.ticketing.app.scenario.ReadOutcome;
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.scenario.read.ReadOutcome;
+import io.ticketing.app.scenario.read.ScenarioFiles;
 import io.ticketing.app.teaching.ClientLanguage;
 import io.ticketing.app.teaching.StageState;
 import io.ticketing.app.ui.learn.CustomStepForm.Request;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.scenario.Scenario;
-import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.scenario.read.ScenarioFiles;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.ui.kit.View;

@@ -1,9 +1,9 @@
 package io.ticketing.app.drill.plan;
 
-import io.ticketing.app.scenario.ScenarioProblem;
-import io.ticketing.app.scenario.ScenarioProblems;
-import io.ticketing.app.scenario.YamlFields;
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.yaml.ScenarioProblem;
+import io.ticketing.app.yaml.ScenarioProblems;
+import io.ticketing.app.yaml.YamlFields;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.protocol.WireVersion;

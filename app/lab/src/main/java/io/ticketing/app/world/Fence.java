@@ -1,0 +1,18 @@
+package io.ticketing.app.world;
+
+/** The highest fencing token that a resource has seen. */
+public final class Fence {
+    private long highestToken;
+
+    /** Records the unsigned token of an access. If the resource checks tokens, a lower one than before is rejected. */
+    public Access admit(long token, boolean checksTokens) {
+        if (Long.compareUnsigned(token, highestToken) > 0) {
+            highestToken = token;
+        }
+        return new Access(token, highestToken, !checksTokens || token == highestToken);
+    }
+
+    long highestToken() {
+        return highestToken;
+    }
+}
