@@ -75,7 +75,7 @@ final class ScenarioRunCommand extends BaseCommand {
     }
 
     private static ReadOutcome read(String file) {
-        if (ScenarioFiles.names().contains(file)) {
+        if (ScenarioFiles.has(file)) {
             return ScenarioFiles.read(file);
         }
         try {

@@ -79,9 +79,7 @@ class ScenarioCommandTest {
     void aLessonIsListedAndRunByItsName() {
         assertThat(run("scenario", "list")).isZero();
         assertThat(run("scenario", "run", "lesson-8-fencing")).isZero();
-        assertThat(out.toString())
-                .contains("Why a lock alone is not enough")
-                .endsWith("passed  lesson-8-fencing, 6 steps\n");
+        assertThat(out.toString()).contains("12. Fencing tokens").endsWith("passed  lesson-8-fencing, 11 steps\n");
     }
 
     @Test

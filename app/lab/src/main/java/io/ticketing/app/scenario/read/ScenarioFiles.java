@@ -11,6 +11,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
@@ -23,6 +24,17 @@ public final class ScenarioFiles {
     private static final String FOLDER = "io/ticketing/resources/scenarios/";
     private static final String LESSON = "lesson-";
     private static final String ENDING = ".yaml";
+
+    /** The names that lessons had in earlier releases, which users' scripts may still contain. */
+    private static final Map<String, String> RENAMED = Map.of(
+            "lesson-1-one-holder", "lesson-2-one-holder",
+            "lesson-2-queue", "lesson-3-queue",
+            "lesson-3-wait-ends", "lesson-4-wait-ends",
+            "lesson-4-lease", "lesson-5-lease",
+            "lesson-5-token", "lesson-6-token",
+            "lesson-6-clock", "lesson-10-clock",
+            "lesson-7-pause", "lesson-11-pause",
+            "lesson-8-fencing", "lesson-12-fencing");
 
     private ScenarioFiles() {}
 
@@ -67,13 +79,23 @@ public final class ScenarioFiles {
     private static List<String> sorted(Stream<String> files) {
         return files.filter(name -> name.endsWith(ENDING))
                 .map(name -> name.substring(0, name.length() - ENDING.length()))
-                .sorted()
+                .sorted(Comparator.comparing(ScenarioFiles::sortKey))
                 .toList();
     }
 
-    /** Reads the bundled scenario with this name. */
+    /** Pads a lesson's number, so that lesson 2 comes before lesson 10. */
+    private static String sortKey(String name) {
+        return name.replaceFirst("^" + LESSON + "(?=\\d-)", LESSON + "0");
+    }
+
+    /** Returns whether a bundled scenario has this name, or had it in an earlier release. */
+    public static boolean has(String name) {
+        return RENAMED.containsKey(name) || names().contains(name);
+    }
+
+    /** Reads the bundled scenario that {@linkplain #has has} this name. */
     public static ReadOutcome read(String name) {
-        return ScenarioReader.read("scenarios/" + name + ENDING, text(name + ENDING));
+        return ScenarioReader.read("scenarios/" + name + ENDING, text(RENAMED.getOrDefault(name, name) + ENDING));
     }
 
     private static String text(String file) {
