@@ -169,6 +169,15 @@ public final class DrawingBuilder {
             case DrawingElement.Box box ->
                 new DrawingElement.Box(
                         box.x() + x, box.y() + y, box.width(), box.height(), box.colour(), box.opacity());
+            case DrawingElement.Panel panel ->
+                new DrawingElement.Panel(
+                        panel.x() + x,
+                        panel.y() + y,
+                        panel.width(),
+                        panel.height(),
+                        panel.radius(),
+                        panel.colour(),
+                        panel.opacity());
             case DrawingElement.Outline outline ->
                 new DrawingElement.Outline(
                         outline.x() + x,

@@ -6,6 +6,10 @@ public sealed interface DrawingElement {
     record Box(double x, double y, double width, double height, ThemeColour colour, double opacity)
             implements DrawingElement {}
 
+    /** A filled rectangle with rounded corners and an {@code opacity} from 0 to 1. */
+    record Panel(double x, double y, double width, double height, double radius, ThemeColour colour, double opacity)
+            implements DrawingElement {}
+
     /** The outline of a rectangle, one pixel wide. */
     record Outline(double x, double y, double width, double height, ThemeColour colour, boolean isDashed)
             implements DrawingElement {}

@@ -48,6 +48,9 @@ public final class Svg {
             case DrawingElement.Box box ->
                 "<rect" + place(box.x(), box.y(), box.width(), box.height()) + colour("fill", box.colour())
                         + attribute("fill-opacity", box.opacity()) + "/>\n";
+            case DrawingElement.Panel panel ->
+                "<rect" + place(panel.x(), panel.y(), panel.width(), panel.height()) + attribute("rx", panel.radius())
+                        + colour("fill", panel.colour()) + attribute("fill-opacity", panel.opacity()) + "/>\n";
             case DrawingElement.Outline outline ->
                 "<rect" + place(outline.x(), outline.y(), outline.width(), outline.height()) + " fill=\"none\""
                         + colour("stroke", outline.colour()) + (outline.isDashed() ? " stroke-dasharray=\"2 2\"" : "")

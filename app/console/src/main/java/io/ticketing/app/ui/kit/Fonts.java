@@ -45,7 +45,7 @@ public final class Fonts {
     }
 
     /** Returns the font for ordinary text, with its size in pixels. */
-    static Font sans(double size, boolean isBold) {
+    public static Font sans(double size, boolean isBold) {
         return Font.font(SANS, isBold ? FontWeight.BOLD : FontWeight.NORMAL, size);
     }
 

@@ -53,6 +53,11 @@ public final class Painter {
                 fill(box.colour(), box.opacity());
                 canvas.fillRect(box.x(), box.y(), box.width(), box.height());
             }
+            case DrawingElement.Panel panel -> {
+                fill(panel.colour(), panel.opacity());
+                double corner = 2 * panel.radius();
+                canvas.fillRoundRect(panel.x(), panel.y(), panel.width(), panel.height(), corner, corner);
+            }
             case DrawingElement.Outline outline -> {
                 stroke(outline.colour(), 1, 1);
                 if (outline.isDashed()) {

@@ -1,7 +1,10 @@
 package io.ticketing.app.ui.learn;
 
+import io.ticketing.app.scenario.MessageChoice;
 import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.TokenChoice;
+import io.ticketing.app.scene.Message;
+import io.ticketing.app.scene.SceneEvent.Fate;
 import io.ticketing.app.ui.requests.AcquireForm;
 import io.ticketing.app.ui.requests.ReleaseForm;
 import io.ticketing.app.world.Route;
@@ -19,13 +22,38 @@ import java.util.OptionalLong;
  * @param token the token for a release or a write; if it is blank, the latest token of the chosen client is used
  */
 record CustomStepForm(
-        String actor, Request request, String key, String waitSeconds, String leaseSeconds, String token) {
+        String actor,
+        Request request,
+        String key,
+        String waitSeconds,
+        String leaseSeconds,
+        String token,
+        Delivery delivery) {
     private static final Step.Note NO_NOTE = new Step.Note(1, "", "");
 
     enum Request {
         ACQUIRE,
         RELEASE,
         WRITE
+    }
+
+    /** What the network does to the request and to its reply. */
+    enum Delivery {
+        NORMAL,
+        REQUEST_DELAYED,
+        REQUEST_LOST,
+        REPLY_DELAYED,
+        REPLY_LOST;
+
+        Route route() {
+            return switch (this) {
+                case NORMAL -> Route.DIRECT;
+                case REQUEST_DELAYED -> new Route(Fate.DELAYED, Fate.DELIVERED);
+                case REQUEST_LOST -> new Route(Fate.LOST, Fate.DELIVERED);
+                case REPLY_DELAYED -> new Route(Fate.DELIVERED, Fate.DELAYED);
+                case REPLY_LOST -> new Route(Fate.DELIVERED, Fate.LOST);
+            };
+        }
     }
 
     boolean isKeyValid() {
@@ -63,7 +91,7 @@ record CustomStepForm(
                                 true,
                                 true,
                                 OptionalLong.empty(),
-                                Route.DIRECT))
+                                delivery.route()))
                         : Optional.empty();
         };
     }
@@ -78,7 +106,7 @@ record CustomStepForm(
                 typed().parsedLeaseSeconds().orElseThrow(),
                 Optional.empty(),
                 List.of(),
-                Sending.DIRECT);
+                Sending.toLeader(delivery.route()));
     }
 
     private TokenChoice tokenChoice() {
@@ -88,12 +116,25 @@ record CustomStepForm(
 
     private Step release() {
         return new Step.Release(
-                NO_NOTE, actor, KeySet.of(Key.of(KeyText.ofField(key))), tokenChoice(), List.of(), Sending.DIRECT);
+                NO_NOTE,
+                actor,
+                KeySet.of(Key.of(KeyText.ofField(key))),
+                tokenChoice(),
+                List.of(),
+                Sending.toLeader(delivery.route()));
     }
 
     /** Returns a step that advances the time. */
     static Step pass(long seconds) {
         return new Step.Pass(NO_NOTE, 1_000 * seconds, false, Optional.empty(), List.of());
+    }
+
+    static Step deliver(Message delayed) {
+        return new Step.Deliver(NO_NOTE, new MessageChoice.ById(delayed.id()), Fate.DELIVERED, List.of(), true);
+    }
+
+    static Step drop(Message delayed) {
+        return new Step.Drop(NO_NOTE, new MessageChoice.ById(delayed.id()));
     }
 
     /** Returns a step that closes the chosen client's connection. */

@@ -2,14 +2,17 @@ package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.Step;
-import io.ticketing.app.teaching.StoryStage;
+import io.ticketing.app.scene.Message;
+import io.ticketing.app.scene.SceneState;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.FieldValidator;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Toolbar;
+import io.ticketing.app.ui.learn.CustomStepForm.Delivery;
 import io.ticketing.app.ui.learn.CustomStepForm.Request;
+import io.ticketing.app.ui.stage.Narrator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -22,6 +25,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 
@@ -30,12 +35,16 @@ final class CustomStepsPane extends StoryPane {
     private final FieldValidator validator = new FieldValidator();
     private final ComboBox<String> actor = new ComboBox<>();
     private final ObjectProperty<Request> request = new SimpleObjectProperty<>(Request.ACQUIRE);
-    private final TextField key = new TextField(StoryStage.FIRST_KEY.text());
+    private final TextField key =
+            new TextField(model.playhead().start().keys().getFirst().key().text());
     private final TextField waitSeconds = new TextField("0");
     private final TextField leaseSeconds = new TextField("30");
     private final TextField token = new TextField();
     private final Button ask = new Button(texts.text("own.ask"));
     private final Button disconnect = new Button(texts.text("own.disconnect"));
+    private final ComboBox<Delivery> delivery =
+            Inputs.list("own-delivery", List.of(Delivery.values()), Delivery.NORMAL, one -> texts.text("own." + one));
+    private final MenuButton delayed = new MenuButton(texts.text("own.delayed"));
     private final HBox times = Panes.row(6);
 
     CustomStepsPane(BooleanSupplier isStill) {
@@ -44,13 +53,16 @@ final class CustomStepsPane extends StoryPane {
         actor.setAccessibleText(texts.text("own.actor"));
         actor.getItems().setAll(model.scenario().actors());
         actor.setValue(actor.getItems().getFirst());
+        delivery.setAccessibleText(texts.text("own.delivery"));
+        delayed.setId("own-delayed");
         ask.setId("own-ask");
         ask.setOnAction(_ -> typed().step().ifPresent(this::take));
         disconnect.setId("own-disconnect");
         disconnect.setOnAction(_ -> take(typed().disconnect()));
 
         request.addListener(_ -> updateEnabled());
-        Toolbar form = new Toolbar(actorAndRequestFields(), values(), advanceTimeControls());
+        Toolbar form = new Toolbar(
+                actorAndRequestFields(), values(), Panes.row(6, delivery, ask), advanceTimeControls(), delayed);
         form.getStyleClass().add("scenario-head");
         setTop(form);
         layOut(details());
@@ -73,7 +85,7 @@ final class CustomStepsPane extends StoryPane {
         token.setPromptText(texts.text("own.token.latest"));
         List.of(waits, leases).forEach(node -> showWhile(request.isEqualTo(Request.ACQUIRE), node));
         showWhile(request.isNotEqualTo(Request.ACQUIRE), tokens);
-        return Panes.row(6, waits, leases, tokens, ask);
+        return Panes.row(6, waits, leases, tokens);
     }
 
     private static void showWhile(ObservableValue<Boolean> wanted, Node node) {
@@ -111,7 +123,8 @@ final class CustomStepsPane extends StoryPane {
                 key.getText(),
                 waitSeconds.getText(),
                 leaseSeconds.getText(),
-                token.getText());
+                token.getText(),
+                delivery.getValue());
     }
 
     private void take(Step step) {
@@ -131,5 +144,24 @@ final class CustomStepsPane extends StoryPane {
     void refresh() {
         super.refresh();
         updateEnabled();
+        listDelayedMessages();
+    }
+
+    private void listDelayedMessages() {
+        SceneState scene = model.playhead().scene();
+        delayed.getItems().clear();
+        for (Message message : scene.delayed()) {
+            String name = Narrator.message(message, scene);
+            offer(texts.text("own.deliver", name), CustomStepForm.deliver(message));
+            offer(texts.text("own.drop", name), CustomStepForm.drop(message));
+        }
+        delayed.setDisable(scene.delayed().isEmpty() || model.isMoving() || !model.takesSteps());
+    }
+
+    private void offer(String text, Step step) {
+        MenuItem item = new MenuItem(text);
+        item.setMnemonicParsing(false);
+        item.setOnAction(_ -> take(step));
+        delayed.getItems().add(item);
     }
 }

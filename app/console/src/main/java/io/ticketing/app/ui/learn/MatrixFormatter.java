@@ -3,19 +3,16 @@ package io.ticketing.app.ui.learn;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.run.StepReport;
-import io.ticketing.app.scenario.run.WriteResult;
 import io.ticketing.app.scene.ScenarioKey;
+import io.ticketing.app.ui.stage.Narrator;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.app.world.SentRequest;
 import io.ticketing.app.world.StepEffect;
-import io.ticketing.app.world.StepOutcome;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.MatrixRow;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Formats the requests, states, replies and steps that the Learn view shows. */
@@ -120,37 +117,16 @@ final class MatrixFormatter {
         if (!say.isEmpty() && report.mismatch().isEmpty()) {
             return ScenarioTexts.translate(say);
         }
-        List<String> parts = new ArrayList<>(List.of(step(report.step())));
-        report.effects().forEach(effect -> parts.add(outcome(effect)));
-        Optional.ofNullable(report.written()).map(this::writeResult).ifPresent(parts::add);
-        report.mismatch().map(Texts::localized).ifPresent(parts::add);
-        return String.join(" → ", parts);
+        String told = Narrator.step(report.transitions());
+        String result = told.isEmpty() ? texts.text("step.done", step(report.step())) : told;
+        return report.mismatch()
+                .map(problem -> result + " " + Texts.localized(problem))
+                .orElse(result);
     }
 
     String summary(Scenario scenario) {
         return scenario.summary().isEmpty()
                 ? texts.text("scenario.over")
                 : texts.text("summary", ScenarioTexts.translate(scenario.summary()));
-    }
-
-    String writeResult(WriteResult write) {
-        String fenced = write.isAccepted() ? "write.accepted" : "write.rejected";
-        return texts.text(
-                write.step().fencing() ? fenced : "write.unchecked",
-                write.step().resource(),
-                Formats.unsigned(write.token()),
-                Formats.unsigned(write.highest()));
-    }
-
-    /** Formats one result of a scenario step, such as a grant or an expiry, in one line. */
-    String outcome(StepEffect effect) {
-        String row = effect.row() == null ? "" : effect.row().name();
-        return texts.text("outcome." + effect.outcome(), row, effect.actor(), token(effect));
-    }
-
-    private static String token(StepEffect effect) {
-        return effect.outcome() == StepOutcome.GRANTED || effect.outcome() == StepOutcome.EXPIRED
-                ? Formats.unsigned(effect.fencingToken())
-                : "";
     }
 }

@@ -5,14 +5,18 @@ import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.run.ScenarioRun;
 import io.ticketing.app.scenario.run.StepReport;
 import io.ticketing.app.scenario.run.WireBytes;
-import io.ticketing.app.teaching.StageState;
-import io.ticketing.app.teaching.StoryStage;
+import io.ticketing.app.scene.SceneEvent;
+import io.ticketing.app.scene.SceneState;
+import io.ticketing.app.scene.Transition;
+import io.ticketing.app.ui.stage.Playhead;
+import io.ticketing.app.ui.stage.TransitionPlayer;
 import io.ticketing.app.world.SentRequest;
 import io.ticketing.app.world.StepEffect;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -22,10 +26,10 @@ import java.util.stream.Stream;
  */
 final class ScenarioViewModel {
     private static final long STEP_EVERY_NANOS = 4_000_000_000L;
-    private static final long PASSING_NANOS = 1_200_000_000L;
 
     private final MatrixFormatter formatter = new MatrixFormatter();
     private final List<StepReport> reports = new ArrayList<>();
+    private final TransitionPlayer player;
     private Scenario scenario;
     private ScenarioRun run;
     /**
@@ -34,8 +38,7 @@ final class ScenarioViewModel {
      */
     private int position;
 
-    private StageState stage;
-    private Optional<StageState> passingFrom = Optional.empty();
+    private SceneState start;
     private double speed = 1;
     private boolean predicting;
     private boolean playing;
@@ -51,10 +54,11 @@ final class ScenarioViewModel {
         }
     }
 
-    ScenarioViewModel(Scenario first) {
+    ScenarioViewModel(Scenario first, BooleanSupplier isMotionReduced) {
         scenario = first;
         run = new ScenarioRun(first);
-        stage = StoryStage.after(first, List.of());
+        start = run.scene();
+        player = new TransitionPlayer(isMotionReduced, start);
     }
 
     /** Starts the given scenario and resets the count of correct guesses. */
@@ -65,6 +69,7 @@ final class ScenarioViewModel {
 
     void restart() {
         run = new ScenarioRun(scenario);
+        start = run.scene();
         reports.clear();
         moveTo(0);
         playing = false;
@@ -116,10 +121,13 @@ final class ScenarioViewModel {
 
     private void moveTo(int next) {
         position = next;
-        stage = StoryStage.after(scenario, reports());
-        passingFrom = Optional.empty();
+        player.show(start, transitions());
         lastGuess = Optional.empty();
         sinceStepNanos = 0;
+    }
+
+    private List<List<Transition>> transitions() {
+        return reports().stream().map(StepReport::transitions).toList();
     }
 
     /** Runs the next step, unless the scenario is over or the user must first guess which rule applies. */
@@ -147,12 +155,12 @@ final class ScenarioViewModel {
     }
 
     private void advance() {
-        StageState before = stage;
+
         if (position == reports.size()) {
             reports.add(run.next());
         }
         moveTo(position + 1);
-        passingFrom = Optional.of(before).filter(from -> from.clockNanos() < stage.clockNanos());
+        player.play(start, transitions());
         if (isOver()) {
             playing = false;
         }
@@ -181,8 +189,14 @@ final class ScenarioViewModel {
         speed = factor;
     }
 
-    /** Advances playback by the given real time, and returns whether a step was run. */
+    /** Advances playback by the given real time, and returns whether a step began or came to rest. */
     boolean elapse(long nanos) {
+        if (player.isMoving()) {
+            player.elapse((long) (nanos * speed));
+            // The time to read the answer starts when the answer appears.
+            sinceStepNanos = 0;
+            return !player.isMoving();
+        }
         sinceStepNanos += (long) (nanos * speed);
         if (!playing || isGuessDue() || sinceStepNanos < STEP_EVERY_NANOS) {
             return false;
@@ -208,7 +222,8 @@ final class ScenarioViewModel {
         return predicting
                 && position == reports.size()
                 && !isOver()
-                && (run.upcoming() instanceof Step.Acquire || run.upcoming() instanceof Step.Release);
+                && run.upcoming() instanceof Step.LockRequest request
+                && request.route().request() == SceneEvent.Fate.DELIVERED;
     }
 
     Scenario scenario() {
@@ -227,26 +242,18 @@ final class ScenarioViewModel {
                 : Optional.of(position < reports.size() ? reports.get(position).step() : run.upcoming());
     }
 
-    /** Returns what the picture of the lock and its clients shows after the latest step. */
-    StageState stage() {
-        return stage;
+    Playhead playhead() {
+        return player.playhead();
     }
 
-    /**
-     * Returns the animated state of the picture of the lock. If the latest step advanced the clock, the lease visibly
-     * runs down before the step's result appears.
-     */
-    StageState movingStage() {
-        return passingFrom
-                .filter(_ -> sinceStepNanos < PASSING_NANOS)
-                .map(from -> {
-                    long passed = stage.clockNanos() - from.clockNanos();
-                    long lease = from.key().leaseLeftNanos();
-                    // Stop at the end of the lease, because after that the key may have another holder.
-                    double shown = lease > 0 ? Math.min(passed, lease) : passed;
-                    return from.later((long) (shown * sinceStepNanos / PASSING_NANOS));
-                })
-                .orElse(stage);
+    /** Returns whether the stage is still playing the latest step, so that no text may give its result away. */
+    boolean isMoving() {
+        return player.isMoving();
+    }
+
+    /** Skips the rest of the latest step's animation. */
+    void finishMoving() {
+        player.finish();
     }
 
     int guesses() {

@@ -1,12 +1,11 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.run.StepReport;
-import io.ticketing.app.scenario.run.WriteResult;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.stage.Narrator;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import io.ticketing.app.world.StepOutcome;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
@@ -35,14 +34,9 @@ final class StepList extends ScrollPane {
 
     private void addDone(StepReport report, boolean isOpen) {
         add("• " + Formats.seconds(report.atNanos()) + "  " + formatter.step(report.step()), "scenario-done");
-        report.effects()
-                .forEach(effect -> add(formatter.outcome(effect), "scenario-outcome", styleOf(effect.outcome())));
-        WriteResult written = report.written();
-        if (written != null) {
-            add(
-                    formatter.writeResult(written),
-                    "scenario-outcome",
-                    written.isStale() ? "outcome-failed" : "outcome-done");
+        String told = Narrator.step(report.transitions());
+        if (!told.isEmpty()) {
+            add(told, "scenario-outcome");
         }
         report.mismatch()
                 .ifPresent(
@@ -50,14 +44,6 @@ final class StepList extends ScrollPane {
         if (!report.step().note().say().isEmpty()) {
             add(ScenarioTexts.translate(report.step().note().say()), "scenario-say");
         }
-    }
-
-    private static String styleOf(StepOutcome outcome) {
-        return switch (outcome) {
-            case GRANTED, RELEASED -> "outcome-done";
-            case QUEUED -> "outcome-waiting";
-            case TIMED_OUT, BUSY, NOT_CURRENT, EXPIRED, DROPPED -> "outcome-failed";
-        };
     }
 
     private void add(String text, String... styles) {

@@ -8,6 +8,7 @@ import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.ui.stage.SequencePane;
 import io.ticketing.app.ui.stage.StagePane;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
@@ -29,8 +30,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
- * Shows a scenario step by step as a picture of a lock and its clients. The caption and the controls are below the
- * picture. Next to it are tabs for the client code, the steps, the specification's rules and the protocol bytes.
+ * Shows a scenario step by step on the stage, above the caption and the controls. Beside the stage are tabs for the
+ * sequence diagram, the client code, the steps, the specification's rules and the protocol bytes.
  */
 abstract class StoryPane extends BorderPane implements View {
     /** Caps the time between two ticks, so that the time in which the pane was hidden does not count. */
@@ -40,8 +41,9 @@ abstract class StoryPane extends BorderPane implements View {
 
     final Texts texts = Texts.forPackageOf(StoryPane.class);
     final ScenarioViewModel model;
-    private final BooleanSupplier isMotionReduced;
+
     private final StagePane stage = new StagePane();
+    private final SequencePane sequence = new SequencePane();
     private final Caption caption;
     private final Label title = Labels.paragraph("", "story-title");
     private final CodePane code = new CodePane();
@@ -58,8 +60,7 @@ abstract class StoryPane extends BorderPane implements View {
     private long lastTickNanos;
 
     StoryPane(Scenario first, BooleanSupplier isMotionReduced) {
-        this.model = new ScenarioViewModel(first);
-        this.isMotionReduced = isMotionReduced;
+        this.model = new ScenarioViewModel(first, isMotionReduced);
         this.caption = new Caption(first.isOpen() ? 2 : 4);
         this.play = Buttons.of(
                 "story-play", "", MaterialDesignP.PLAY_PAUSE, () -> act(() -> model.play(!model.isPlaying())));
@@ -76,7 +77,7 @@ abstract class StoryPane extends BorderPane implements View {
         titled.setTop(title);
         titled.setMinSize(0, 0);
         SplitPane sides = new SplitPane(titled, side);
-        sides.setDividerPositions(0.68);
+        sides.setDividerPositions(0.66);
         setCenter(sides);
         setBottom(new VBox(caption, controls()));
         setMinSize(0, 0);
@@ -92,7 +93,7 @@ abstract class StoryPane extends BorderPane implements View {
     private void fitTextSize() {
         long em = Math.round(Math.max(step.getFont().getSize(), getWidth() / WIDTH_EMS));
         title.setStyle("-fx-font-size: " + em + "px;");
-        caption.fit(em);
+        caption.fit(em, step.getFont().getSize());
     }
 
     final TabPane details() {
@@ -103,7 +104,11 @@ abstract class StoryPane extends BorderPane implements View {
         predict.setOnAction(_ -> act(() -> model.predict(predict.isSelected())));
         Node rows = Panes.scrolling(new VBox(Panes.column("scenario-head", 4, predict, score), grid));
         TabPane tabs = new TabPane(
-                tab("code", Panes.scrolling(code)), tab("steps", steps), tab("rows", rows), tab("bytes", exchange));
+                tab("sequence", sequence),
+                tab("code", Panes.scrolling(code)),
+                tab("steps", steps),
+                tab("rows", rows),
+                tab("bytes", exchange));
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.setAccessibleText(texts.text("details"));
         return tabs;
@@ -132,13 +137,17 @@ abstract class StoryPane extends BorderPane implements View {
                 Panes.row(6, Labels.forControl(texts.text("scenario.speed"), speed), speed));
     }
 
-    /** Moves one step forward or back. */
+    /** Moves one step forward or back. During an animation, forward only ends it, so that no answer is skipped. */
     final void move(boolean forward) {
         // A button that becomes disabled at the end would pass the focus, and so the next Space, to its neighbor.
         if (!back.isFocusVisible() && !step.isFocusVisible()) {
             stage.requestFocus();
         }
-        act(forward ? this::forward : model::back);
+        if (forward) {
+            act(model.isMoving() ? model::finishMoving : this::forward);
+        } else {
+            act(model::back);
+        }
     }
 
     void forward() {
@@ -168,13 +177,30 @@ abstract class StoryPane extends BorderPane implements View {
             refresh();
         }
         lastTickNanos = nowNanos;
-        stage.show(isMotionReduced.getAsBoolean() ? model.stage() : model.movingStage());
+        draw();
+    }
+
+    private void draw() {
+        stage.show(model.playhead());
+        sequence.show(model.playhead());
     }
 
     /** Updates the controls from the model. */
     void refresh() {
-        List<StepReport> done = model.reports();
+        draw();
         caption.show(model);
+        refreshControls();
+        if (!model.isMoving()) {
+            refreshDetails();
+        }
+    }
+
+    private boolean isAtEnd() {
+        return model.isOver() && !model.isMoving() && !model.scenario().isOpen();
+    }
+
+    private void refreshDetails() {
+        List<StepReport> done = model.reports();
         code.show(done);
         steps.show(model);
         grid.highlight(model.fired());
@@ -184,18 +210,21 @@ abstract class StoryPane extends BorderPane implements View {
         } else {
             exchange.show(exchanges);
         }
-        Scenario scenario = model.scenario();
-        title.setText(ScenarioTexts.translate(scenario.title()));
-        boolean isAtEnd = model.isOver() && !scenario.isOpen();
         score.setText(
                 model.guesses() == 0
                         ? ""
-                        : texts.text(isAtEnd ? "score.end" : "score", model.rightGuesses(), model.guesses()));
+                        : texts.text(isAtEnd() ? "score.end" : "score", model.rightGuesses(), model.guesses()));
+    }
+
+    private void refreshControls() {
+        List<StepReport> done = model.reports();
+        Scenario scenario = model.scenario();
+        title.setText(ScenarioTexts.translate(scenario.title()));
         position.setText(
                 scenario.isOpen() ? "" : done.size() + " / " + scenario.steps().size());
         back.setDisable(done.isEmpty());
-        step.setDisable(!canGoForward());
-        step.setText(texts.text(isAtEnd && canGoForward() ? "scenario.next" : "scenario.step"));
+        step.setDisable(!model.isMoving() && !canGoForward());
+        step.setText(texts.text(isAtEnd() && canGoForward() ? "scenario.next" : "scenario.step"));
         play.setDisable(model.isOver());
         play.setText(texts.text(model.isPlaying() ? "scenario.pause" : "scenario.play"));
     }

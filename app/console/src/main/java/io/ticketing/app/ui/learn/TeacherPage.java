@@ -6,8 +6,8 @@ import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.run.ScenarioRun;
 import io.ticketing.app.scenario.run.StepReport;
-import io.ticketing.app.teaching.StoryStage;
 import io.ticketing.app.ui.kit.Charts;
+import io.ticketing.app.ui.stage.Playhead;
 import io.ticketing.app.ui.stage.StageRenderer;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -74,7 +74,11 @@ final class TeacherPage {
 
     private void row(Html html, Scenario lesson, List<StepReport> done) {
         DrawingBuilder builder = new DrawingBuilder(270, 126, Charts.EM);
-        StageRenderer.draw(builder, StoryStage.after(lesson, done));
+        StageRenderer.draw(
+                builder,
+                Playhead.after(
+                        new ScenarioRun(lesson).scene(),
+                        done.stream().map(StepReport::transitions).toList()));
         html.within("tr", () -> {
             html.within("td", () -> {
                 html.text("b", formatter.question(done.getLast().step()));

@@ -1,4 +1,4 @@
-/** The stage: a picture of a key with its holder, lease, queue and protected resource, drawn for a projector. */
+/** The stage and the sequence diagram, which show a lesson or a puzzle on a projector, and their description in words. */
 @NullMarked
 package io.ticketing.app.ui.stage;
 

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.fail;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.read.ReadOutcome;
 import io.ticketing.app.scenario.read.ScenarioFiles;
+import io.ticketing.app.scene.Message;
+import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.teaching.ClientLanguage;
-import io.ticketing.app.teaching.StageState;
+import io.ticketing.app.ui.learn.CustomStepForm.Delivery;
 import io.ticketing.app.ui.learn.CustomStepForm.Request;
+import io.ticketing.app.ui.stage.Playhead;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import java.util.HexFormat;
@@ -20,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ScenarioViewModelTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final ScenarioViewModel model = new ScenarioViewModel(scenario("r1-hand-over"));
+    private final ScenarioViewModel model = new ScenarioViewModel(scenario("r1-hand-over"), () -> true);
 
     private static Scenario scenario(String name) {
         return ScenarioFiles.read(name) instanceof ReadOutcome.Valid(Scenario scenario)
@@ -134,14 +137,14 @@ class ScenarioViewModelTest {
 
     @Test
     void customStepsRunAtOnceOnATableWithSmallQueues() {
-        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> true);
         ask(own, "ada", "0");
         ask(own, "ben", "30");
         ask(own, "cem", "30");
         ask(own, "dee", "30");
 
         assertThat(own.fired()).containsExactly(MatrixRow.A5);
-        assertThat(own.stage().key()).satisfies(key -> {
+        assertThat(key(own)).satisfies(key -> {
             assertThat(key.holder()).isEqualTo("ada");
             assertThat(key.waiters()).containsExactly("ben", "cem");
         });
@@ -151,7 +154,7 @@ class ScenarioViewModelTest {
 
     @Test
     void withPredictionsACustomRequestWaitsForAGuessAndBlocksFurtherOnes() {
-        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> true);
         own.predict(true);
         ask(own, "ada", "0");
         ask(own, "ben", "0");
@@ -166,7 +169,7 @@ class ScenarioViewModelTest {
 
     @Test
     void aReleaseShowsTheTokenThatWasTypedOrTheOneTheActorGotLast() {
-        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> true);
         ask(own, "ada", "0");
         release(own, "ben", "1000");
         assertThat(own.fired()).containsExactly(MatrixRow.R3);
@@ -179,15 +182,15 @@ class ScenarioViewModelTest {
 
     @Test
     void anInvalidCustomFormYieldsNoStep() {
-        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a b", "0", "30", "").step())
+        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a b", "0", "30", "", Delivery.NORMAL).step())
                 .isEmpty();
-        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a", "-1", "30", "").step())
+        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a", "-1", "30", "", Delivery.NORMAL).step())
                 .isEmpty();
-        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a", "0", "0", "").step())
+        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a", "0", "0", "", Delivery.NORMAL).step())
                 .isEmpty();
-        assertThat(new CustomStepForm("ada", Request.RELEASE, "a", "", "", "x").step())
+        assertThat(new CustomStepForm("ada", Request.RELEASE, "a", "", "", "x", Delivery.NORMAL).step())
                 .isEmpty();
-        assertThat(new CustomStepForm("ada", Request.RELEASE, "a", "", "", "7").step())
+        assertThat(new CustomStepForm("ada", Request.RELEASE, "a", "", "", "7", Delivery.NORMAL).step())
                 .isPresent();
     }
 
@@ -213,51 +216,51 @@ class ScenarioViewModelTest {
     void goingBackAndForthShowsTheSameStages(Scenario scenario) {
         model.choose(scenario);
         while (!model.isOver()) {
-            StageState before = model.stage();
+            Playhead before = model.playhead();
             model.step();
-            StageState after = model.stage();
+            Playhead after = model.playhead();
             model.back();
-            assertThat(model.stage()).isEqualTo(before);
+            assertThat(model.playhead()).isEqualTo(before);
             model.step();
-            assertThat(model.stage()).isEqualTo(after);
+            assertThat(model.playhead()).isEqualTo(after);
         }
     }
 
     @Test
     void aCustomStepAfterGoingBackReplacesTheLaterSteps() {
-        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> true);
         ask(own, "ada", "0");
         ask(own, "ben", "30");
         own.back();
         ask(own, "cem", "30");
-        assertThat(own.stage().key().holder()).isEqualTo("ada");
-        assertThat(own.stage().key().waiters()).containsExactly("cem");
+        assertThat(key(own).holder()).isEqualTo("ada");
+        assertThat(key(own).waiters()).containsExactly("cem");
     }
 
     @Test
     void theLeaseIsSeenToRunDownBeforeTheKeyChangesHandsAndTheOldHolderIsFenced() {
-        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> false);
         ask(own, "ada", "0");
         ask(own, "ben", "60");
         own.add(CustomStepForm.pass(40));
         own.elapse(600_000_000L);
-        assertThat(own.movingStage().key().holder()).isEqualTo("ada");
-        assertThat(own.movingStage().key().leaseLeftNanos()).isEqualTo(15 * SECOND);
-        own.elapse(SECOND);
-        assertThat(own.movingStage().key().holder()).isEqualTo("ben");
+        assertThat(key(own).holder()).isEqualTo("ada");
+        assertThat(key(own).leaseLeftNanos()).isEqualTo(15 * SECOND);
+        own.elapse(6 * SECOND);
+        assertThat(key(own).holder()).isEqualTo("ben");
 
         for (String writer : List.of("ben", "ada")) {
-            own.add(new CustomStepForm(writer, Request.WRITE, "", "", "", "")
+            own.add(new CustomStepForm(writer, Request.WRITE, "", "", "", "", Delivery.NORMAL)
                     .step()
                     .orElseThrow());
         }
         assertThat(new MatrixFormatter().answer(own.reports().getLast()))
-                .endsWith("ledger rejects token 1, because it has seen token 2");
+                .endsWith("ledger rejects token 1, because it has seen token 2.");
     }
 
     @Test
     void theCodeNotesWhereClientsDifferAndWhatNoneOfThemCanSend() {
-        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> true);
         own.add(CustomStepForm.pass(1));
         ask(own, "ada", "0");
         own.add(CustomStepForm.pass(31));
@@ -271,14 +274,62 @@ class ScenarioViewModelTest {
                 .isEqualTo("// this client has no call for that");
     }
 
+    @Test
+    void aDelayedRequestChangesNothingUntilItIsDelivered() {
+        ScenarioViewModel own = afterAcquire(Delivery.REQUEST_DELAYED);
+        assertThat(answer(own)).isEqualTo("ada asks for printer. This message is delayed in the network.");
+        assertThat(key(own).hasHolder()).isFalse();
+        Message delayed = own.playhead().scene().delayed().getFirst();
+
+        own.add(CustomStepForm.drop(delayed));
+        assertThat(answer(own)).isEqualTo("The delayed message “acquire printer” is lost.");
+        own.back();
+        own.add(CustomStepForm.deliver(delayed));
+        assertThat(key(own).holder()).isEqualTo("ada");
+    }
+
+    @Test
+    void aLostReplyLeavesAHolderWhoDoesNotKnowIt() {
+        ScenarioViewModel own = afterAcquire(Delivery.REPLY_LOST);
+
+        assertThat(answer(own)).endsWith("The server grants printer to ada with token 1. This message is lost.");
+        assertThat(key(own).holder()).isEqualTo("ada");
+        assertThat(own.playhead().scene().clients().getFirst().grants()).isEmpty();
+    }
+
+    @Test
+    void theQuizSkipsARequestThatDoesNotReachTheServer() {
+        ScenarioViewModel own = afterAcquire(Delivery.REQUEST_LOST);
+        own.predict(true);
+        own.add(own.reports().getFirst().step());
+
+        assertThat(own.reports()).hasSize(2);
+    }
+
+    private static ScenarioViewModel afterAcquire(Delivery delivery) {
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> true);
+        own.add(new CustomStepForm("ada", Request.ACQUIRE, "printer", "0", "30", "", delivery)
+                .step()
+                .orElseThrow());
+        return own;
+    }
+
+    private static String answer(ScenarioViewModel model) {
+        return new MatrixFormatter().answer(model.reports().getLast());
+    }
+
+    private static ScenarioKey key(ScenarioViewModel model) {
+        return model.playhead().scene().keys().getFirst();
+    }
+
     private static void ask(ScenarioViewModel model, String actor, String waitSeconds) {
-        model.add(new CustomStepForm(actor, Request.ACQUIRE, "order:42", waitSeconds, "30", "")
+        model.add(new CustomStepForm(actor, Request.ACQUIRE, "printer", waitSeconds, "30", "", Delivery.NORMAL)
                 .step()
                 .orElseThrow());
     }
 
     private static void release(ScenarioViewModel model, String actor, String token) {
-        model.add(new CustomStepForm(actor, Request.RELEASE, "order:42", "", "", token)
+        model.add(new CustomStepForm(actor, Request.RELEASE, "printer", "", "", token, Delivery.NORMAL)
                 .step()
                 .orElseThrow());
     }

@@ -77,7 +77,7 @@ final class ConsoleFixture {
     final Scene scene;
     final List<Profile> newWindows = new CopyOnWriteArrayList<>();
     volatile Function<Profile, ServerStatus> statuses = _ -> new ServerStatus.NotChecked(ServerStatus.Obstacle.TOKEN);
-    private final SettingsStore keeper;
+    final SettingsStore keeper;
     private final ExecutorService worker = new SerialExecutor("test-worker");
     private final Store store = new Store(System::nanoTime);
     private final InsightFeed insights = new InsightFeed(store, System::nanoTime);

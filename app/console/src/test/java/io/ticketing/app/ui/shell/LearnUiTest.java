@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.read.ScenarioFiles;
 import io.ticketing.app.settings.Settings.Language;
+import io.ticketing.app.settings.Settings.Motion;
 import io.ticketing.app.settings.Settings.Theme;
-import io.ticketing.app.ui.kit.View;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -17,9 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import javafx.collections.SetChangeListener;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.Slider;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -44,6 +44,11 @@ class LearnUiTest {
     @Start
     void start(Stage stage) {
         console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1280, 800);
+        setMotion(Motion.REDUCED);
+    }
+
+    private void setMotion(Motion motion) {
+        console.keeper.change(was -> was.withComfort(was.comfort().with(motion)));
     }
 
     @AfterEach
@@ -113,7 +118,7 @@ class LearnUiTest {
                 .clickOn("#own-ask")
                 .clickOn("#story-rows")
                 .clickOn("#story-predict");
-        awaitStage(robot, "ada holds order:42 with token 1; 0 waiting");
+        awaitStage(robot, "ada holds printer with token 1 for another 30 s.");
 
         robot.clickOn("#own-ask");
         assertThat(robot.lookup("#own-ask").query().isDisabled()).isTrue();
@@ -175,29 +180,64 @@ class LearnUiTest {
     }
 
     @Test
+    void theAnswerAppearsOnlyWhenTheStageHasShownIt(FxRobot robot) {
+        Scenario lesson = ScenarioFiles.lessons().getFirst();
+        Step.Note first = lesson.steps().getFirst().note();
+        robot.clickOn("#rail-learn").interact(() -> setMotion(Motion.FULL));
+        // No tick can advance the animation within one task on the JavaFX thread.
+        robot.interact(() -> {
+            robot.lookup("#story-step").queryButton().fire();
+            assertThat(text(robot, "#story-question")).isEqualTo(first.ask());
+            assertThat(text(robot, "#story-answer")).isNotEqualTo(first.say());
+            assertThat(robot.lookup(".client-code").queryAll()).isEmpty();
+        });
+        await().untilAsserted(() -> assertThat(text(robot, "#story-answer")).isEqualTo(first.say()));
+    }
+
+    @Test
+    void aLearnerDelaysARequestAndDeliversItLater(FxRobot robot) {
+        robot.clickOn("#rail-learn")
+                .clickOn("#learn-own")
+                .clickOn("#own-delivery")
+                .clickOn("request is delayed")
+                .clickOn("#own-ask");
+        awaitStage(robot, "Nobody holds printer.");
+
+        robot.clickOn("#own-delayed").clickOn("Deliver “acquire printer” from ada to server");
+        assertThat(text(robot, "#story-answer")).endsWith("arrives. The server grants printer to ada with token 1.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ENGLISH, LIGHT, Remember:", "GERMAN, DARK, Merke:"})
     @Tag("pictures")
-    void everyLessonIsDrawnAtItsLastStep(FxRobot robot) throws Exception {
-        robot.clickOn("#rail-learn");
+    void everyStepOfEveryLessonIsDrawnWithItsWholeCaption(Language language, Theme theme, String summary, FxRobot robot)
+            throws Exception {
+        robot.clickOn("#rail-learn").interact(() -> {
+            console.window.switchLanguage(language);
+            Theming.apply(console.scene, theme, 100);
+        });
+        ScrollPane caption = robot.lookup(".story-caption").query();
         for (Scenario lesson : ScenarioFiles.lessons()) {
-            robot.interact(() -> {
-                robot.lookup("#scenario-choice").<ComboBox<Scenario>>query().setValue(lesson);
-                // Use the highest speed, so that the lease runs down within one tick.
-                robot.lookup("#story-speed").queryAs(Slider.class).setValue(3);
-                lesson.steps()
-                        .forEach(_ -> robot.lookup("#story-step").queryButton().fire());
-                View story = (View)
-                        robot.lookup(".story-caption").query().getParent().getParent();
-                story.tick(System.nanoTime() + 1_000_000_000L);
-                robot.lookup("#story-speed").queryAs(Slider.class).setValue(0);
-            });
-            assertThat(text(robot, "#story-question")).endsWith(lesson.summary());
-            Screenshots.take(lesson.name(), console.window);
+            for (int step = 0; step <= lesson.steps().size(); step++) {
+                String name = "step-%s-%s-%02d".formatted(language, lesson.name(), step);
+                UiRobot.settle();
+                Screenshots.save(name, console.window);
+                assertThat(onFx(() -> caption.getContent().getLayoutBounds().getHeight()))
+                        .as(name)
+                        .isLessThanOrEqualTo(
+                                onFx(() -> caption.getViewportBounds().getHeight()));
+                assertThat(text(robot, "#story-question").startsWith(summary))
+                        .as(name)
+                        .isEqualTo(step == lesson.steps().size());
+                robot.interact(() -> robot.lookup("#story-step").queryButton().fire());
+            }
         }
-        robot.clickOn("#story-steps");
-        assertThat(robot.lookup(".outcome-failed").queryAllAs(Labeled.class))
-                .extracting(Labeled::getText)
-                .contains("ledger rejects token 1, because it has seen token 2");
-        robot.clickOn("#learn-own").clickOn("#own-ask").clickOn("#story-rows");
+    }
+
+    @Test
+    @Tag("pictures")
+    void theOtherPartsAreDrawnAtBothTextSizes(FxRobot robot) throws Exception {
+        robot.clickOn("#rail-learn").clickOn("#learn-own").clickOn("#own-ask").clickOn("#story-rows");
         Screenshots.take("learn-own", console.window);
         enlargeInGerman(robot);
         for (String part : List.of("own", "lessons", "live")) {

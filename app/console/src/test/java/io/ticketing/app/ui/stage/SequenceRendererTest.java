@@ -1,0 +1,29 @@
+package io.ticketing.app.ui.stage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.drawing.DrawingBuilder;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SequenceRendererTest {
+    private final List<Playhead> play = Plays.of(Plays.lesson("one-holder"));
+
+    @Test
+    void theDiagramGrowsAsTheMessagesTravel() {
+        assertThat(Plays.words(Plays.sequence(Plays.at(play.get(2), 0.5), 15)))
+                .containsExactly("ada", "server", "ben", "acquire printer", "granted, token 1", "acquire printer");
+        assertThat(Plays.words(Plays.sequence(play.get(2), 15))).endsWith("acquire printer", "refused");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, refused", "2, 'granted, token 1'"})
+    void aLowDiagramKeepsItsHeadingAndScrollsBackFromTheNewestRow(int rowsBack, String lastRow) {
+        DrawingBuilder builder = new DrawingBuilder(390, SequenceRenderer.height(play.get(1), 15), 15);
+        SequenceRenderer.draw(builder, play.get(2), 15, rowsBack);
+
+        assertThat(Plays.words(builder.build())).containsExactly("ada", "server", "ben", "acquire printer", lastRow);
+    }
+}
