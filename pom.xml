@@ -212,6 +212,11 @@
         <version>${javafx.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.nayuki</groupId>
+        <artifactId>qrcodegen</artifactId>
+        <version>1.8.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.controlsfx</groupId>
         <artifactId>controlsfx</artifactId>
         <version>11.2.4</version>
@@ -276,12 +281,13 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- Strings and style sheets are in the same directory as the code that uses them. -->
+      <!-- Strings, style sheets and scripts are in the same directory as the code that uses them. -->
       <resource>
         <directory>src/main/java</directory>
         <includes>
           <include>**/*.properties</include>
           <include>**/*.css</include>
+          <include>**/*.js</include>
         </includes>
       </resource>
     </resources>

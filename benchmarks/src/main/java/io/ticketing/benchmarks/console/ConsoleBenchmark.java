@@ -96,7 +96,8 @@ final class ConsoleBenchmark {
         await(() -> address.reset(onFx(() -> ((Labeled) window.lookup("#class-status")).getText()))
                 .find());
         try (SimulatedClass _ = new SimulatedClass(address.group())) {
-            await(() -> onFx(() -> String.valueOf(window.lookup("#stage").getAccessibleText()))
+            await(() -> onFx(() ->
+                            String.valueOf(window.lookup("#class-picture").getAccessibleText()))
                     .endsWith("29 waiting"));
             measure("class of 30", window, () -> {});
         }

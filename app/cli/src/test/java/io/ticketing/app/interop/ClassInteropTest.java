@@ -3,11 +3,12 @@ package io.ticketing.app.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.classroom.ClassRoster;
 import io.ticketing.app.classroom.ClassState;
+import io.ticketing.app.classroom.FakeBrowser;
 import io.ticketing.app.sandbox.ClassroomServer;
 import io.ticketing.app.teaching.ClientLanguage;
 import io.ticketing.app.world.SentRequest;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.io.IOException;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs, unchanged, the code that the Learn view gives learners to paste and to read. */
 @Tag("clients")
@@ -42,7 +45,7 @@ class ClassInteropTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = ClassroomServer.start("127.0.0.1");
+        server = ClassroomServer.start(HostPort.DEFAULT.withPort(0), System::nanoTime);
     }
 
     @AfterEach
@@ -71,12 +74,50 @@ class ClassInteropTest {
         await().until(() -> state().idle().size() == LEARNERS);
     }
 
+    /** Returns the line that earlier releases showed, and that teachers may have on their slides. */
+    private String oneLiner() {
+        return String.join(
+                "; ",
+                "from saro_ticketing import TicketBroker",
+                "b = TicketBroker.connect('" + server.address() + "')",
+                "n = '_'.join(input('Name: ').split())[:20]",
+                "b.acquire_sync('name:' + n, 10, 1).close()",
+                "t = b.acquire_sync('printer', 3600, 60)",
+                "_ = input(t)",
+                "print(t.release_sync())");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, Released.", "de, Freigegeben."})
+    void theProgramOnThePageRunsUnderTheLearnersNameAndUsesUpNoToken(String language, String released)
+            throws Exception {
+        PythonClient.install();
+        new FakeBrowser(server.page(), language).join("Ada");
+        String program = new FakeBrowser(server.page(), language)
+                .join("Ada")
+                .body()
+                .replaceAll("(?s).*<pre id=.program.>|</pre>.*", "")
+                .replace("&quot;", "\"");
+        Process learner = new ProcessBuilder(PythonClient.PYTHON, "-X", "utf8", "-c", program).start();
+        processes.add(learner);
+
+        for (long token : List.of(1L, 2L, 3L)) {
+            type(learner, "");
+            await().until(() -> inLine().equals(List.of("Ada (2)")));
+            assertThat(state().holder().orElseThrow().fencingToken()).isEqualTo(token);
+            type(learner, "");
+            assertThat(learner.inputReader(StandardCharsets.UTF_8).readLine())
+                    .contains(" " + token + ".")
+                    .endsWith(released);
+            await().until(() -> inLine().isEmpty());
+        }
+    }
+
     /** Lets all learners join. Every process has started before the first lease begins. */
     private Map<String, Process> join() throws IOException {
         Map<String, Process> learners = new LinkedHashMap<>();
         for (int i = 1; i <= LEARNERS; i++) {
-            Process learner = new ProcessBuilder(
-                            PythonClient.PYTHON, "-X", "utf8", "-c", ClassRoster.joinLine(server.address()))
+            Process learner = new ProcessBuilder(PythonClient.PYTHON, "-X", "utf8", "-c", oneLiner())
                     .redirectErrorStream(true)
                     .start();
             processes.add(learner);

@@ -5,7 +5,6 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
-import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the learners at a classroom server by observing that server's events. This class is thread-safe.
  *
- * <p>The protocol carries no user names, so a client announces its learner with a request. It releases the key
- * {@code learner:ID} with the id that the web page gave out. Nobody holds that key, so no fencing token is used up. A
- * client that has not been to the page can acquire {@code name:NAME} instead, which does use up a token. From then on,
- * the client is recognised by the upper 32 bits of its owner ids, which stay the same when it reconnects.
+ * <p>The protocol carries no user names. A client is recognised by the upper 32 bits of its owner ids, which are the
+ * same on all its connections. To announce its learner, it releases the key {@code learner:ID} with one of its owner
+ * ids in place of the token. The web page gives out the {@code ID}. A client that has not been to the page can acquire
+ * {@code name:NAME} instead, but that uses up a fencing token.
  */
 public final class ClassRoster {
     /** The key that the learners contend for. */
@@ -41,28 +40,11 @@ public final class ClassRoster {
     private final LearnerNames names = new LearnerNames();
     private final Map<String, String> namesById = new HashMap<>();
     private final Map<String, Announcement> announcementsByName = new LinkedHashMap<>();
-    private final SequencedMap<Long, String> namesByConnection = new LinkedHashMap<>();
     private final SequencedMap<Long, String> namesByClient = new LinkedHashMap<>();
     private @Nullable ReportedKey contended;
 
     /** A name that a client on this host has announced with {@code name:NAME}. */
     private record Announcement(String wanted, String host) {}
-
-    /**
-     * Returns the Python one-liner that asks for a name, queues for the key, and releases the key when Enter is
-     * pressed.
-     */
-    public static String joinLine(HostPort server) {
-        return String.join(
-                "; ",
-                "from saro_ticketing import TicketBroker",
-                "b = TicketBroker.connect('" + server + "')",
-                "n = '_'.join(input('Name: ').split())[:20]",
-                "b.acquire_sync('" + NAME_PREFIX + "' + n, 10, 1).close()",
-                "t = b.acquire_sync('" + KEY.text() + "', 3600, 60)",
-                "_ = input(t)",
-                "print(t.release_sync())");
-    }
 
     /** Adds a learner, and returns the unique name under which the learner is shown, or empty if the class is full. */
     synchronized Optional<String> join(String id, String wanted) {
@@ -73,7 +55,10 @@ public final class ClassRoster {
 
     /** Records that the client with this owner id belongs to the named learner. */
     synchronized void assign(long owner, String name) {
-        remember(namesByClient, clientOf(owner), name);
+        namesByClient.putLast(clientOf(owner), name);
+        if (namesByClient.size() > MAX_CLIENTS) {
+            namesByClient.pollFirstEntry();
+        }
     }
 
     /**
@@ -104,13 +89,11 @@ public final class ClassRoster {
         String key = event.keys().isEmpty() ? "" : event.keys().getFirst().text();
         if (key.startsWith(ID_PREFIX)) {
             Optional.ofNullable(namesById.get(key.substring(ID_PREFIX.length())))
-                    .ifPresent(name -> remember(namesByConnection, event.connection(), name));
-        } else if (event.kind() == ObservedEvent.Kind.ACQUIRE_REQUESTED) {
-            Optional<String> name = key.startsWith(NAME_PREFIX)
-                    ? LearnerNames.parse(key.substring(NAME_PREFIX.length()).replace('_', ' '))
-                            .flatMap(wanted -> nameFor(new Announcement(wanted, hostOf(event))))
-                    : Optional.ofNullable(namesByConnection.get(event.connection()));
-            name.ifPresent(known -> assign(event.owner(), known));
+                    .ifPresent(name -> assign(event.fencingToken(), name));
+        } else if (event.kind() == ObservedEvent.Kind.ACQUIRE_REQUESTED && key.startsWith(NAME_PREFIX)) {
+            LearnerNames.parse(key.substring(NAME_PREFIX.length()).replace('_', ' '))
+                    .flatMap(wanted -> nameFor(new Announcement(wanted, hostOf(event))))
+                    .ifPresent(name -> assign(event.owner(), name));
         }
     }
 
@@ -122,13 +105,6 @@ public final class ClassRoster {
                 .or(() -> names.add(announcement.wanted()));
         name.ifPresent(unique -> announcementsByName.put(unique, announcement));
         return name;
-    }
-
-    private static void remember(SequencedMap<Long, String> recent, long number, String name) {
-        recent.putLast(number, name);
-        if (recent.size() > MAX_CLIENTS) {
-            recent.pollFirstEntry();
-        }
     }
 
     /** Returns the state at this monotonic instant. A client without a name is shown as a question mark. */

@@ -1,6 +1,8 @@
 package io.ticketing.app.sandbox;
 
 import io.ticketing.app.classroom.ClassRoster;
+import io.ticketing.app.classroom.ClassSite;
+import io.ticketing.app.classroom.WebLearners;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
@@ -18,17 +20,23 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.net.URI;
+import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
- * An embedded server for a classroom, which speaks protocol version 0.3 without authentication or TLS. It shares no
- * locks with the console's sandbox server, and its observer (monitoring) port is always on loopback. This class is
- * thread-safe; starting and closing block.
+ * An embedded server for a classroom, which speaks protocol version 0.3, and the web page on which learners join it.
+ * Neither has authentication or TLS. The server shares no locks with the console's sandbox server, and its observer
+ * (monitoring) port is always on loopback. This class is thread-safe; starting and closing block.
  */
 public final class ClassroomServer implements AutoCloseable {
+    /** A port that is easy to read from a projector and to type. */
+    public static final int PAGE_PORT = 7777;
+
     /**
      * The limits are small because strangers may reach the server. They also keep each queue short enough that
      * observers receive all its waiters.
@@ -38,10 +46,22 @@ public final class ClassroomServer implements AutoCloseable {
     private final TicketingServer server;
     private final ClassRoster roster;
     private final ObserverClient observer;
+    private final WebLearners learners;
+    private final ClassWebPort webPort;
+    private final HostPort page;
 
-    private ClassroomServer(TicketingServer server) {
+    private ClassroomServer(TicketingServer server, HostPort preferredPage, LongSupplier nanoTime) throws IOException {
         this.server = server;
         this.roster = new ClassRoster();
+        this.learners = new WebLearners(roster, address(), nanoTime, new SecureRandom());
+        this.webPort = new ClassWebPort(new ClassSite(learners));
+        try {
+            this.page = webPort.open(preferredPage);
+        } catch (IOException cannot) {
+            webPort.close();
+            server.close();
+            throw new ProblemException(StartFailure.on(preferredPage.host(), cannot.toString()));
+        }
         this.observer = ObserverClient.start(
                 ObserverOptions.to(server.observerAddress().orElseThrow(), "class"),
                 ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(ClassRoster.KEY)),
@@ -49,16 +69,18 @@ public final class ClassroomServer implements AutoCloseable {
     }
 
     /**
-     * Starts the server on a free port of this local address.
+     * Starts the web page on this local address, or on a free port if that one is taken. The lock server gets a free
+     * port of the same host.
      *
      * @throws IOException if the server cannot start
      */
-    public static ClassroomServer start(String host) throws IOException {
+    public static ClassroomServer start(HostPort page, LongSupplier nanoTime) throws IOException {
+        String host = page.host();
         List<Listener> listeners = List.of(new Listener(WireVersion.V0_3, new HostPort(host, 0)));
         ServerConfig config =
                 new ServerConfig(listeners, Optional.of(HostPort.DEFAULT.withPort(0)), LIMITS, ClientToken.NONE);
         return switch (TicketingServer.start(config)) {
-            case StartOutcome.Started(TicketingServer started) -> new ClassroomServer(started);
+            case StartOutcome.Started(TicketingServer started) -> new ClassroomServer(started, page, nanoTime);
             case StartOutcome.Failed(String problem, boolean _) ->
                 throw new ProblemException(StartFailure.on(host, problem));
         };
@@ -78,7 +100,12 @@ public final class ClassroomServer implements AutoCloseable {
         }
     }
 
-    /** Returns the address that learners connect to. */
+    /** Returns the address that learners open in a browser. */
+    public URI page() {
+        return URI.create("http://" + page);
+    }
+
+    /** Returns the address that lock clients connect to. */
     public HostPort address() {
         return server.addresses().getFirst().address();
     }
@@ -90,6 +117,8 @@ public final class ClassroomServer implements AutoCloseable {
 
     @Override
     public void close() {
+        webPort.close();
+        learners.close();
         observer.close();
         server.close();
     }

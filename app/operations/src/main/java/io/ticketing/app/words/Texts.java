@@ -31,7 +31,12 @@ public final class Texts {
 
     /** Returns the same strings in English, regardless of the current language. */
     public Texts inEnglish() {
-        return new Texts(strings, () -> Locale.ROOT);
+        return in(Locale.ROOT);
+    }
+
+    /** Returns the same strings in this language, regardless of the current one. */
+    public Texts in(Locale language) {
+        return new Texts(strings, () -> language);
     }
 
     /** Returns whether the current language is German. Otherwise it is English. */

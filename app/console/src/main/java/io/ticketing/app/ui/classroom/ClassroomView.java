@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.classroom;
 
-import io.ticketing.app.classroom.ClassRoster;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.ConsoleDialog;
@@ -11,11 +10,13 @@ import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.HostPort;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javafx.beans.value.ObservableValue;
 import javafx.event.EventHandler;
 import javafx.geometry.Insets;
 import javafx.scene.Scene;
@@ -25,24 +26,30 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.stage.WindowEvent;
 
 /**
- * Shows the learners' own clients in a picture of a lock, and the command line with which they join the class's demo
- * server. That server stops when the window closes. Use this view only on the JavaFX thread.
+ * Shows who holds the lock of a class and who waits for it, and the address at which learners join. The class's server
+ * stops when the window closes. Use this view only on the JavaFX thread.
  */
 public final class ClassroomView extends BorderPane implements View {
     private static final String LOOPBACK = HostPort.DEFAULT.host();
+    /** The width of the view in ems of the address, which leaves room for the longest IPv4 address and port. */
+    private static final double ADDRESS_EMS = 19;
+
+    private static final double QR_CODE_SHARE = 0.32;
 
     private final Texts texts = Texts.forPackageOf(ClassroomView.class);
     private final ClassroomViewModel model;
     private final ClassPane picture = new ClassPane();
     private final Label status = Labels.note("class-status", "class-status");
-    private final Label line = Labels.note("class-line", "client-code");
+    private final Label page = Labels.of("", "class-address");
+    private final QrCodePane qrCode = new QrCodePane(page.textProperty());
     private final Button start;
     private final Button stop;
-    private final Button copy = Buttons.of("class-copy", texts.text("copy"), () -> Clipboards.copy(line.getText()));
+    private final Button copy = Buttons.of("class-copy", texts.text("copy"), () -> Clipboards.copy(page.getText()));
 
     /**
      * Creates the view without starting a server.
@@ -56,30 +63,38 @@ public final class ClassroomView extends BorderPane implements View {
         start = Buttons.of("class-start", texts.text("start"), () -> model.start(LOOPBACK));
         stop = Buttons.of("class-stop", texts.text("stop"), model::stop);
         Button open = Buttons.of("class-open", texts.text("open"), () -> model.findHosts(this::askToOpen));
-        // Like the picture of the lock, these labels ignore the text size setting, because the whole command must fit
-        // below the picture.
-        Label how = Labels.paragraph(texts.text("how"), "hint");
-        status.setStyle("-fx-font-size: 20px;");
-        line.setStyle("-fx-font-size: 16px; -fx-padding: 4 8;");
-        how.setStyle("-fx-font-size: 16px;");
-
-        // The instructions can be hidden once everyone has joined, to make space for the learners' names.
         CheckBox shows = new CheckBox(texts.text("show"));
         shows.setId("class-show");
         shows.setSelected(true);
-        VBox instructions = new VBox(4, line, how);
-        instructions.visibleProperty().bind(shows.selectedProperty());
-        List.of(instructions, start).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
-        VBox joining = new VBox(4, status, instructions);
-        joining.setPadding(new Insets(0, 12, 0, 12));
+        addAddress(shows.selectedProperty().and(page.textProperty().isNotEmpty()));
+        start.managedProperty().bind(start.visibleProperty());
+        getStyleClass().add("class-view");
         setCenter(picture);
-        setBottom(new VBox(joining, new Toolbar(start, open, stop, copy, shows)));
+        setBottom(new VBox(status, new Toolbar(start, open, stop, copy, shows)));
         EventHandler<WindowEvent> closed = _ -> model.stop();
         sceneProperty().flatMap(Scene::windowProperty).addListener((_, _, window) -> {
             if (window != null) {
                 window.addEventHandler(WindowEvent.WINDOW_HIDDEN, closed);
             }
         });
+    }
+
+    /** Like the picture, the address and its QR code grow with the window, and ignore the text size setting. */
+    private void addAddress(ObservableValue<Boolean> isShown) {
+        page.setId("class-address");
+        page.setMaxWidth(Double.MAX_VALUE);
+        page.styleProperty()
+                .bind(widthProperty()
+                        .map(width -> "-fx-font-size: " + Math.max(1, Math.round(width.doubleValue() / ADDRESS_EMS))
+                                + "px;"));
+        qrCode.prefWidthProperty().bind(widthProperty().multiply(QR_CODE_SHARE));
+        setMargin(qrCode, new Insets(12, 12, 0, 0));
+        for (Region part : List.of(page, qrCode)) {
+            part.visibleProperty().bind(isShown);
+            part.managedProperty().bind(isShown);
+        }
+        setTop(page);
+        setRight(qrCode);
     }
 
     private void askToOpen(List<String> hosts) {
@@ -107,8 +122,8 @@ public final class ClassroomView extends BorderPane implements View {
         start.setVisible(address.isEmpty());
         stop.setDisable(address.isEmpty());
         copy.setDisable(address.isEmpty());
-        line.setText(address.map(ClassRoster::joinLine).orElse(""));
-        line.setVisible(address.isPresent());
+        page.setText(model.page().map(URI::toString).orElse(""));
+        qrCode.setAccessibleText(texts.text("qr"));
         status.setText(address.map(at -> texts.text(at.host().equals(LOOPBACK) ? "local" : "opened", at))
                 .or(() -> model.problem().map(problem -> texts.text("failed", problem)))
                 .orElse(texts.text("stopped")));

@@ -6,6 +6,7 @@ import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -49,7 +50,7 @@ final class ClassroomViewModel {
         stop();
         worker.execute(() -> {
             try {
-                server = Optional.of(ClassroomServer.start(host));
+                server = Optional.of(ClassroomServer.start(new HostPort(host, ClassroomServer.PAGE_PORT), nanoTime));
             } catch (IOException cannot) {
                 problem = Optional.of(Problem.from(cannot));
             }
@@ -67,6 +68,11 @@ final class ClassroomViewModel {
     /** Returns the server's address, or empty if no server is running. */
     Optional<HostPort> address() {
         return server.map(ClassroomServer::address);
+    }
+
+    /** Returns the address of the web page, or empty if no server is running. */
+    Optional<URI> page() {
+        return server.map(ClassroomServer::page);
     }
 
     /** Returns why the latest start failed, if it did. */

@@ -50,14 +50,14 @@ class ClassroomViewTest {
         robot.type(KeyCode.ESCAPE).clickOn("#class-open");
         // The same worker opens the second dialog, so it appears only after any start that the first dialog caused.
         awaitWarning(robot, "Anybody who can reach");
-        assertThat(text("#class-line")).isEmpty();
+        assertThat(text("#class-address")).isEmpty();
 
         robot.clickOn("#class-confirm");
-        await().until(() -> text("#class-status").startsWith("Open to the network on localhost:"));
-        assertThat(text("#class-line")).contains("connect('localhost:");
+        await().until(() -> text("#class-status").startsWith("The class is open to the network"));
+        assertThat(text("#class-address")).startsWith("http://localhost:");
 
         robot.interact(() -> view.getScene().getWindow().hide());
-        await().until(() -> text("#class-line").isEmpty());
+        await().until(() -> text("#class-address").isEmpty());
     }
 
     @Test
