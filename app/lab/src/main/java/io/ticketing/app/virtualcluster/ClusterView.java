@@ -5,10 +5,13 @@ import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.LockState;
+import io.ticketing.server.replica.Decision;
+import io.ticketing.server.replica.LogEntry;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads the nodes' replicas and lock tables for the stage. */
 final class ClusterView {
@@ -57,29 +60,31 @@ final class ClusterView {
     }
 
     private ScenarioKey committed(VirtualNode node, Key key, List<String> waiters) {
-        return holder(node.replica(), key)
-                .map(holder -> held(key, holder, Math.max(0, holder.leaseEndNanos() - scheduler.nowNanos()), waiters))
+        return node.replica().view(key).map(KeyView::holder)
+                .map(holder -> held(key, holder, waiters))
                 .orElseGet(() -> ScenarioKey.unheld(key, waiters));
     }
 
-    /** These grants have their whole lease left, because a lease starts with the commit. */
+    private ScenarioKey held(Key key, KeyView.HolderView holder, List<String> waiters) {
+        String actor = requests.get(holder.owner()).actor();
+        long leftNanos = Math.max(0, holder.leaseEndNanos() - scheduler.nowNanos());
+        return new ScenarioKey(key, actor, holder.fencingToken(), holder.leaseNanos(), leftNanos, leftNanos == 0, waiters);
+    }
+
+    /** Reads the log instead of the lock table, because a grant stays in doubt after its leader has stepped down. */
     private List<ScenarioKey> uncommitted(VirtualNode node) {
-        LockState table = node.loop().state();
-        long lastCommittedToken = node.replica().highestToken();
-        return requests.keys()
-                .flatMap(key -> holder(table, key).stream()
-                        .filter(holder -> Long.compareUnsigned(holder.fencingToken(), lastCommittedToken) > 0)
-                        .map(holder -> held(key, holder, holder.leaseNanos(), List.of())))
+        return IntStream.rangeClosed(node.commitIndex() + 1, node.log().lastIndex())
+                .mapToObj(node.log()::entryAt)
+                .flatMap(entry -> entry instanceof LogEntry.Decisions batch ? batch.decisions().stream() : Stream.empty())
+                .flatMap(decision -> decision instanceof Decision.Granted grant ? proposed(grant) : Stream.empty())
                 .toList();
     }
 
-    private static Optional<KeyView.HolderView> holder(LockState state, Key key) {
-        return state.view(key).map(KeyView::holder);
-    }
-
-    private ScenarioKey held(Key key, KeyView.HolderView holder, long leftNanos, List<String> waiters) {
-        String actor = requests.get(holder.owner()).actor();
-        return new ScenarioKey(
-                key, actor, holder.fencingToken(), holder.leaseNanos(), leftNanos, leftNanos == 0, waiters);
+    /** The whole lease is left, because a lease starts with the commit. */
+    private Stream<ScenarioKey> proposed(Decision.Granted grant) {
+        String actor = requests.get(grant.owner()).actor();
+        long leaseNanos = grant.leaseNanos();
+        return grant.keys().keys().stream()
+                .map(key -> new ScenarioKey(key, actor, grant.fencingToken(), leaseNanos, leaseNanos, false, List.of()));
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 final class RaftModel {
     /** A real follower waits for 300 to 600 ms by default. */
     private static final long ELECTION_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** A leader without a majority steps down after twice the longest election timeout. */
+    /** How long a leader goes on without a majority: twice the longest default election timeout. */
     private static final long STEP_DOWN_NANOS = TimeUnit.MILLISECONDS.toNanos(1_200);
 
     private final List<VirtualNode> nodes;

@@ -7,6 +7,7 @@ import io.ticketing.app.scene.Content;
 import io.ticketing.app.scene.Message;
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.scene.SceneState;
+import io.ticketing.app.virtualcluster.VirtualCluster;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.world.Access;
 import io.ticketing.app.world.History;
@@ -59,7 +60,9 @@ public final class ScenarioRun {
 
     private static LockService serviceOf(
             Scenario scenario, boolean cluster, long sweepNanos, LockService.Listener listener) {
-        return new VirtualServer(scenario.limits(), cluster, sweepNanos, listener);
+        return scenario.nodes() > 1
+                ? new VirtualCluster(scenario.limits(), listener)
+                : new VirtualServer(scenario.limits(), cluster, sweepNanos, listener);
     }
 
     /** Runs the scenario and returns the first step that does not meet its expectations, or empty if all do. */
