@@ -60,7 +60,9 @@ final class ClusterView {
     }
 
     private ScenarioKey committed(VirtualNode node, Key key, List<String> waiters) {
-        return node.replica().view(key).map(KeyView::holder)
+        return node.replica()
+                .view(key)
+                .map(KeyView::holder)
                 .map(holder -> held(key, holder, waiters))
                 .orElseGet(() -> ScenarioKey.unheld(key, waiters));
     }
@@ -68,14 +70,16 @@ final class ClusterView {
     private ScenarioKey held(Key key, KeyView.HolderView holder, List<String> waiters) {
         String actor = requests.get(holder.owner()).actor();
         long leftNanos = Math.max(0, holder.leaseEndNanos() - scheduler.nowNanos());
-        return new ScenarioKey(key, actor, holder.fencingToken(), holder.leaseNanos(), leftNanos, leftNanos == 0, waiters);
+        return new ScenarioKey(
+                key, actor, holder.fencingToken(), holder.leaseNanos(), leftNanos, leftNanos == 0, waiters);
     }
 
     /** Reads the log instead of the lock table, because a grant stays in doubt after its leader has stepped down. */
     private List<ScenarioKey> uncommitted(VirtualNode node) {
         return IntStream.rangeClosed(node.commitIndex() + 1, node.log().lastIndex())
                 .mapToObj(node.log()::entryAt)
-                .flatMap(entry -> entry instanceof LogEntry.Decisions batch ? batch.decisions().stream() : Stream.empty())
+                .flatMap(entry ->
+                        entry instanceof LogEntry.Decisions batch ? batch.decisions().stream() : Stream.empty())
                 .flatMap(decision -> decision instanceof Decision.Granted grant ? proposed(grant) : Stream.empty())
                 .toList();
     }
@@ -85,6 +89,7 @@ final class ClusterView {
         String actor = requests.get(grant.owner()).actor();
         long leaseNanos = grant.leaseNanos();
         return grant.keys().keys().stream()
-                .map(key -> new ScenarioKey(key, actor, grant.fencingToken(), leaseNanos, leaseNanos, false, List.of()));
+                .map(key ->
+                        new ScenarioKey(key, actor, grant.fencingToken(), leaseNanos, leaseNanos, false, List.of()));
     }
 }
