@@ -4,14 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.scenario.read.ReadOutcome;
 import io.ticketing.app.scenario.read.ScenarioFiles;
+import io.ticketing.app.scenario.read.ScenarioReader;
 import io.ticketing.app.scenario.run.ScenarioRun;
+import io.ticketing.app.scenario.run.StepReport;
+import io.ticketing.app.scene.ResourceState;
 import io.ticketing.protocol.MatrixRow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class BundledScenariosTest {
@@ -29,11 +37,12 @@ class BundledScenariosTest {
     }
 
     @Test
-    void eightLessonsPassAndHaveAQuestionBeforeEachStepAndASummary() {
-        assertThat(ScenarioFiles.lessons()).hasSize(8).allSatisfy(lesson -> {
+    void theLessonsPassAndHaveAQuestionBeforeEachStepAndASummary() {
+        assertThat(ScenarioFiles.lessons()).hasSize(15).allSatisfy(lesson -> {
             assertThat(ScenarioRun.firstMismatch(lesson)).isEmpty();
             assertThat(lesson.summary()).isNotEmpty();
             assertThat(lesson.steps())
+                    .filteredOn(step -> !(step instanceof Step.Assertion))
                     .allMatch(step -> step.note().ask().endsWith("?")
                             && !step.note().say().isEmpty());
         });
@@ -73,5 +82,39 @@ class BundledScenariosTest {
         told.remove("");
 
         assertThat(ScenarioFiles.german().keySet()).isEqualTo(told);
+    }
+
+    @Test
+    void theLessonsAreInTheOrderOfTheirNumbers() {
+        List<Scenario> lessons = ScenarioFiles.lessons();
+        for (int i = 0; i < lessons.size(); i++) {
+            assertThat(lessons.get(i).title()).startsWith((i + 1) + ". ");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1-race, 120, 130", "11-pause, 110, 130", "12-fencing, 130, 130", "13-delayed-write, 120, 120"})
+    void aLessonEndsWithTheBalanceThatItsTextNames(String name, long value, long correctValue) {
+        StepReport last = ScenarioRun.reportsOf(((ReadOutcome.Valid) ScenarioFiles.read("lesson-" + name)).scenario())
+                .getLast();
+        ResourceState balance = last.transitions().getLast().after().resources().getFirst();
+
+        assertThat(balance.value()).hasValue(value);
+        assertThat(balance.correctValue()).hasValue(correctValue);
+        assertThat(last.step().note().say()).contains(Long.toString(value));
+    }
+
+    @Test
+    void theScenariosInTheManualPass() throws IOException {
+        List<ReadOutcome> examples = Pattern.compile("(?s)```yaml\\R(title:.*?)```")
+                .matcher(Files.readString(Path.of("../../docs/scenarios.md")))
+                .results()
+                .map(example -> ScenarioReader.read("example.yaml", example.group(1)))
+                .toList();
+
+        assertThat(examples).isNotEmpty().allSatisfy(example -> assertThat(example)
+                .isInstanceOfSatisfying(
+                        ReadOutcome.Valid.class, read -> assertThat(ScenarioRun.firstMismatch(read.scenario()))
+                                .isEmpty()));
     }
 }

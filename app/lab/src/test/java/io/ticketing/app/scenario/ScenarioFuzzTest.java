@@ -18,8 +18,14 @@ class ScenarioFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() throws IOException {
         List<byte[]> examples = new ArrayList<>();
-        for (String name :
-                List.of("a5-full-queue", "rule-many-rounds", "rule-key-set", "rule-disconnect", "rule-stale-token")) {
+        for (String name : List.of(
+                "a5-full-queue",
+                "rule-many-rounds",
+                "rule-key-set",
+                "rule-disconnect",
+                "rule-stale-token",
+                "lesson-10-clock",
+                "lesson-13-delayed-write")) {
             examples.add(Files.readAllBytes(Path.of("../../resources/scenarios", name + ".yaml")));
         }
         return examples;

@@ -135,4 +135,42 @@ class ScenarioReaderTest {
                 .isNotInstanceOf(ReadOutcome.Unreadable.class)
                 .isEqualTo(ScenarioReader.read("x.yaml", steps.formatted(10, 120, 60)));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "nodes: 2 | pass: 1 | \"nodes\" must be one of 1, 3, not \"2\".",
+                "nodes: 1 | crash: 0 | \"crash\" needs a cluster; add \"nodes: 3\"",
+                "nodes: 3 | crash: 3 | \"crash\" must be a whole number from 0 to 2",
+                "nodes: 3 | pass: 1, timers: late | \"timers: late\" works only with a single server",
+                "nodes: 3, server: single | pass: 1 | \"server: single\" works only with a single server",
+                "nodes: 3 | check-node: 1 | This step needs the field \"role\"",
+                "nodes: 1 | acquire: [], by: ada | \"acquire\" must be a key, or a list of keys.",
+                "nodes: 1 | acquire: k, by: ada, reply: slow | must be one of delivered, delayed, lost",
+                "nodes: 1 | write: r, by: ada, request: delayed, expect: rejected | move it to the \"deliver\" step",
+                "nodes: 1 | deliver: ada, expect: refused | must be one of accepted, rejected",
+                "nodes: 1 | read: r, by: ada | The resource \"r\" has no value",
+                "clocks: {adda: {rate: 50}} | pass: 1 | did you mean \"ada\"?",
+                "clocks: {ada: {rate: 0.5}} | pass: 1 | \"rate\" must be a whole number from 0 to 1000",
+                "resources: [r] | pass: 1 | such as {balance: {value: 100}}.",
+                "resources: {r: 100} | pass: 1 | such as {balance: {value: 100}}.",
+                "resources: {a: {}, b: {}, c: {}, d: {}, e: {}} | pass: 1 | at most 4 resources",
+                "resources: {balance: {value: 1}} | read: balanse, by: ada | did you mean \"balance\"?",
+                "resources: {r: {value: 1}} | write: r, by: ada | This step needs the field \"add\"",
+                "resources: {r: {}} | write: r, by: ada, fencing: off | set \"fencing\" there"
+            })
+    void aMistakeAboutNodesMessagesClocksOrResourcesGivesOneProblem(String setting, String step, String sentence) {
+        assertThat(problemsOf("{title: t, actors: [ada], %s, steps: [{%s}]}".formatted(setting, step)))
+                .singleElement()
+                .asString()
+                .contains(sentence);
+    }
+
+    @Test
+    void problemsAreInTheOrderOfTheirLines() {
+        assertThat(problemsOf("title: []\nsteps: [{pass: x}]\nactors: [Ada]\n"))
+                .extracting(problem -> problem.substring(0, problem.indexOf(' ')))
+                .containsExactly("x.yaml:1:", "x.yaml:2:", "x.yaml:3:");
+    }
 }

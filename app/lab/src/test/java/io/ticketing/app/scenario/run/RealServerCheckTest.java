@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class RealServerCheckTest {
     private static String problem(String name, boolean cluster, long maxSeconds) {
-        return ScenarioFiles.ofSpecification().stream()
+        return ScenarioFiles.all().stream()
                 .filter(scenario -> scenario.name().equals(name))
                 .findFirst()
                 .flatMap(scenario -> RealServerCheck.problem(scenario, "p:", cluster, maxSeconds))
@@ -37,6 +37,9 @@ class RealServerCheckTest {
     @Test
     void reportsWhyAScenarioCannotRun() {
         assertThat(problem("a5-full-queue", false, 60)).contains("limits");
+        assertThat(problem("lesson-1-race", false, 60)).contains("no request");
+        assertThat(problem("lesson-9-lost-reply", false, 60)).contains("loses messages");
+        assertThat(problem("lesson-14-failover", true, 60)).contains("simulated cluster");
         assertThat(problem("rule-no-fifo-on-expiry", false, 60)).contains("late timers");
         assertThat(problem("rule-cluster-expire", false, 60)).contains("sweeps");
         assertThat(problem("a4-granted-by-release", false, 10)).contains("takes 29 s, more than the limit of 10 s");

@@ -6,6 +6,8 @@ import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.read.ReadOutcome;
 import io.ticketing.app.scenario.read.ScenarioReader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScenarioRunTest {
     private static final String HEAD = "title: t\nrows: []\nactors: [ada, ben]\nsteps:\n";
@@ -128,5 +130,30 @@ class ScenarioRunTest {
             assertThat(one.next()).isEqualTo(other.next());
         }
         assertThat(other.isOver()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{deliver: ada} | No such message is delayed",
+                "{read: r, by: ada, request: delayed}, {drop: ada}, {deliver: ada} | No such message is delayed",
+                "{read: r, by: ada, request: delayed}, {drop: ben} | No such message is delayed",
+                "{read: r, by: ada, request: delayed}, {drop: ada, message: 2} | No such message is delayed",
+                "{read: r, by: ada, request: delayed}, {deliver: ada, expect: rejected} | expected rejected; got accepted.",
+                "{read: r, by: ada, reply: lost}, {write: r, by: ada, add: 1} | ada has not received a value of \"r\"",
+                "{read: r, by: ada}, {write: r, by: ada, add: -3}, {check-value: r, value: 5} | expected 5; got 2.",
+                "{acquire: k, by: ada, request: delayed}, {deliver: ada} | expected nothing; got A1 granted ada.",
+                "{acquire: k, by: ada, reply: lost, expect: A1 granted ada}, {release: k, by: ada} | has not arrived",
+                "{check-client: ada, heard: granted} | expected granted; got nothing."
+            })
+    void aStepThatCannotHappenAsWrittenIsReported(String steps, String sentence) {
+        assertThat(mismatchOf("  [" + steps + "]\nresources: {r: {value: 5, fencing: off}}"))
+                .contains(sentence);
+    }
+
+    @Test
+    void restartingARunningNodeIsReported() {
+        assertThat(mismatchOf("- {restart: 1}\nnodes: 3")).contains("would not change the state of node 1");
     }
 }
