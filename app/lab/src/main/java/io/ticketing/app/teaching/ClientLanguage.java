@@ -31,7 +31,23 @@ public enum ClientLanguage {
 
     /** Returns a call to an application function that writes to the resource. */
     public String write(Step.Write step) {
-        return "write(" + quoted(step.resource()) + (step.fencing() ? ", " + token() : "") + pick(")", ")?;", ");");
+        long add = step.add().orElse(0);
+        String value = step.add().isEmpty() ? "" : ", value " + (add < 0 ? "- " : "+ ") + Math.abs(add);
+        return "write" + arguments(step, value);
+    }
+
+    /** Returns a call to an application function that reads the resource. */
+    public String read(Step.Read step) {
+        return pick("", "let ", "var ") + "value = read" + arguments(step, "");
+    }
+
+    /** Returns example code for an expression that is true after a read of this value. */
+    public String valueIs(long value) {
+        return "value == " + value;
+    }
+
+    private String arguments(Step.ResourceRequest step, String value) {
+        return "(" + quoted(step.resource()) + value + (step.fencing() ? ", " + token() : "") + pick(")", ")?;", ");");
     }
 
     /** Returns example code for an expression that is true after a grant with this unsigned fencing token. */

@@ -5,11 +5,11 @@ public final class Fence {
     private long highestToken;
 
     /** Records the unsigned token of an access. If the resource checks tokens, a lower one than before is rejected. */
-    public Access admit(long token, boolean checksTokens) {
+    public Verdict admit(long token, boolean checksTokens) {
         if (Long.compareUnsigned(token, highestToken) > 0) {
             highestToken = token;
         }
-        return new Access(token, highestToken, !checksTokens || token == highestToken);
+        return Verdict.of(!checksTokens || token == highestToken);
     }
 
     long highestToken() {

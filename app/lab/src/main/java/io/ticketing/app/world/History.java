@@ -8,4 +8,4 @@ import java.util.List;
  *
  * @param effects what the lock service has decided, whether or not a client has heard of it
  */
-public record History(List<Transition> transitions, List<StepEffect> effects, List<Access> accesses) {}
+public record History(List<Transition> transitions, List<StepEffect> effects, List<Verdict> verdicts) {}

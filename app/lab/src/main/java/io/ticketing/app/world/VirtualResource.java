@@ -11,15 +11,15 @@ import java.util.function.Consumer;
  */
 final class VirtualResource {
     private final String name;
-    private final Consumer<Access> onAccess;
+    private final Consumer<Verdict> onVerdict;
     private final Fence fence = new Fence();
     private boolean fencing;
     private OptionalLong value;
     private OptionalLong correctValue;
 
-    VirtualResource(ResourceSpec spec, Consumer<Access> onAccess) {
+    VirtualResource(ResourceSpec spec, Consumer<Verdict> onVerdict) {
         this.name = spec.name();
-        this.onAccess = onAccess;
+        this.onVerdict = onVerdict;
         this.fencing = spec.fencing();
         this.value = spec.value();
         this.correctValue = spec.value();
@@ -46,9 +46,9 @@ final class VirtualResource {
     }
 
     private boolean admits(long token) {
-        Access access = fence.admit(token, fencing);
-        onAccess.accept(access);
-        return access.isAccepted();
+        Verdict verdict = fence.admit(token, fencing);
+        onVerdict.accept(verdict);
+        return verdict == Verdict.ACCEPTED;
     }
 
     private Content rejection(long token) {

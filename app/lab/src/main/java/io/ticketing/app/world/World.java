@@ -27,7 +27,7 @@ public final class World {
     private final Map<String, VirtualClient> clients = new LinkedHashMap<>();
     private final Map<String, VirtualResource> resources = new LinkedHashMap<>();
     private final Map<Key, ScenarioKey> freeKeys = new LinkedHashMap<>();
-    private final List<Access> accesses = new ArrayList<>();
+    private final List<Verdict> verdicts = new ArrayList<>();
     private final RequestNumbers requests = new RequestNumbers();
     private final Network network = new Network();
     private final ServiceEndpoint endpoint;
@@ -49,7 +49,7 @@ public final class World {
     }
 
     private void addResource(ResourceSpec spec) {
-        resources.putIfAbsent(spec.name(), new VirtualResource(spec, accesses::add));
+        resources.putIfAbsent(spec.name(), new VirtualResource(spec, verdicts::add));
     }
 
     private void addKey(Key key) {
@@ -253,8 +253,8 @@ public final class World {
 
     /** Returns what has happened since the previous call. */
     public History drain() {
-        History history = new History(recorder.drain(), endpoint.drainEffects(), List.copyOf(accesses));
-        accesses.clear();
+        History history = new History(recorder.drain(), endpoint.drainEffects(), List.copyOf(verdicts));
+        verdicts.clear();
         return history;
     }
 

@@ -2,7 +2,9 @@ package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.run.StepReport;
-import io.ticketing.app.scenario.run.WriteResult;
+import io.ticketing.app.scene.Content;
+import io.ticketing.app.scene.Party;
+import io.ticketing.app.scene.SceneEvent;
 import io.ticketing.app.teaching.ClientLanguage;
 import io.ticketing.app.words.Texts;
 import io.ticketing.app.world.SentRequest;
@@ -10,6 +12,7 @@ import io.ticketing.app.world.StepEffect;
 import io.ticketing.app.world.StepOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Formats a scenario step as client code: the call that one program makes, followed by comments with the result that
@@ -27,7 +30,6 @@ final class StepCodeFormatter {
     String of(List<StepReport> done) {
         StepReport report = done.getLast();
         SentRequest asked = report.asked();
-        WriteResult written = report.written();
         List<String> lines = new ArrayList<>();
         if (asked != null) {
             if (!canBeSent(asked, done)) {
@@ -35,12 +37,17 @@ final class StepCodeFormatter {
             }
             lines.add(language.call(asked));
         }
-        if (written != null) {
-            lines.add(language.write(written.step()));
-            lines.add(comment(
-                    written.step().actor(), texts.text(written.isAccepted() ? "code.returns" : "code.refused")));
+        if (report.step() instanceof Step.Read read) {
+            lines.add(language.read(read));
+        } else if (report.step() instanceof Step.Write write) {
+            lines.add(language.write(write));
         }
-        report.effects().forEach(effect -> lines.add(comment(effect.actor(), outcomeText(effect, report))));
+        report.transitions().stream()
+                .flatMap(transition -> transition.events().stream())
+                .forEach(event -> commentOn(event, report).ifPresent(lines::add));
+        report.effects().stream()
+                .filter(effect -> effect.outcome() == StepOutcome.DROPPED)
+                .forEach(effect -> lines.add(comment(effect.actor(), texts.text("code.dropped"))));
         return lines.isEmpty() ? language.comment(texts.text("code.nothing")) : String.join("\n", lines);
     }
 
@@ -67,25 +74,71 @@ final class StepCodeFormatter {
                 .equals(List.of(StepOutcome.GRANTED));
     }
 
-    private String outcomeText(StepEffect effect, StepReport report) {
-        return switch (effect.outcome()) {
-            case QUEUED -> texts.text("code.blocks");
-            case GRANTED -> language.granted(effect.fencingToken());
-            case TIMED_OUT -> language.timedOut();
-            case BUSY -> codeOrText(language.busy(), "code.retries");
-            case RELEASED -> codeOrText(language.released(!noticesExpiry(effect, report)), "code.returns");
-            case NOT_CURRENT -> language.released(false);
-            case EXPIRED -> texts.text("code.untold");
-            case DROPPED -> texts.text("code.dropped");
+    /** A program sees only the replies that arrive, so the comments follow the messages and not the server's decisions. */
+    private Optional<String> commentOn(SceneEvent event, StepReport report) {
+        return switch (event) {
+            case SceneEvent.Travel travel -> commentOnMessage(travel, report);
+            case SceneEvent.Mark(Party.Client(String name), SceneEvent.Kind kind) -> commentOnMark(name, kind);
+            case SceneEvent.Mark _, SceneEvent.TimePasses _ -> Optional.empty();
         };
+    }
+
+    private Optional<String> commentOnMark(String client, SceneEvent.Kind kind) {
+        if (kind == SceneEvent.Kind.QUEUED) {
+            return Optional.of(comment(client, texts.text("code.blocks")));
+        }
+        return kind == SceneEvent.Kind.LEASE_ENDED
+                ? Optional.of(comment(client, texts.text("code.untold")))
+                : Optional.empty();
+    }
+
+    private Optional<String> commentOnMessage(SceneEvent.Travel travel, StepReport report) {
+        boolean arrives = travel.fate() == SceneEvent.Fate.DELIVERED;
+        String silence = texts.text(travel.fate() == SceneEvent.Fate.LOST ? "code.dropped" : "code.blocks");
+        if (travel.message().to() instanceof Party.Client(String name)) {
+            return Optional.of(
+                    comment(name, arrives ? replyText(travel.message().content(), report) : silence));
+        }
+        return !arrives && travel.message().from() instanceof Party.Client(String name)
+                ? Optional.of(comment(name, silence))
+                : Optional.empty();
+    }
+
+    private String replyText(Content reply, StepReport report) {
+        return switch (reply) {
+            case Content.Granted granted -> language.granted(granted.token());
+            case Content.Value(long value) -> language.valueIs(value);
+            case Content.Rejected _ -> texts.text("code.refused");
+            case Content.Moved _ -> texts.text("code.retries");
+            case Content.Plain plain -> plainReplyText(plain, report);
+            case Content.Acquire _, Content.Release _, Content.Read _, Content.Write _ -> throw notAReply(reply);
+        };
+    }
+
+    private String plainReplyText(Content.Plain reply, StepReport report) {
+        return switch (reply) {
+            case REFUSED, TIMED_OUT -> language.timedOut();
+            case BUSY -> codeOrText(language.busy(), "code.retries");
+            case RELEASED -> codeOrText(language.released(!noticesExpiry(report)), "code.returns");
+            case NOT_CURRENT -> language.released(false);
+            case ACCEPTED -> texts.text("code.returns");
+            case NO_LEADER -> texts.text("code.leaderless");
+            case INDETERMINATE -> texts.text("code.unknown");
+            case APPEND, APPENDED, REQUEST_VOTE, VOTE -> throw notAReply(reply);
+        };
+    }
+
+    private static IllegalArgumentException notAReply(Content content) {
+        return new IllegalArgumentException("A client never receives " + content + ".");
     }
 
     /**
      * Returns whether the client notices that its lease expired. The Java library times the lease itself, and reports
      * the lock as lost even if the server still accepts the release.
      */
-    private boolean noticesExpiry(StepEffect release, StepReport report) {
+    private boolean noticesExpiry(StepReport report) {
         return language == ClientLanguage.JAVA
+                && report.asked() instanceof SentRequest.Release release
                 && report.before().stream()
                         .anyMatch(key -> key.expired() && key.fencingToken() == release.fencingToken());
     }

@@ -8,6 +8,7 @@ import io.ticketing.app.scene.SceneEvent.Fate;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.world.Route;
 import io.ticketing.app.world.StepOutcome;
+import io.ticketing.app.world.Verdict;
 import io.ticketing.app.yaml.YamlFields;
 import io.ticketing.file.NameSuggester;
 import io.ticketing.problem.Problem;
@@ -19,8 +20,6 @@ import java.util.Optional;
 
 /** Parses the fields that several kinds of step have. */
 record StepFields(YamlFields fields, List<String> actors) {
-    private static final List<String> VERDICTS = List.of("accepted", "rejected");
-
     Step.Note note() {
         return new Step.Note(
                 fields.line(),
@@ -59,7 +58,7 @@ record StepFields(YamlFields fields, List<String> actors) {
     }
 
     boolean accepted() {
-        return fields.word("expect", VERDICTS).equals("accepted");
+        return fields.constant("expect", List.of(Verdict.values())) == Verdict.ACCEPTED;
     }
 
     String actor(String name) {

@@ -8,8 +8,8 @@ import io.ticketing.app.scene.ResourceState;
 import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.scene.SceneState;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.app.world.Access;
 import io.ticketing.app.world.StepEffect;
+import io.ticketing.app.world.Verdict;
 import io.ticketing.app.yaml.YamlFields;
 import io.ticketing.problem.Problem;
 import java.util.ArrayList;
@@ -56,15 +56,12 @@ final class ExpectationCheck {
     }
 
     /** Returns a description of the mismatch, unless a resource has accepted or rejected the step's access as expected. */
-    static Optional<Problem> access(Step step, Optional<Access> access) {
-        if (access.isPresent()) {
-            return difference(verdict(step.accepted()), verdict(access.get().isAccepted()));
+    static Optional<Problem> access(Step step, Optional<Verdict> verdict) {
+        String expected = YamlFields.wordOf(Verdict.of(step.accepted()));
+        if (verdict.isPresent()) {
+            return difference(expected, YamlFields.wordOf(verdict.get()));
         }
-        return step.accepted() ? Optional.empty() : Optional.of(problem(verdict(false), list(List.of())));
-    }
-
-    private static String verdict(boolean accepted) {
-        return accepted ? "accepted" : "rejected";
+        return step.accepted() ? Optional.empty() : Optional.of(problem(expected, list(List.of())));
     }
 
     /** Returns a description of the mismatch, unless the scene is as the step asserts. */

@@ -9,12 +9,12 @@ import io.ticketing.app.scene.ScenarioKey;
 import io.ticketing.app.scene.SceneState;
 import io.ticketing.app.virtualcluster.VirtualCluster;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.app.world.Access;
 import io.ticketing.app.world.History;
 import io.ticketing.app.world.LockService;
 import io.ticketing.app.world.SentRequest;
 import io.ticketing.app.world.StepEffect;
 import io.ticketing.app.world.StepOutcome;
+import io.ticketing.app.world.Verdict;
 import io.ticketing.app.world.VirtualServer;
 import io.ticketing.app.world.World;
 import io.ticketing.app.yaml.YamlFields;
@@ -118,15 +118,14 @@ public final class ScenarioRun {
         List<ScenarioKey> before = world.lockTable();
         StepResult result = act(step);
         History history = world.drain();
-        Optional<Access> access = history.accesses().stream().findFirst();
+        Optional<Verdict> verdict = history.verdicts().stream().findFirst();
         Optional<Problem> mismatch = result.problem()
                 .or(() -> recordGrants(history.effects()))
-                .or(() -> compare(step, history.effects(), access));
+                .or(() -> compare(step, history.effects(), verdict));
         return new StepReport(
                 step,
                 world.nowNanos(),
                 result.asked(),
-                writeResult(step, access),
                 history.effects(),
                 before,
                 world.lockTable(),
@@ -134,17 +133,10 @@ public final class ScenarioRun {
                 mismatch);
     }
 
-    private static @Nullable WriteResult writeResult(Step step, Optional<Access> access) {
-        return step instanceof Step.Write write
-                ? access.map(made -> new WriteResult(write, made.token(), made.highestToken(), made.isAccepted()))
-                        .orElse(null)
-                : null;
-    }
-
-    private Optional<Problem> compare(Step step, List<StepEffect> effects, Optional<Access> access) {
+    private Optional<Problem> compare(Step step, List<StepEffect> effects, Optional<Verdict> verdict) {
         return scenario.isOpen()
                 ? Optional.empty()
-                : ExpectationCheck.ordered(step.expected(), effects).or(() -> ExpectationCheck.access(step, access));
+                : ExpectationCheck.ordered(step.expected(), effects).or(() -> ExpectationCheck.access(step, verdict));
     }
 
     /** The request that a step sent to the lock service, or why the step failed. */

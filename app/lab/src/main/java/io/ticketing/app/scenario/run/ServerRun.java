@@ -127,15 +127,7 @@ public final class ServerRun implements AutoCloseable {
         Optional<Problem> mismatch =
                 problem.or(() -> firstProblem(arrived)).or(() -> ExpectationCheck.replies(step.expected(), happened));
         return new StepReport(
-                step,
-                nanoTime.getAsLong() - startNanos,
-                null,
-                null,
-                happened,
-                List.of(),
-                List.of(),
-                List.of(),
-                mismatch);
+                step, nanoTime.getAsLong() - startNanos, null, happened, List.of(), List.of(), List.of(), mismatch);
     }
 
     private static Optional<Problem> firstProblem(List<Answer> arrived) {

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param atNanos when the step ended, measured from the start of the scenario
  * @param asked the request that the step sent; null if it sent none
- * @param written the result of the step's write; null if it made none or the write has not arrived, and on a real server
  * @param effects what the step caused, in order, including replies to earlier requests
  * @param before the keys in the lock table before the step, in byte order; empty on a real server
  * @param after the keys in the lock table after the step, in the same form
@@ -26,7 +25,6 @@ public record StepReport(
         Step step,
         long atNanos,
         @Nullable SentRequest asked,
-        @Nullable WriteResult written,
         List<StepEffect> effects,
         List<ScenarioKey> before,
         List<ScenarioKey> after,
