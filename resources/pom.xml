@@ -21,6 +21,7 @@
           <include>fonts/*.woff</include>
           <include>icons/**</include>
           <include>scenarios/**</include>
+          <include>puzzles/**</include>
         </includes>
         <targetPath>io/ticketing/resources</targetPath>
       </resource>

@@ -1,5 +1,8 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.puzzle.Puzzle;
+import io.ticketing.app.puzzle.PuzzleFiles;
+import io.ticketing.app.puzzle.PuzzleReader;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.read.ReadOutcome;
 import io.ticketing.app.scenario.read.ScenarioFiles;
@@ -13,12 +16,12 @@ import io.ticketing.app.words.Formats;
 import io.ticketing.app.yaml.ScenarioProblem;
 import io.ticketing.file.PathText;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,7 +32,8 @@ import picocli.CommandLine.Parameters;
         name = "run",
         description = {
             "Run scenarios and report the steps that do not behave as expected.",
-            "They run on a simulated lock table, or with --server or --profile on a real server."
+            "They run on a simulated lock table, or with --server or --profile on a real server.",
+            "For a puzzle, a search over all schedules checks whether it can be won, as its file claims."
         },
         footer = {
             "  ticketing scenario run",
@@ -50,26 +54,28 @@ final class ScenarioRunCommand extends BaseCommand {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "A scenario file, or the name of a bundled scenario (default: all bundled scenarios).")
+            description = "A scenario or puzzle file, or the name of a bundled one (default: all bundled scenarios).")
     private List<String> files = new ArrayList<>();
+
+    private final List<Check> checks = new ArrayList<>();
+    private final List<ScenarioProblem> problems = new ArrayList<>();
+
+    /** Runs one file and prints its result. */
+    private interface Check {
+        boolean passes() throws InterruptedException;
+    }
 
     @Override
     ExitCode run() throws InterruptedException {
         List<String> wanted = files.isEmpty() ? ScenarioFiles.names() : files;
-        List<ReadOutcome> read = wanted.stream().map(ScenarioRunCommand::read).toList();
-        List<ScenarioProblem> problems =
-                read.stream().flatMap(ScenarioRunCommand::problems).toList();
+        wanted.forEach(this::plan);
         if (!problems.isEmpty()) {
             problems.forEach(problem -> errors().line("ticketing: " + problem));
             return ExitCode.USAGE;
         }
-        boolean isOnServer = isGiven("--server")
-                || isGiven("--profile")
-                || server.tunnelOption().isPresent();
         int broken = 0;
-        for (ReadOutcome outcome : read) {
-            Scenario scenario = ((ReadOutcome.Valid) outcome).scenario();
-            broken += (isOnServer ? passesOnServer(scenario) : passes(scenario)) ? 0 : 1;
+        for (Check check : checks) {
+            broken += check.passes() ? 0 : 1;
         }
         return broken == 0 ? ExitCode.OK : ExitCode.VIOLATED;
     }
@@ -86,8 +92,41 @@ final class ScenarioRunCommand extends BaseCommand {
         }
     }
 
-    private static Stream<ScenarioProblem> problems(ReadOutcome outcome) {
-        return outcome instanceof ReadOutcome.Unreadable unreadable ? unreadable.problems().stream() : Stream.empty();
+    /** Reads a file, and adds either its check or its problems. */
+    private void plan(String file) {
+        if (PuzzleFiles.names().contains(file)) {
+            checks.add(() -> passes(PuzzleFiles.read(file)));
+            return;
+        }
+        switch (read(file)) {
+            case ReadOutcome.Valid(Scenario scenario) ->
+                checks.add(() -> isOnServer() ? passesOnServer(scenario) : passes(scenario));
+            case ReadOutcome.Unreadable refused when refused.isPuzzle() -> planPuzzle(PathText.read(file));
+            case ReadOutcome.Unreadable(List<ScenarioProblem> found) -> problems.addAll(found);
+        }
+    }
+
+    private void planPuzzle(Path file) {
+        switch (PuzzleReader.read(file)) {
+            case PuzzleReader.Valid(Puzzle puzzle) -> checks.add(() -> passes(puzzle));
+            case PuzzleReader.Unreadable(List<ScenarioProblem> found) -> problems.addAll(found);
+        }
+    }
+
+    private boolean isOnServer() {
+        return isGiven("--server")
+                || isGiven("--profile")
+                || server.tunnelOption().isPresent();
+    }
+
+    private boolean passes(Puzzle puzzle) {
+        if (isOnServer()) {
+            textOut().line("not run " + puzzle.name() + ": A puzzle is checked only on a simulated lock table.");
+            return true;
+        }
+        PuzzleCheck check = PuzzleCheck.of(puzzle);
+        textOut().line(check.report());
+        return check.passes();
     }
 
     private boolean passes(Scenario scenario) {

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScenarioCommandTest {
     private final StringWriter out = new StringWriter();
@@ -88,5 +90,38 @@ class ScenarioCommandTest {
         assertThat(out.toString())
                 .contains("{\"name\":\"r4-unknown-key\",\"title\":\"A release of a key that nobody knows changes"
                         + " nothing\",\"rows\":[\"R4\"]}");
+    }
+
+    @Test
+    void aBundledPuzzleIsCheckedByItsName() {
+        assertThat(run("scenario", "run", "puzzle-1-no-lock")).isZero();
+        assertThat(out.toString()).isEqualTo("passed  puzzle-1-no-lock, can be won in 4 moves\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "yes | acquire: b, acquire: a | 0 | can be won in 4 moves",
+                "no | acquire: b, acquire: a | 11 | these moves win: step ada, step ben, step ada, step ben.",
+                "no | acquire: a, acquire: b | 0 | mine, cannot be won (searched all",
+                "yes | acquire: a, acquire: b | 11 | mine.yaml: The puzzle cannot be won",
+                "yes | release: a | 2 | mine.yaml:7: The program does not hold"
+            })
+    void aPuzzlesClaimIsCheckedBySearch(String winnable, String ben, int exitCode, String said) throws IOException {
+        String puzzle =
+                """
+                title: t
+                goal: deadlock
+                faults: []
+                winnable: %s
+                programs:
+                  ada: [acquire: a, acquire: b]
+                  ben: [%s]
+                """
+                        .formatted(winnable, ben);
+
+        assertThat(run("scenario", "run", file(puzzle))).isEqualTo(exitCode);
+        assertThat(out.toString() + err).contains(said);
     }
 }

@@ -69,6 +69,10 @@ public record Scenario(
 
     /** Returns the file name without its directory and extension. */
     public String name() {
+        return nameOf(source);
+    }
+
+    public static String nameOf(String source) {
         String file = source.substring(source.lastIndexOf('/') + 1);
         return file.replaceFirst("(?i)\\.ya?ml$", "");
     }

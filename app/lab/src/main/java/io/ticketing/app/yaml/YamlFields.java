@@ -4,6 +4,8 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.NameSuggester;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.DurationText;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -205,6 +207,29 @@ public final class YamlFields {
     /** Returns a constant as a file spells it: in lower case, with hyphens. */
     public static String wordOf(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns a key or a list of keys, or a placeholder if the field is invalid. */
+    public KeySet keys(String name) {
+        KeySet none = KeySet.of(Key.of("-"));
+        List<String> texts = texts(name, AppProblem.of("scenario.is.keys"));
+        for (String text : texts) {
+            Key.problemOf(text).ifPresent(problem -> problem(name, problem.problem()));
+        }
+        if (texts.isEmpty()) {
+            problem(name, AppProblem.of("scenario.is", name, AppProblem.of("scenario.is.keys")));
+        }
+        boolean wrong = texts.isEmpty()
+                || texts.stream().anyMatch(text -> Key.problemOf(text).isPresent());
+        if (wrong) {
+            return none;
+        }
+        try {
+            return KeySet.sorted(texts.stream().map(Key::of).toList());
+        } catch (IllegalArgumentException bad) {
+            problem(name, Problem.from(bad));
+            return none;
+        }
     }
 
     /** Records an error at the line of this field's value. */

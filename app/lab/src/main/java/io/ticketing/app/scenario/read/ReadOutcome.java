@@ -11,4 +11,10 @@ public sealed interface ReadOutcome {
 
     /** The file has at least one error. */
     record Unreadable(List<ScenarioProblem> problems) implements ReadOutcome {}
+
+    /** Returns whether the file was refused because it is a puzzle, which has a reader of its own. */
+    default boolean isPuzzle() {
+        return this instanceof Unreadable(List<ScenarioProblem> problems)
+                && problems.stream().anyMatch(found -> found.problem().code().equals("scenario.puzzle"));
+    }
 }

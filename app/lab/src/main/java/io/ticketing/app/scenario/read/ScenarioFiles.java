@@ -1,29 +1,14 @@
 package io.ticketing.app.scenario.read;
 
 import io.ticketing.app.scenario.Scenario;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.JarURLConnection;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.jar.JarFile;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Loads the scenarios that are bundled with the program. */
 public final class ScenarioFiles {
-    private static final String FOLDER = "io/ticketing/resources/scenarios/";
+    private static final BundledFolder FOLDER = new BundledFolder("scenarios");
     private static final String LESSON = "lesson-";
-    private static final String ENDING = ".yaml";
 
     /** The names that lessons had in earlier releases, which users' scripts may still contain. */
     private static final Map<String, String> RENAMED = Map.of(
@@ -50,42 +35,7 @@ public final class ScenarioFiles {
 
     /** Returns the sorted names of all scenarios, without the file extension. */
     public static List<String> names() {
-        URL folder = ScenarioFiles.class.getClassLoader().getResource(FOLDER);
-        return folder == null ? List.of() : names(folder);
-    }
-
-    private static List<String> names(URL folder) {
-        try {
-            return folder.getProtocol().equals("jar") ? inJar(folder) : inFolder(folder.toURI());
-        } catch (IOException | URISyntaxException broken) {
-            throw new IllegalStateException("The program's own scenarios cannot be read.", broken);
-        }
-    }
-
-    private static List<String> inJar(URL folder) throws IOException {
-        JarFile jar = ((JarURLConnection) folder.openConnection()).getJarFile();
-        return sorted(jar.stream()
-                .map(entry -> entry.getName())
-                .filter(name -> name.startsWith(FOLDER))
-                .map(name -> name.substring(FOLDER.length())));
-    }
-
-    private static List<String> inFolder(URI folder) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of(folder))) {
-            return sorted(files.map(file -> String.valueOf(file.getFileName())));
-        }
-    }
-
-    private static List<String> sorted(Stream<String> files) {
-        return files.filter(name -> name.endsWith(ENDING))
-                .map(name -> name.substring(0, name.length() - ENDING.length()))
-                .sorted(Comparator.comparing(ScenarioFiles::sortKey))
-                .toList();
-    }
-
-    /** Pads a lesson's number, so that lesson 2 comes before lesson 10. */
-    private static String sortKey(String name) {
-        return name.replaceFirst("^" + LESSON + "(?=\\d-)", LESSON + "0");
+        return FOLDER.names();
     }
 
     /** Returns whether a bundled scenario has this name, or had it in an earlier release. */
@@ -95,30 +45,12 @@ public final class ScenarioFiles {
 
     /** Reads the bundled scenario that {@linkplain #has has} this name. */
     public static ReadOutcome read(String name) {
-        return ScenarioReader.read("scenarios/" + name + ENDING, text(RENAMED.getOrDefault(name, name) + ENDING));
+        return ScenarioReader.read(FOLDER.sourceOf(name), FOLDER.yaml(RENAMED.getOrDefault(name, name)));
     }
 
-    private static String text(String file) {
-        try (InputStream text = ScenarioFiles.class.getClassLoader().getResourceAsStream(FOLDER + file)) {
-            if (text == null) {
-                throw new IllegalArgumentException("The program has no scenarios/" + file + ".");
-            }
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
-    }
-
-    /**
-     * Returns the German translations of the scenarios' texts, keyed by the English text. In the file, each English
-     * line is followed by its German line, and a blank line separates the pairs.
-     */
+    /** Returns the German translations of the scenarios' texts, keyed by the English text. */
     public static Map<String, String> german() {
-        List<String> lines =
-                text("german.txt").lines().filter(line -> !line.isBlank()).toList();
-        return IntStream.range(0, lines.size() / 2)
-                .boxed()
-                .collect(Collectors.toUnmodifiableMap(i -> lines.get(2 * i), i -> lines.get(2 * i + 1)));
+        return FOLDER.german();
     }
 
     /** Returns the scenarios that demonstrate a rule of the specification (all except the lessons), sorted by name. */

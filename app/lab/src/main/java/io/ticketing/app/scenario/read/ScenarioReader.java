@@ -25,6 +25,8 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Parses a scenario's YAML file strictly, and reports each problem with its line. See {@code docs/scenarios.md}. */
 public final class ScenarioReader {
+    public static final int MAX_BYTES = 256 * 1_024;
+
     private static final List<String> NAMES = List.of(
             "title",
             "rows",
@@ -39,7 +41,6 @@ public final class ScenarioReader {
             "steps");
     private static final List<String> LIMITS = List.of("waiters-per-key", "waiters", "keys");
     private static final Pattern ACTOR = Pattern.compile("[a-z][a-z0-9-]{0,15}");
-    private static final int MAX_BYTES = 256 * 1_024;
     private static final int MAX_ACTORS = 16;
 
     private final String file;
@@ -67,15 +68,23 @@ public final class ScenarioReader {
     public static ReadOutcome read(String file, String text) {
         ScenarioReader reader = new ScenarioReader(file);
         Optional<Scenario> scenario = YamlFields.compose(text, reader.problems, AppProblem.of("scenario.empty"))
-                .map(reader::scenario);
+                .flatMap(reader::scenarioUnlessPuzzle);
         List<ScenarioProblem> found = reader.problems.list();
         return scenario.isPresent() && found.isEmpty()
                 ? new ReadOutcome.Valid(scenario.get())
                 : new ReadOutcome.Unreadable(found);
     }
 
-    private Scenario scenario(Node root) {
+    private Optional<Scenario> scenarioUnlessPuzzle(Node root) {
         YamlFields fields = YamlFields.of(root, problems);
+        if (fields.has("programs")) {
+            fields.problem("programs", AppProblem.of("scenario.puzzle"));
+            return Optional.empty();
+        }
+        return Optional.of(scenario(fields));
+    }
+
+    private Scenario scenario(YamlFields fields) {
         fields.allowOnly(NAMES);
         List<String> actors = actors(fields);
         Cast declared = new Cast(
@@ -113,11 +122,16 @@ public final class ScenarioReader {
             fields.problem("actors", AppProblem.of("scenario.actors.many", MAX_ACTORS));
         }
         for (String actor : actors) {
-            if (!ACTOR.matcher(actor).matches() || actor.equals(ScenarioKey.NOBODY)) {
-                fields.problem("actors", AppProblem.of("scenario.actor.name", actor, ScenarioKey.NOBODY));
-            }
+            problemOfActor(actor).ifPresent(problem -> fields.problem("actors", problem));
         }
         return actors;
+    }
+
+    /** Returns why a client cannot have this name. */
+    public static Optional<Problem> problemOfActor(String name) {
+        return ACTOR.matcher(name).matches() && !name.equals(ScenarioKey.NOBODY)
+                ? Optional.empty()
+                : Optional.of(AppProblem.of("scenario.actor.name", name, ScenarioKey.NOBODY));
     }
 
     private List<Step> steps(YamlFields fields, StepReader reader) {

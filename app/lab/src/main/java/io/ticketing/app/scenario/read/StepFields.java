@@ -11,7 +11,6 @@ import io.ticketing.app.world.StepOutcome;
 import io.ticketing.app.world.Verdict;
 import io.ticketing.app.yaml.YamlFields;
 import io.ticketing.file.NameSuggester;
-import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.util.ArrayList;
@@ -83,25 +82,7 @@ record StepFields(YamlFields fields, List<String> actors) {
     }
 
     KeySet keys(String name) {
-        KeySet none = KeySet.of(Key.of("-"));
-        List<String> texts = fields.texts(name, AppProblem.of("scenario.is.keys"));
-        for (String text : texts) {
-            Key.problemOf(text).ifPresent(problem -> fields.problem(name, problem.problem()));
-        }
-        if (texts.isEmpty()) {
-            fields.problem(name, AppProblem.of("scenario.is", name, AppProblem.of("scenario.is.keys")));
-        }
-        boolean wrong = texts.isEmpty()
-                || texts.stream().anyMatch(text -> Key.problemOf(text).isPresent());
-        if (wrong) {
-            return none;
-        }
-        try {
-            return KeySet.sorted(texts.stream().map(Key::of).toList());
-        } catch (IllegalArgumentException bad) {
-            fields.problem(name, Problem.from(bad));
-            return none;
-        }
+        return fields.keys(name);
     }
 
     List<Expectation> expected() {
