@@ -10,6 +10,7 @@ import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Toolbar;
 import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.ui.puzzle.PuzzlePane;
 import io.ticketing.app.words.Texts;
 import java.util.EnumMap;
 import java.util.Map;
@@ -46,6 +47,7 @@ public final class LearnView extends BorderPane implements View {
 
     enum Mode {
         LESSONS,
+        PUZZLES,
         SCENARIOS,
         OWN,
         CLASS,
@@ -101,6 +103,7 @@ public final class LearnView extends BorderPane implements View {
     private Node createPart(Mode part) {
         return switch (part) {
             case LESSONS -> new ScenarioPane(new ScenarioCatalog(ScenarioFiles.lessons(), worker, fx), isMotionReduced);
+            case PUZZLES -> new PuzzlePane(fx, isMotionReduced);
             case SCENARIOS ->
                 new ScenarioPane(new ScenarioCatalog(ScenarioFiles.ofSpecification(), worker, fx), isMotionReduced);
             case OWN -> new CustomStepsPane(isMotionReduced);

@@ -35,7 +35,8 @@ final class Theming {
             "timeline.css",
             "events.css",
             "cluster.css",
-            "learn.css");
+            "learn.css",
+            "puzzle.css");
 
     private Theming() {}
 
