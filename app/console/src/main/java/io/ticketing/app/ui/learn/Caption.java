@@ -9,6 +9,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
+import javafx.scene.text.TextBoundsType;
 
 /**
  * The large text below a lesson's picture of the lock. It explains what has just happened, followed by the question
@@ -65,6 +66,7 @@ final class Caption extends ScrollPane {
     private double heightOf(Label label, Font font) {
         Text text = new Text(label.getText());
         text.setFont(font);
+        text.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
         text.setWrappingWidth(Math.max(0, getWidth() - SIDES_EMS * smallestSize));
         return label.getText().isEmpty() ? 0 : text.getLayoutBounds().getHeight();
     }

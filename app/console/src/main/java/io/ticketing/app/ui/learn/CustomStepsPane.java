@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -54,6 +55,7 @@ final class CustomStepsPane extends StoryPane {
         actor.getItems().setAll(model.scenario().actors());
         actor.setValue(actor.getItems().getFirst());
         delivery.setAccessibleText(texts.text("own.delivery"));
+        delayed.setPopupSide(Side.TOP);
         delayed.setId("own-delayed");
         ask.setId("own-ask");
         ask.setOnAction(_ -> typed().step().ifPresent(this::take));
@@ -61,8 +63,8 @@ final class CustomStepsPane extends StoryPane {
         disconnect.setOnAction(_ -> take(typed().disconnect()));
 
         request.addListener(_ -> updateEnabled());
-        Toolbar form = new Toolbar(
-                actorAndRequestFields(), values(), Panes.row(6, delivery, ask), advanceTimeControls(), delayed);
+        Toolbar form =
+                new Toolbar(actorAndRequestFields(), values(), Panes.row(6, delivery, ask), advanceTimeControls());
         form.getStyleClass().add("scenario-head");
         setTop(form);
         layOut(details());
@@ -145,6 +147,12 @@ final class CustomStepsPane extends StoryPane {
         super.refresh();
         updateEnabled();
         listDelayedMessages();
+    }
+
+    /** There is no script to play, so the delayed messages take the place of the Play button. */
+    @Override
+    Node mainControl() {
+        return delayed;
     }
 
     private void listDelayedMessages() {

@@ -133,8 +133,13 @@ abstract class StoryPane extends BorderPane implements View {
                 back,
                 step,
                 position,
-                play,
+                mainControl(),
                 Panes.row(6, Labels.forControl(texts.text("scenario.speed"), speed), speed));
+    }
+
+    /** Returns the control beside the buttons that step. */
+    Node mainControl() {
+        return play;
     }
 
     /** Moves one step forward or back. During an animation, forward only ends it, so that no answer is skipped. */

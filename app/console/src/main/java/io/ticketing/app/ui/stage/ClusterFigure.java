@@ -6,6 +6,7 @@ import static io.ticketing.app.drawing.ThemeColour.TEXT;
 
 import io.ticketing.app.scene.NodeState;
 import io.ticketing.app.scene.Party;
+import io.ticketing.app.scene.SceneEvent;
 import io.ticketing.app.scene.SceneState;
 import java.util.List;
 
@@ -56,7 +57,7 @@ final class ClusterFigure {
 
     private static void message(Sketch sketch, Flight flight, Polyline route) {
         flight.draw(sketch, route.upTo(flight.reached()), 0.8);
-        if (!flight.isMoving()) {
+        if (!flight.isMoving() && flight.fate() == SceneEvent.Fate.DELIVERED) {
             Phrase label = flight.label(20);
             double span = Math.abs(route.at(1).x() - route.at(0).x());
             sketch.badge(Area.around(route.at(Flight.MIDWAY), Math.min(label.width() + 16, span - 14), 28), label);

@@ -21,9 +21,7 @@ record Flight(Message message, double reached, SceneEvent.Fate fate, boolean isM
     static List<Flight> at(Playhead playhead) {
         Map<Long, Flight> flights = new LinkedHashMap<>();
         for (Message message : playhead.beforeLastStep().delayed()) {
-            if (playhead.isMoving() || playhead.afterLastStep().delayed().contains(message)) {
-                flights.put(message.id(), new Flight(message, MIDWAY, SceneEvent.Fate.DELAYED, false));
-            }
+            flights.put(message.id(), new Flight(message, MIDWAY, SceneEvent.Fate.DELAYED, false));
         }
         for (int i = 0; i < playhead.lastStep().size(); i++) {
             double share = playhead.shareOf(i);
@@ -33,7 +31,12 @@ record Flight(Message message, double reached, SceneEvent.Fate fate, boolean isM
                 }
             }
         }
-        return List.copyOf(flights.values());
+        // A delayed message can also vanish without moving, when its connection closes.
+        List<Message> delayed = playhead.scene().delayed();
+        return flights.values().stream()
+                .filter(flight ->
+                        flight.isMoving || flight.fate != SceneEvent.Fate.DELAYED || delayed.contains(flight.message))
+                .toList();
     }
 
     /** Returns where the message is when this share of its movement has been played. */

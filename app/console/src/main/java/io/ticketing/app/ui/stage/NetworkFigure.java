@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.stage;
 
 import static io.ticketing.app.drawing.ThemeColour.ALARM;
-import static io.ticketing.app.drawing.ThemeColour.LINE;
+import static io.ticketing.app.drawing.ThemeColour.MUTED;
 import static io.ticketing.app.drawing.ThemeColour.SURFACE;
 
 import io.ticketing.app.scene.Content;
@@ -95,7 +95,7 @@ final class NetworkFigure {
             }
             if (flight.isSent()) {
                 if (flight.reached() < 1) {
-                    sketch.dashes(route, LINE, 3);
+                    sketch.dashes(route, MUTED, 1.5);
                 }
                 flight.draw(sketch, route.upTo(flight.reached()), 1);
             }

@@ -31,6 +31,7 @@ public final class SequenceRenderer {
     private static final double HEADING_HEIGHT = 38;
     private static final double ROW_HEIGHT = 38;
     private static final double ARROW_OFFSET = 29;
+    private static final double BAR_WIDTH = 8;
     private static final double MIN_COLUMN_WIDTH = 48;
 
     private final Texts texts = Texts.forPackageOf(SequenceRenderer.class);
@@ -123,17 +124,26 @@ public final class SequenceRenderer {
     private void lasting(SceneState state, Area part) {
         for (ClientState client : state.clients()) {
             Party party = new Party.Client(client.name());
-            if (!client.grants().isEmpty() && parties.contains(party)) {
-                boolean isStale = client.grants().stream().allMatch(ClientState.Grant::isStale);
-                sketch.fill(
-                        new Area(xOf(party) - 4, part.top(), 8, part.height() + 0.5), 0, isStale ? EXPIRED : HELD, 1);
+            if (parties.contains(party)) {
+                bar(client, new Area(xOf(party) - BAR_WIDTH / 2, part.top(), BAR_WIDTH, part.height()));
             }
         }
         for (Message message : state.delayed()) {
             if (parties.contains(message.from()) && parties.contains(message.to())) {
-                Point top = route(message, part.top()).at(Flight.MIDWAY);
+                Point top = pointOf(message, Flight.MIDWAY, part.top());
                 sketch.dashes(Polyline.through(top, top.plus(0, part.height())), WAITING, 2.5);
             }
+        }
+    }
+
+    private void bar(ClientState client, Area bar) {
+        if (client.activity() == ClientState.Activity.PAUSED) {
+            sketch.fill(bar.inset(-BAR_WIDTH, 0), 0, WAITING, 0.25);
+        }
+        if (!client.grants().isEmpty()) {
+            boolean isStale = client.grants().stream().allMatch(ClientState.Grant::isStale);
+            // The pieces overlap a little, so that no seam shows between them.
+            sketch.fill(bar.inset(0, -0.5), 0, isStale ? EXPIRED : HELD, 1);
         }
     }
 
@@ -142,17 +152,17 @@ public final class SequenceRenderer {
                 .label(TEXT_SIZE)
                 .fitted(area.width());
         double x = row.parties().distinct().mapToDouble(this::xOf).average().orElseThrow();
-        Area place =
-                Area.around(new Point(x, area.top() + 12), label.width(), 20).keptWithin(area);
+        Area betweenLifelines = area.inset(area.width() / parties.size() / 2 + BAR_WIDTH / 2, 0);
+        Area place = Area.around(new Point(x, area.top() + 11), label.width(), 20)
+                .keptWithin(label.width() <= betweenLifelines.width() ? betweenLifelines : area);
         sketch.fill(place, 4, SURFACE, 0.92);
         sketch.text(place, label);
         for (SceneEvent.Travel travel : row.travels()) {
             Flight flight = Flight.of(travel, row.share());
-            Polyline route = route(travel.message(), area.top() + ARROW_OFFSET);
-            flight.draw(
-                    sketch,
-                    Polyline.through(route.at(travel.wasDelayed() ? Flight.MIDWAY : 0), route.at(flight.reached())),
-                    0.52);
+            double y = area.top() + ARROW_OFFSET;
+            Point from = pointOf(travel.message(), travel.wasDelayed() ? Flight.MIDWAY : 0, y);
+            sketch.disc(from, 3.5, label.colour());
+            flight.draw(sketch, Polyline.through(from, pointOf(travel.message(), flight.reached(), y)), 0.52);
         }
     }
 
@@ -181,8 +191,14 @@ public final class SequenceRenderer {
                 label);
     }
 
-    private Polyline route(Message message, double y) {
-        return Polyline.through(new Point(xOf(message.from()), y), new Point(xOf(message.to()), y));
+    /** A message hangs or is lost between two lifelines, because on a lifeline it would seem to have arrived there. */
+    private Point pointOf(Message message, double reached, double y) {
+        int columns = parties.indexOf(message.to()) - parties.indexOf(message.from());
+        double gap = Integer.signum(columns) * BAR_WIDTH / 2;
+        Point from = new Point(xOf(message.from()), y);
+        Point to = new Point(xOf(message.to()) - gap, y);
+        Point midway = from.towards(to, columns % 2 == 0 ? 0.5 + 0.5 / Math.abs(columns) : 0.5);
+        return reached <= Flight.MIDWAY ? from.towards(midway, 2 * reached) : midway.towards(to, 2 * reached - 1);
     }
 
     private double xOf(Party party) {

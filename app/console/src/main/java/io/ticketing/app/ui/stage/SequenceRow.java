@@ -1,11 +1,16 @@
 package io.ticketing.app.ui.stage;
 
+import io.ticketing.app.scene.ClientState;
+import io.ticketing.app.scene.Message;
 import io.ticketing.app.scene.Party;
 import io.ticketing.app.scene.SceneEvent;
 import io.ticketing.app.scene.SceneState;
 import io.ticketing.app.scene.Transition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,14 +31,43 @@ record SequenceRow(List<SceneEvent> events, SceneState before, SceneState after,
             for (int i = 0; i < transitions.size(); i++) {
                 double share = isLatest ? playhead.shareOf(i) : 1;
                 SceneState after = share < 1 ? scene : transitions.get(i).after();
-                for (List<SceneEvent> events : grouped(transitions.get(i).events(), share)) {
-                    rows.add(new SequenceRow(events, scene, after, share, isLatest));
-                    scene = after;
-                }
+                rows.addAll(rowsOf(grouped(transitions.get(i).events(), share), scene, after, share, isLatest));
                 scene = after;
             }
         }
         return rows;
+    }
+
+    /** The events of a transition are drawn one below the other, so each client changes only in its own row. */
+    private static List<SequenceRow> rowsOf(
+            List<List<SceneEvent>> groups, SceneState before, SceneState after, double share, boolean isLatest) {
+        List<SequenceRow> rows = new ArrayList<>();
+        SceneState above = before;
+        for (int i = 0; i < groups.size(); i++) {
+            Set<Party> pending =
+                    groups.stream().skip(i + 1L).flatMap(SequenceRow::partiesOf).collect(Collectors.toSet());
+            SceneState below = partlyChanged(before, after, pending);
+            rows.add(new SequenceRow(groups.get(i), above, below, share, isLatest));
+            above = below;
+        }
+        return rows;
+    }
+
+    private static SceneState partlyChanged(SceneState before, SceneState after, Set<Party> pending) {
+        Predicate<ClientState> isPending = client -> pending.contains(new Party.Client(client.name()));
+        Predicate<Message> isUndecided = message -> pending.contains(message.from()) && pending.contains(message.to());
+        return new SceneState(
+                after.clockNanos(),
+                mixed(before.clients(), after.clients(), isPending),
+                after.nodes(),
+                after.keys(),
+                after.resources(),
+                mixed(before.delayed(), after.delayed(), isUndecided));
+    }
+
+    private static <T> List<T> mixed(List<T> before, List<T> after, Predicate<T> isUnchanged) {
+        return Stream.concat(before.stream().filter(isUnchanged), after.stream().filter(isUnchanged.negate()))
+                .toList();
     }
 
     List<SceneEvent.Travel> travels() {
@@ -44,6 +78,10 @@ record SequenceRow(List<SceneEvent> events, SceneState before, SceneState after,
     }
 
     Stream<Party> parties() {
+        return partiesOf(events);
+    }
+
+    private static Stream<Party> partiesOf(List<SceneEvent> events) {
         return events.stream().flatMap(event -> switch (event) {
             case SceneEvent.Travel travel ->
                 Stream.of(travel.message().from(), travel.message().to());

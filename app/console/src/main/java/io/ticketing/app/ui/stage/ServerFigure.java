@@ -46,7 +46,11 @@ final class ServerFigure {
         sketch.card(place, LINE, 0.1);
         heading(sketch, place.strip(2, HEADING_HEIGHT - 2).inset(12, 0));
         for (ScenarioKey key : shown) {
-            new KeyFigure(key).draw(sketch, placeOf(key));
+            Area cell = placeOf(key);
+            new KeyFigure(key).draw(sketch, cell);
+            if (cell.left() > cells.getFirst().left()) {
+                sketch.fill(new Area(cell.left() - 2, cell.top(), 2, cell.height()), 0, LINE, 1);
+            }
         }
     }
 

@@ -59,12 +59,16 @@ final class StageLayout {
     Polyline uplink(Party client, Party service, double offset) {
         Point start = of(client).topCentre();
         Area target = of(service);
-        double reach = Math.max(0, target.width() / 2 - 60);
+        double reach = Math.max(0, target.width() / 2 - 110);
         double x = Math.clamp(
                 start.x(), target.centre().x() - reach, target.centre().x() + reach);
         // Slanted arrows need a larger offset to stay as far apart as upright ones.
         double spread = offset * Math.min(2, Math.hypot(1, (x - start.x()) / network.height()));
-        return Polyline.through(start.plus(spread, -3), new Point(x + spread, target.bottom() + 3));
+        Point end = new Point(x + spread, target.bottom() + 3);
+        boolean isInSecondRow = start.y() > network.bottom() + 1;
+        return isInSecondRow
+                ? Polyline.through(start, new Point(start.x(), network.bottom()), end)
+                : Polyline.through(start.plus(spread, -3), end);
     }
 
     /** Returns the link between two nodes, which runs above them. */
@@ -115,7 +119,7 @@ final class StageLayout {
             Area place = isCrowd
                     ? new Area(left, row.top() + (i % 2) * row.height() / 2, 2 * pitch, row.height() / 2)
                     : new Area(left, row.top(), pitch, row.height());
-            places.put(new Party.Client(clients.get(i).name()), place.inset(3, 0));
+            places.put(new Party.Client(clients.get(i).name()), place.inset(3, isCrowd ? 0.5 : 0));
         }
     }
 }

@@ -134,6 +134,10 @@ class LearnUiTest {
     void spacePlaysALessonToItsSummaryAndOnToTheNext(
             Language language, String summary, String held, String free, String next, FxRobot robot) {
         robot.clickOn("#rail-learn").interact(() -> console.window.switchLanguage(language));
+        robot.interact(() -> robot.lookup("#scenario-choice")
+                .queryComboBox()
+                .getSelectionModel()
+                .select(1));
         for (int step = 0; step < 4; step++) {
             assertThat(text(robot, "#story-question")).endsWith("?");
             robot.type(KeyCode.SPACE);

@@ -16,12 +16,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import javafx.scene.text.Text;
+import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
 
 /** Measures the texts of the stage and the sequence diagram in the console's real font. */
 @ExtendWith(UiRobot.class)
@@ -29,6 +31,11 @@ class LegibilityUiTest {
     private final Locale before = Locale.getDefault();
     private final Set<String> faults = new HashSet<>();
     private final Map<DrawingElement.CentredText, Area> measured = new HashMap<>();
+
+    @Start
+    void loadFonts(Stage unused) {
+        Fonts.load();
+    }
 
     @AfterEach
     void restoreLanguage() {

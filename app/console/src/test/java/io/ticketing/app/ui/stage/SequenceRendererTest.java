@@ -2,7 +2,10 @@ package io.ticketing.app.ui.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.DrawingElement;
+import io.ticketing.app.drawing.ThemeColour;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +19,30 @@ class SequenceRendererTest {
         assertThat(Plays.words(Plays.sequence(Plays.at(play.get(2), 0.5), 15)))
                 .containsExactly("ada", "server", "ben", "acquire printer", "granted, token 1", "acquire printer");
         assertThat(Plays.words(Plays.sequence(play.get(2), 15))).endsWith("acquire printer", "refused");
+    }
+
+    @Test
+    void aDelayedWriteDoesNotHangOnTheLifelineOfTheServerThatItPasses() {
+        Drawing diagram = Plays.sequence(Plays.of(Plays.lesson("delayed-write")).getLast(), 15);
+        double serverX =
+                Plays.texts(diagram).get(Plays.words(diagram).indexOf("server")).x();
+
+        assertThat(diagram.elements())
+                .filteredOn(
+                        element -> element instanceof DrawingElement.Line line && line.colour() == ThemeColour.WAITING)
+                .map(DrawingElement.Line.class::cast)
+                .isNotEmpty()
+                .allMatch(line -> Math.abs(line.toX() - serverX) > 20);
+    }
+
+    @Test
+    void aLifelineThickensOnlyInTheRowOfItsOwnGrant() {
+        assertThat(SequenceRow.upTo(Plays.crowd(4, 2)))
+                .filteredOn(row -> row.isLatest() && !row.travels().isEmpty())
+                .map(row -> row.after().clients().stream()
+                        .filter(client -> !client.grants().isEmpty())
+                        .count())
+                .containsExactly(3L, 4L);
     }
 
     @ParameterizedTest

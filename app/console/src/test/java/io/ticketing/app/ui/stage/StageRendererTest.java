@@ -30,7 +30,10 @@ class StageRendererTest {
                 "clock | refused",
                 "deadlock | Deadlock",
                 "lost-reply | lost: granted",
-                "delayed-write | delayed: write"
+                "delayed-write | delayed: write",
+                "failover | : down",
+                "cut-off-leader | cut off",
+                "cut-off-leader | not committed"
             })
     void aLessonShowsWhatItIsAboutButNotFromTheStart(String topic, String shown) {
         assertThat(words(play(topic).getFirst())).noneMatch(text -> text.contains(shown));
@@ -72,7 +75,7 @@ class StageRendererTest {
 
     @Test
     void keysAndWaitersThatDoNotFitAreCounted() {
-        assertThat(words(Plays.crowd(16, 40))).contains("Lock server, 8 of 40 shown", "app15");
+        assertThat(words(Plays.crowd(16, 40))).contains("Lock server, keys shown: 8 of 40", "app15");
         assertThat(words(Plays.crowd(16, 1))).contains("1. app2", "5. app6", "+9");
     }
 
