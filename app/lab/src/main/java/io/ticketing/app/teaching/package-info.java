@@ -1,4 +1,4 @@
-/** The model of what learners see: the picture of a lock and its clients, the class roster, and example client code. */
+/** The model of what learners see: the class roster and example client code. */
 @NullMarked
 package io.ticketing.app.teaching;
 

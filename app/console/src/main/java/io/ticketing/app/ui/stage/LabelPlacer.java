@@ -46,6 +46,7 @@ final class LabelPlacer {
         for (Polyline route : routes) {
             boolean hidesArrowhead = area.overlaps(Area.around(route.at(1), 30, 30));
             cost += hidesArrowhead ? 12 : 0;
+            cost += area.overlaps(Area.around(route.at(0), 20, 20)) ? 2 : 0;
             for (int i = 0; i < SAMPLES && !route.equals(own); i++) {
                 cost += area.overlaps(Area.around(route.at((double) i / SAMPLES), 6, 6)) ? 1 : 0;
             }

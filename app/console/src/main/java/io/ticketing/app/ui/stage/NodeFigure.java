@@ -62,8 +62,8 @@ final class NodeFigure {
                 node.isCutOff()
                         ? Phrase.bold(texts.text("node.cutOff", node.term()), ALARM, NOTE_SIZE)
                         : Phrase.plain(texts.text("node.term", node.term()), MUTED, NOTE_SIZE));
-        node.committed().forEach(key -> notes.add(Phrase.bold(grant(key), HELD, NOTE_SIZE)));
-        node.uncommitted().forEach(key -> notes.add(Phrase.bold(grant(key), WAITING, NOTE_SIZE)));
+        node.committed().forEach(key -> notes.add(Phrase.plain(grant(key), HELD, NOTE_SIZE)));
+        node.uncommitted().forEach(key -> notes.add(Phrase.plain(grant(key), WAITING, NOTE_SIZE)));
         if (!node.uncommitted().isEmpty()) {
             notes.add(Phrase.plain(texts.text("node.uncommitted"), WAITING, NOTE_SIZE));
         } else if (node.committed().isEmpty()) {

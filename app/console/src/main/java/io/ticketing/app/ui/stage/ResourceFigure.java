@@ -34,10 +34,10 @@ final class ResourceFigure {
         Area inner = card.inset(8, 2);
         sketch.text(inner.strip(0, 42), Phrase.bold(resource.name(), TEXT, 28));
         sketch.fill(card.strip(43, 1), 0, hasLostUpdate() ? ALARM : LINE, 1);
+        Area number = notes().isEmpty() ? inner.below(44) : inner.strip(44, 72);
         resource.value()
                 .ifPresent(value -> sketch.text(
-                        inner.strip(44, 72),
-                        Phrase.bold(texts.text("number", value), hasLostUpdate() ? ALARM : TEXT, 66)));
+                        number, Phrase.bold(texts.text("number", value), hasLostUpdate() ? ALARM : TEXT, 66)));
         sketch.paragraph(inner.below(resource.value().isPresent() ? 114 : 96), notes());
     }
 

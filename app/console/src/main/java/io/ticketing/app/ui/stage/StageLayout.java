@@ -18,12 +18,14 @@ final class StageLayout {
     private static final double MAX_RESOURCE_WIDTH = 400;
     private static final double MIN_CLIENT_WIDTH = 95;
 
+    private final boolean hasSeveralKeys;
     private final Area bounds;
     private final Area network;
     private final Map<Party, Area> places = new HashMap<>();
 
     /** Lays out a stage for a picture with this ratio of width to height. */
     StageLayout(SceneState scene, double aspect) {
+        hasSeveralKeys = scene.keys().size() > 1;
         boolean isUpright = aspect < 1;
         bounds = isUpright
                 ? new Area(0, 0, 520, 640)
@@ -57,15 +59,21 @@ final class StageLayout {
 
     /** Returns the way from a client up to a node or a resource, moved sideways by an offset. */
     Polyline uplink(Party client, Party service, double offset) {
-        Point start = of(client).topCentre();
+        Area place = of(client);
+        boolean isInSecondRow = place.top() > network.bottom() + 1;
+        // Arrows lean towards the middle of the stage, which leaves room for a label on their outer side.
+        double lean = isInSecondRow ? 0 : 0.16 * place.width();
+        Point start = place.topCentre()
+                .plus(Math.clamp(bounds.centre().x() - place.centre().x(), -lean, lean), 0);
         Area target = of(service);
-        double reach = Math.max(0, target.width() / 2 - 110);
+        // An arrow that ended below one of several keys would seem to mean that key.
+        double reach = Math.clamp(target.width() / 2 - 110, 0, hasSeveralKeys ? 45 : 170);
         double x = Math.clamp(
                 start.x(), target.centre().x() - reach, target.centre().x() + reach);
         // Slanted arrows need a larger offset to stay as far apart as upright ones.
         double spread = offset * Math.min(2, Math.hypot(1, (x - start.x()) / network.height()));
         Point end = new Point(x + spread, target.bottom() + 3);
-        boolean isInSecondRow = start.y() > network.bottom() + 1;
+
         return isInSecondRow
                 ? Polyline.through(start, new Point(start.x(), network.bottom()), end)
                 : Polyline.through(start.plus(spread, -3), end);

@@ -292,7 +292,7 @@ class ScenarioViewModelTest {
     void aLostReplyLeavesAHolderWhoDoesNotKnowIt() {
         ScenarioViewModel own = afterAcquire(Delivery.REPLY_LOST);
 
-        assertThat(answer(own)).endsWith("The server grants printer to ada with token 1. This message is lost.");
+        assertThat(answer(own)).endsWith("The server gives printer to ada with token 1. This message is lost.");
         assertThat(key(own).holder()).isEqualTo("ada");
         assertThat(own.playhead().scene().clients().getFirst().grants()).isEmpty();
     }

@@ -208,7 +208,7 @@ class LearnUiTest {
         awaitStage(robot, "Nobody holds printer.");
 
         robot.clickOn("#own-delayed").clickOn("Deliver “acquire printer” from ada to server");
-        assertThat(text(robot, "#story-answer")).endsWith("arrives. The server grants printer to ada with token 1.");
+        assertThat(text(robot, "#story-answer")).endsWith("arrives. The server gives printer to ada with token 1.");
     }
 
     @ParameterizedTest
