@@ -1,4 +1,4 @@
-/** The model of what learners see: the class roster and example client code. */
+/** The example client code that learners see. */
 @NullMarked
 package io.ticketing.app.teaching;
 
