@@ -18,6 +18,7 @@ import java.util.Set;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,18 @@ class LegibilityUiTest {
     @CsvSource({"16, 1", "16, 8", "16, 40", "7, 3"})
     void noTextOfACrowdIsCutOrCovered(int clients, int keys, FxRobot robot) {
         robot.interact(() -> check("crowd", Plays.stage(Plays.crowd(clients, keys), 780, 455), 9));
+        assertThat(faults).isEmpty();
+    }
+
+    @Test
+    void noTextOfAScenarioOfTheSpecificationIsCutOrCovered(FxRobot robot) {
+        for (Scenario scenario : ScenarioFiles.ofSpecification()) {
+            List<Playhead> play = Plays.of(scenario);
+            robot.interact(() -> play.forEach(end -> {
+                check(scenario.name(), Plays.stage(end, 780, 455), 9);
+                check(scenario.name(), Plays.sequence(end, 19), 9);
+            }));
+        }
         assertThat(faults).isEmpty();
     }
 
