@@ -6,5 +6,5 @@ import picocli.CommandLine;
 @CommandLine.Command(
         name = "scenario",
         description = "Run scenarios: scripted requests that demonstrate and check the rules of the lock service.",
-        subcommands = {ScenarioRunCommand.class, ScenarioListCommand.class})
+        subcommands = {ScenarioRunCommand.class, ScenarioListCommand.class, ScenarioPageCommand.class})
 final class ScenarioCommand extends CommandGroup {}

@@ -6,16 +6,13 @@ import io.ticketing.app.puzzle.PuzzleReader;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.read.ReadOutcome;
 import io.ticketing.app.scenario.read.ScenarioFiles;
-import io.ticketing.app.scenario.read.ScenarioReader;
 import io.ticketing.app.scenario.run.RealServerCheck;
 import io.ticketing.app.scenario.run.ScenarioRun;
 import io.ticketing.app.scenario.run.ServerRun;
 import io.ticketing.app.scenario.run.StepReport;
-import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.yaml.ScenarioProblem;
 import io.ticketing.file.PathText;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -80,25 +77,13 @@ final class ScenarioRunCommand extends BaseCommand {
         return broken == 0 ? ExitCode.OK : ExitCode.VIOLATED;
     }
 
-    private static ReadOutcome read(String file) {
-        if (ScenarioFiles.has(file)) {
-            return ScenarioFiles.read(file);
-        }
-        try {
-            return ScenarioReader.read(PathText.read(file));
-        } catch (InvalidPathException noPath) {
-            return new ReadOutcome.Unreadable(
-                    List.of(new ScenarioProblem(file, AppProblem.of("scenario.path", noPath.getReason()))));
-        }
-    }
-
     /** Reads a file, and adds either its check or its problems. */
     private void plan(String file) {
         if (PuzzleFiles.names().contains(file)) {
             checks.add(() -> passes(PuzzleFiles.read(file)));
             return;
         }
-        switch (read(file)) {
+        switch (ScenarioArgument.read(file)) {
             case ReadOutcome.Valid(Scenario scenario) ->
                 checks.add(() -> isOnServer() ? passesOnServer(scenario) : passes(scenario));
             case ReadOutcome.Unreadable refused when refused.isPuzzle() -> planPuzzle(PathText.read(file));

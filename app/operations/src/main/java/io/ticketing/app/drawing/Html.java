@@ -3,11 +3,17 @@ package io.ticketing.app.drawing;
 import io.ticketing.app.words.Markup;
 import io.ticketing.app.words.Texts;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Builds a self-contained HTML page that runs no script and loads no other file. All text is escaped, but tags are
+ * Builds a self-contained HTML page that loads no other file, and runs no script but its own. All text is escaped, but tags are
  * written as given and must not contain user input. This class is not thread-safe.
  */
 public final class Html {
@@ -17,7 +23,7 @@ public final class Html {
 
     /** Starts a page in the current language of the console. */
     public Html(String title, Map<ThemeColour, String> colours, String style) {
-        this(Texts.isGerman() ? Locale.GERMAN : Locale.ENGLISH, title, colours, style);
+        this(currentLanguage(), title, colours, style);
     }
 
     /**
@@ -26,18 +32,55 @@ public final class Html {
      * @param style the CSS of the page, which can use each colour as a variable, such as {@code --TEXT}
      */
     public Html(Locale language, String title, Map<ThemeColour, String> colours, String style) {
-        svg = new Svg(colours);
+        this(language, title, new Svg(colours), variables(colours) + style, "");
+    }
+
+    private Html(Locale language, String title, Svg svg, String style, String script) {
+        this.svg = svg;
         page.append(
                 """
                 <!doctype html><html lang="%s"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-                <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+                <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'%s">
                 """
-                        .formatted(language.toLanguageTag()));
+                        .formatted(language.toLanguageTag(), script.isEmpty() ? "" : policyAllowing(script)));
         text("title", title);
-        within("style", () -> {
-            colours.forEach((ink, colour) -> page.append(":root { --%s: %s }%n".formatted(ink, colour)));
-            page.append(style);
-        });
+        within("style", () -> page.append(style));
+        if (!script.isEmpty()) {
+            within("script type=module", () -> page.append(script));
+        }
+    }
+
+    /**
+     * Starts a page in the current language whose drawings take their colours from the style sheet.
+     *
+     * @param style the CSS of the page, which must define each colour as a variable, such as {@code --TEXT}
+     * @param script JavaScript without user input, which runs after the page has been parsed; empty for none
+     */
+    public static Html themed(String title, String style, String script) {
+        Map<ThemeColour, String> colours = Stream.of(ThemeColour.values())
+                .collect(Collectors.toMap(colour -> colour, colour -> "var(--" + colour + ")"));
+        return new Html(currentLanguage(), title, new Svg(colours), style, script);
+    }
+
+    private static Locale currentLanguage() {
+        return Texts.isGerman() ? Locale.GERMAN : Locale.ENGLISH;
+    }
+
+    private static String variables(Map<ThemeColour, String> colours) {
+        return colours.entrySet().stream()
+                .map(colour -> ":root { --%s: %s }%n".formatted(colour.getKey(), colour.getValue()))
+                .collect(Collectors.joining());
+    }
+
+    private static String policyAllowing(String script) {
+        // A browser normalises line endings before it computes the hash.
+        byte[] bytes = script.replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8);
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
+            return "; script-src 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("Every Java runtime has SHA-256.", impossible);
+        }
     }
 
     /**

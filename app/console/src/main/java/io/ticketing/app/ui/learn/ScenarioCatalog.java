@@ -3,11 +3,9 @@ package io.ticketing.app.ui.learn;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.read.ReadOutcome;
 import io.ticketing.app.scenario.read.ScenarioReader;
+import io.ticketing.app.ui.handout.Handout;
 import io.ticketing.app.yaml.ScenarioProblem;
-import io.ticketing.file.WholeFile;
-import io.ticketing.problem.Problem;
 import io.ticketing.protocol.MatrixRow;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -94,20 +92,13 @@ final class ScenarioCatalog {
         return all.stream().skip(all.indexOf(chosen.get()) + 1L).findFirst();
     }
 
-    /**
-     * Writes a printable HTML page for teachers, with the questions and answers of all scenarios. On success,
-     * {@code saved} runs on the JavaFX thread.
-     */
-    void savePage(Path file, Runnable saved) {
+    /** Saves all scenarios as an HTML page. On success, {@code saved} runs on the JavaFX thread. */
+    void savePage(Handout handout, Path file, Runnable saved) {
         List<Scenario> scenarios = List.copyOf(all);
         problems.set(List.of());
         worker.execute(() -> {
-            try {
-                WholeFile.writeDocument(file, WholeFile.Contents.of(new TeacherPage().of(scenarios)));
-                fx.execute(saved);
-            } catch (IOException failed) {
-                fx.execute(() -> problems.set(List.of(new ScenarioProblem(file.toString(), Problem.from(failed)))));
-            }
+            List<ScenarioProblem> found = handout.save(scenarios, new LessonCaptions(), file);
+            fx.execute(found.isEmpty() ? saved : () -> problems.set(found));
         });
     }
 

@@ -1,7 +1,9 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.fx.Browser;
+import io.ticketing.app.ui.handout.Handout;
 import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
@@ -12,12 +14,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.stage.FileChooser;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /** Plays a lesson or scenario step by step. It comes from a bundled catalog or from the user's own file. */
 final class ScenarioPane extends StoryPane {
@@ -31,25 +36,38 @@ final class ScenarioPane extends StoryPane {
         super(catalog.chosenProperty().get(), isStill);
         this.catalog = catalog;
         ScenarioBox choice = new ScenarioBox(catalog);
-        Button print = Buttons.icon(
-                "scenario-print", texts.text("page.save"), MaterialDesignP.PRINTER_OUTLINE, this::savePage);
         Button open = Buttons.icon(
                 "scenario-open", texts.text("scenario.open"), MaterialDesignF.FOLDER_OPEN_OUTLINE, this::chooseFile);
         HBox.setHgrow(choice, Priority.ALWAYS);
         BorderPane side = new BorderPane(details());
-        side.setTop(Panes.column("scenario-head", 6, Panes.row(6, choice, open, print), problems));
+        side.setTop(Panes.column("scenario-head", 6, Panes.row(6, choice, open, saveMenu()), problems));
         catalog.chosenProperty().addListener((_, _, chosen) -> act(() -> model.choose(chosen)));
         catalog.problemsProperty().addListener(_ -> refresh());
         Inputs.acceptFiles(this, files -> files.forEach(catalog::open));
         layOut(side);
     }
 
-    private void savePage() {
+    private MenuButton saveMenu() {
+        MenuButton menu = new MenuButton("", Icons.of(MaterialDesignC.CONTENT_SAVE_OUTLINE));
+        menu.setId("scenario-save");
+        menu.setMinWidth(USE_PREF_SIZE);
+        menu.setAccessibleText(texts.text("page.save"));
+        menu.setTooltip(new Tooltip(texts.text("page.save")));
+        for (Handout handout : Handout.values()) {
+            MenuItem item = new MenuItem(texts.text("page." + handout));
+            item.setOnAction(_ -> savePage(handout));
+            menu.getItems().add(item);
+        }
+        return menu;
+    }
+
+    private void savePage(Handout handout) {
         FileChooser chooser = new FileChooser();
-        chooser.setInitialFileName("ticketing-lessons.html");
+        chooser.setInitialFileName(handout == Handout.STUDENTS ? "lessons.html" : "teacher.html");
         File chosen = chooser.showSaveDialog(getScene().getWindow());
         if (chosen != null) {
-            catalog.savePage(chosen.toPath(), () -> Browser.open(chosen.toPath().toUri()));
+            catalog.savePage(
+                    handout, chosen.toPath(), () -> Browser.open(chosen.toPath().toUri()));
         }
     }
 

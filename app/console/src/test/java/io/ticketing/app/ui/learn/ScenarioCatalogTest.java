@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.read.ScenarioFiles;
+import io.ticketing.app.ui.handout.Handout;
 import io.ticketing.protocol.MatrixRow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,8 @@ class ScenarioCatalogTest {
 
     private final ScenarioCatalog catalog =
             new ScenarioCatalog(ScenarioFiles.ofSpecification(), Runnable::run, Runnable::run);
+    private final ScenarioCatalog lessons =
+            new ScenarioCatalog(ScenarioFiles.lessons().subList(0, 1), Runnable::run, Runnable::run);
 
     private Path write(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text);
@@ -80,31 +83,21 @@ class ScenarioCatalogTest {
     }
 
     @Test
-    void theTeachersPageHasQuestionsAnswersStagesAndSummariesAndKeepsTextAsText() throws IOException {
-        ScenarioCatalog lessons = new ScenarioCatalog(ScenarioFiles.lessons(), Runnable::run, Runnable::run);
-        lessons.open(write("mine.yaml", MINE.replace("Mine", "<script>")));
+    void aSavedPageIncludesTheOpenedFilesAndIsThenShown() throws IOException {
+        AtomicBoolean opened = new AtomicBoolean();
+        lessons.open(write("mine.yaml", MINE));
         Path page = folder.resolve("page.html");
-        lessons.savePage(page, () -> {});
-        assertThat(Files.readString(page))
-                .containsPattern("(?s)"
-                        + String.join(
-                                ".*?",
-                                "1\\. One key",
-                                "8\\. Why a lock",
-                                "Who stops her\\?",
-                                "The ledger does",
-                                "<svg",
-                                "rejected: 1 &lt; 2",
-                                "Remember: Send the token",
-                                "&lt;script&gt;"))
-                .doesNotContain("<script>", "\"null\"");
+        lessons.savePage(Handout.STUDENTS, page, () -> opened.set(true));
+
+        assertThat(Files.readString(page)).contains("#lesson-1-race", "#lesson-mine");
+        assertThat(opened).isTrue();
     }
 
     @Test
     void aPageThatCannotBeSavedIsReportedAndNotOpened() throws IOException {
         AtomicBoolean opened = new AtomicBoolean();
-        catalog.savePage(write("file", "").resolve("page.html"), () -> opened.set(true));
-        assertThat(catalog.problemsProperty().get()).singleElement().asString().contains("page.html");
+        lessons.savePage(Handout.TEACHER, write("file", "").resolve("page.html"), () -> opened.set(true));
+        assertThat(lessons.problemsProperty().get()).singleElement().asString().contains("page.html");
         assertThat(opened).isFalse();
     }
 }

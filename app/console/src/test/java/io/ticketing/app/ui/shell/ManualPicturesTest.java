@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.ConsoleApp;
 import io.ticketing.app.demo.Story;
 import io.ticketing.app.sandbox.Servers;
+import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.Step;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Settings.Language;
@@ -30,6 +32,8 @@ import javafx.application.Application;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Slider;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.robot.Robot;
@@ -214,6 +218,56 @@ class ManualPicturesTest {
         await().atMost(PATIENCE)
                 .until(() -> robot.lookup(".keys-table:stale").tryQuery().isPresent());
         take("keys-stale-light");
+    }
+
+    @Test
+    void theLessonsAtTheirDecisiveSteps() throws Exception {
+        launch();
+        takeLesson("lesson-7-deadlock", 4);
+        takeLesson("lesson-10-clock", 5);
+        takeLesson("lesson-12-fencing", 7);
+        takeLesson("lesson-15-cut-off-leader", 4);
+    }
+
+    /** Films at half speed, so that a slow machine also takes enough frames. The animation shows each for 80 ms. */
+    @Test
+    void theLessonsAnimation() throws Exception {
+        launch();
+        Scenario lesson = chooseLesson("lesson-11-pause");
+        robot.interact(() -> robot.lookup("#story-speed").queryAs(Slider.class).setValue(-1));
+        lessonFrame("still");
+        for (Step step : lesson.steps()) {
+            robot.interact(robot.lookup("#story-step").queryButton()::fire);
+            await().pollInterval(Duration.ofMillis(50)).until(() -> {
+                lessonFrame("moving");
+                return shows(robot.lookup("#story-answer").query(), step.note().say());
+            });
+            UiRobot.settle();
+            lessonFrame("still");
+        }
+    }
+
+    private void lessonFrame(String kind) throws IOException {
+        Screenshots.save("lesson-frame-%04d-%s".formatted(animationFrames++, kind), window());
+    }
+
+    private void takeLesson(String name, int steps) throws IOException {
+        Scenario lesson = chooseLesson(name);
+        for (Step step : lesson.steps().subList(0, steps)) {
+            press(robot.lookup("#story-step").query());
+            await().until(() ->
+                    shows(robot.lookup("#story-answer").query(), step.note().say()));
+        }
+        Screenshots.take(name, window());
+    }
+
+    private Scenario chooseLesson(String name) {
+        open("learn");
+        ComboBox<Scenario> choice = robot.lookup("#scenario-choice").query();
+        robot.interact(() -> choice.setValue(
+                choice.getItems().filtered(lesson -> lesson.name().equals(name)).getFirst()));
+        UiRobot.settle();
+        return onFx(choice::getValue);
     }
 
     private void launchDemo(Story story) throws Exception {
