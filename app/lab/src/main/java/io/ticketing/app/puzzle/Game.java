@@ -7,7 +7,6 @@ import io.ticketing.app.scene.SceneState;
 import io.ticketing.app.scene.Transition;
 import io.ticketing.app.world.VirtualServer;
 import io.ticketing.app.world.World;
-import io.ticketing.server.config.LockLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +52,7 @@ public final class Game {
 
     public Game(Puzzle puzzle) {
         this.puzzle = puzzle;
-        this.world = new World(puzzle.cast(), listener -> new VirtualServer(LockLimits.DEFAULT, listener));
+        this.world = new World(puzzle.cast(), VirtualServer::withDefaultLimits);
         this.start = world.scene();
         this.scene = start;
         this.programs = puzzle.programs().stream()

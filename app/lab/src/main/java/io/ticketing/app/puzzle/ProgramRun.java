@@ -1,26 +1,26 @@
 package io.ticketing.app.puzzle;
 
-import io.ticketing.app.scene.ClientState;
-import java.util.stream.Collectors;
-import io.ticketing.app.scene.Content;
-import io.ticketing.app.scene.SceneEvent.Fate;
-import io.ticketing.protocol.KeySet;
-import java.util.List;
-import java.util.Map;
-import io.ticketing.app.scene.Message;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
-import io.ticketing.app.scene.Party;
-import io.ticketing.app.world.Route;
-import io.ticketing.app.scene.SceneState;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
-import io.ticketing.app.world.World;
 import io.ticketing.app.puzzle.Move.Action;
 import io.ticketing.app.puzzle.ProgramState.Status;
 import io.ticketing.app.puzzle.Puzzle.Fault;
+import io.ticketing.app.scene.ClientState;
 import io.ticketing.app.scene.ClientState.Grant;
+import io.ticketing.app.scene.Content;
+import io.ticketing.app.scene.Message;
+import io.ticketing.app.scene.Party;
+import io.ticketing.app.scene.SceneEvent.Fate;
+import io.ticketing.app.scene.SceneState;
+import io.ticketing.app.world.Route;
+import io.ticketing.app.world.World;
+import io.ticketing.protocol.KeySet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Interprets one program as a client of the world. It knows about locks only what the world's replies say. */
 final class ProgramRun {
@@ -44,8 +44,14 @@ final class ProgramRun {
      *
      * @param leaseClocks what the program's beliefs about its leases depend on; empty if it will not check them
      */
-    record Snapshot(ProgramState state, OptionalLong value, Map<KeySet, Long> tokens, Optional<Content> delayed,
-            boolean delaysReply, OptionalInt secondsToTimeout, List<Long> leaseClocks) {}
+    record Snapshot(
+            ProgramState state,
+            OptionalLong value,
+            Map<KeySet, Long> tokens,
+            Optional<Content> delayed,
+            boolean delaysReply,
+            OptionalInt secondsToTimeout,
+            List<Long> leaseClocks) {}
 
     ProgramRun(Puzzle puzzle, Program program, World world, SceneState start) {
         this.puzzle = puzzle;
@@ -121,10 +127,13 @@ final class ProgramRun {
     private void runLine(Route route) {
         awaitsReply = true;
         switch (lines.get(line)) {
-            case Instruction.Acquire(KeySet keys, int lease, _) ->
+            case Instruction.Acquire(KeySet keys, int lease, OptionalInt _) ->
                 world.acquire(client, new Content.Acquire(keys, WAIT_SECONDS, lease), route);
             case Instruction.Release(KeySet keys) ->
-                world.release(client, new Content.Release(keys, grantOf(keys).orElseThrow().token()), route);
+                world.release(
+                        client,
+                        new Content.Release(keys, grantOf(keys).orElseThrow().token()),
+                        route);
             case Instruction.Read(String resource) -> world.read(client, resource, tokenFor(resource), route);
             case Instruction.Write(String resource, long add) ->
                 world.write(client, resource, OptionalLong.of(add), tokenFor(resource), route);
@@ -137,7 +146,8 @@ final class ProgramRun {
 
     private boolean hasLeaseLeft(int seconds) {
         List<Grant> grants = beliefs().grants();
-        return !grants.isEmpty() && grants.stream().allMatch(grant -> grant.leaseLeftNanos() >= TimeUnit.SECONDS.toNanos(seconds));
+        return !grants.isEmpty()
+                && grants.stream().allMatch(grant -> grant.leaseLeftNanos() >= TimeUnit.SECONDS.toNanos(seconds));
     }
 
     private long tokenFor(String resource) {
@@ -165,7 +175,9 @@ final class ProgramRun {
     }
 
     private boolean skips(Instruction instruction) {
-        return instruction instanceof Instruction.Release(KeySet keys) ? grantOf(keys).isEmpty() : hasGivenUp;
+        return instruction instanceof Instruction.Release(KeySet keys)
+                ? grantOf(keys).isEmpty()
+                : hasGivenUp;
     }
 
     /** Counts time that is about to pass. */
@@ -179,7 +191,9 @@ final class ProgramRun {
     }
 
     OptionalInt secondsToTimeout() {
-        return awaitsReply && lines.get(line) instanceof Instruction.Acquire(_, _, OptionalInt timeout) && timeout.isPresent()
+        return awaitsReply
+                        && lines.get(line) instanceof Instruction.Acquire(KeySet _, int _, OptionalInt timeout)
+                        && timeout.isPresent()
                 ? OptionalInt.of(timeout.getAsInt() - waitedSeconds)
                 : OptionalInt.empty();
     }
@@ -192,9 +206,14 @@ final class ProgramRun {
 
     Snapshot snapshot() {
         ClientState beliefs = beliefs();
-        return new Snapshot(state(), beliefs.value(),
+        return new Snapshot(
+                state(),
+                beliefs.value(),
                 beliefs.grants().stream().collect(Collectors.toMap(Grant::keys, Grant::token)),
-                delayed().map(Message::content), delaysReply && status() == Status.QUEUED, secondsToTimeout(), leaseClocks());
+                delayed().map(Message::content),
+                delaysReply && status() == Status.QUEUED,
+                secondsToTimeout(),
+                leaseClocks());
     }
 
     private List<Long> leaseClocks() {
@@ -202,19 +221,29 @@ final class ProgramRun {
             return List.of();
         }
         // The time that an acquire and its reply spend in the network counts against the lease when the grant arrives.
-        return Stream.concat(Stream.of((long) secondsInNetwork), beliefs().grants().stream().map(Grant::leaseLeftNanos)).toList();
+        return Stream.concat(
+                        Stream.of((long) secondsInNetwork),
+                        beliefs().grants().stream().map(Grant::leaseLeftNanos))
+                .toList();
     }
 
     private Optional<Grant> grantOf(KeySet keys) {
-        return beliefs().grants().stream().filter(grant -> grant.keys().equals(keys)).findFirst();
+        return beliefs().grants().stream()
+                .filter(grant -> grant.keys().equals(keys))
+                .findFirst();
     }
 
     private ClientState beliefs() {
-        return scene.clients().stream().filter(state -> state.name().equals(client)).findFirst().orElseThrow();
+        return scene.clients().stream()
+                .filter(state -> state.name().equals(client))
+                .findFirst()
+                .orElseThrow();
     }
 
     private Optional<Message> delayed() {
         Party self = new Party.Client(client);
-        return scene.delayed().stream().filter(message -> message.from().equals(self) || message.to().equals(self)).findFirst();
+        return scene.delayed().stream()
+                .filter(message -> message.from().equals(self) || message.to().equals(self))
+                .findFirst();
     }
 }

@@ -52,6 +52,10 @@ public final class VirtualServer implements LockService {
         this.table = new LockTable(limits, 0, this::onEffect);
     }
 
+    public static VirtualServer withDefaultLimits(LockService.Listener listener) {
+        return new VirtualServer(LockLimits.DEFAULT, listener);
+    }
+
     @Override
     public long nowNanos() {
         return nowNanos;

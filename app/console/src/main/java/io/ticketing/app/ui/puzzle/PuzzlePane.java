@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import javafx.css.PseudoClass;
 import javafx.event.EventHandler;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -39,6 +40,12 @@ public final class PuzzlePane extends BorderPane implements View {
     private static final long MAX_TICK_NANOS = 100_000_000L;
 
     private static final int MAX_PROBLEMS = 4;
+
+    /** Fits two programs without wrapping. It does not grow with the text, which would push the stage out. */
+    private static final double MIN_BOARD_WIDTH = 564;
+
+    /** From this width on, the programs get larger text, as the stage beside them does. */
+    private static final double WIDE_EMS = 128;
 
     private final Texts texts = Texts.forPackageOf(PuzzlePane.class);
     private final StagePane stage = new StagePane();
@@ -84,11 +91,21 @@ public final class PuzzlePane extends BorderPane implements View {
         setId("puzzles");
         setMinSize(0, 0);
         hint.setGraphic(Icons.of(MaterialDesignL.LIGHTBULB_OUTLINE));
+        hint.visibleProperty().bind(hint.textProperty().isNotEmpty());
+        boardScroll.setMinWidth(MIN_BOARD_WIDTH);
+        widthProperty().addListener(_ -> fitTextSize());
+        undo.fontProperty().addListener(_ -> fitTextSize());
         SplitPane sides = new SplitPane(boardScroll, Panes.split(0.6, stage, sequence));
         sides.setMinSize(0, 0);
         setTop(new VBox(toolbar(), problems));
         setCenter(sides);
         setBottom(new VBox(hint, verdict));
+    }
+
+    private void fitTextSize() {
+        pseudoClassStateChanged(
+                PseudoClass.getPseudoClass("wide"),
+                getWidth() >= WIDE_EMS * undo.getFont().getSize());
     }
 
     private Toolbar toolbar() {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,10 @@ class PuzzleUiTest extends ConsoleTestBase {
         robot.interact(
                 () -> console.keeper.change(was -> was.withComfort(was.comfort().with(Settings.Motion.REDUCED))));
         console.open("learn");
-        robot.clickOn("#learn-puzzles");
+        // The largest window is larger than the virtual screen, so the pointer cannot reach this button.
+        robot.interact(
+                () -> robot.lookup("#learn-puzzles").<ToggleButton>query().setSelected(true));
+        UiRobot.settle();
     }
 
     private String text(String query) {
