@@ -16,6 +16,7 @@ final class VirtualResource {
     private boolean fencing;
     private OptionalLong value;
     private OptionalLong correctValue;
+    private boolean overwritten;
 
     VirtualResource(ResourceSpec spec, Consumer<Verdict> onVerdict) {
         this.name = spec.name();
@@ -41,6 +42,8 @@ final class VirtualResource {
         if (write.value().isPresent()) {
             value = write.value();
             correctValue = OptionalLong.of(correctValue.orElseThrow() + change);
+        } else {
+            overwritten = write.token() != fence.highestToken();
         }
         return Content.Plain.ACCEPTED;
     }
@@ -56,6 +59,6 @@ final class VirtualResource {
     }
 
     ResourceState state() {
-        return new ResourceState(name, fencing, fence.highestToken(), value, correctValue);
+        return new ResourceState(name, fencing, fence.highestToken(), value, correctValue, overwritten);
     }
 }

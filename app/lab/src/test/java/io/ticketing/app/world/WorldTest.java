@@ -150,6 +150,6 @@ class WorldTest {
 
         assertThat(ada().lastReply()).contains(new Content.Rejected(1, -1));
         assertThat(world.scene().resources())
-                .containsExactly(new ResourceState("r", true, -1, OptionalLong.of(100), OptionalLong.of(100)));
+                .containsExactly(new ResourceState("r", true, -1, OptionalLong.of(100), OptionalLong.of(100), false));
     }
 }

@@ -45,8 +45,7 @@ final class ResourceFigure {
     List<Phrase> notes() {
         List<Phrase> notes = new ArrayList<>();
         if (hasLostUpdate()) {
-            notes.add(Phrase.bold(
-                    texts.text("resource.correct", resource.correctValue().orElseThrow()), ALARM, 28));
+            notes.add(Phrase.bold(damage(), ALARM, 28));
             notes.add(Phrase.plain(texts.text("resource.lost"), ALARM, 24));
         }
         if (resource.fencing()) {
@@ -58,7 +57,15 @@ final class ResourceFigure {
         return notes;
     }
 
+    private String damage() {
+        return resource.overwritten()
+                ? texts.text("resource.overwritten")
+                : texts.text("resource.correct", resource.correctValue().orElseThrow());
+    }
+
     private boolean hasLostUpdate() {
-        return resource.correctValue().isPresent() && !resource.correctValue().equals(resource.value());
+        return resource.overwritten()
+                || (resource.correctValue().isPresent()
+                        && !resource.correctValue().equals(resource.value()));
     }
 }

@@ -3,6 +3,8 @@ package io.ticketing.app.ui.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drawing.DrawingElement;
+import io.ticketing.app.scenario.read.ReadOutcome;
+import io.ticketing.app.scenario.read.ScenarioReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,26 @@ class StageRendererTest {
     void aQueueIsNoDeadlockAndAFencedValueIsNotLost() {
         assertThat(play("convoy")).flatMap(StageRendererTest::words).doesNotContain("Deadlock");
         assertThat(play("fencing")).flatMap(StageRendererTest::words).doesNotContain("an update is lost");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"off, accepted, true", "on, rejected, false"})
+    void aStaleWriteOverwritesAResourceWithoutAValueUnlessItIsFenced(
+            String fencing, String verdict, boolean overwritten) {
+        String file =
+                """
+                title: A stale write
+                actors: [ada, ben]
+                steps:
+                  - {write: file, by: ben, token: 2, fencing: %s}
+                  - {write: file, by: ada, token: 1, fencing: %s, expect: %s}
+                """
+                        .formatted(fencing, fencing, verdict);
+        var read = (ReadOutcome.Valid) ScenarioReader.read("stale.yaml", file);
+
+        assertThat(Plays.of(read.scenario()))
+                .map(playhead -> words(playhead).contains("overwritten"))
+                .containsExactly(false, false, overwritten);
     }
 
     @Test
