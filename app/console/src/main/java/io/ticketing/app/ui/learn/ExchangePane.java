@@ -90,11 +90,7 @@ final class ExchangePane extends ScrollPane {
         }
         content.getChildren().add(Labels.of(texts.text("part.bytes", wire.label()), "exchange-part"));
         for (Frame frame : frames) {
-            content.getChildren()
-                    .add(
-                            exchange.hasRequestIds()
-                                    ? new FrameLine(frame, widthProperty())
-                                    : FrameLine.withoutRequestId(frame, widthProperty()));
+            content.getChildren().add(FrameLine.rebuilt(frame, widthProperty(), exchange.hasRequestIds()));
         }
     }
 }

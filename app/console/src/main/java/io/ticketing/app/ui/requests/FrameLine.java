@@ -28,15 +28,15 @@ public final class FrameLine extends HBox {
     private final Texts texts = Texts.forPackageOf(FrameLine.class);
     private final Set<Field> unknownFields;
 
-    /** Shows a frame whose fields are all known. {@code width} is the width of the container. */
+    /** Shows a frame that the console has sent or received. {@code width} is the width of the container. */
     public FrameLine(Frame frame, ObservableDoubleValue width) {
-        this(frame, width, Set.of());
+        this(frame, width, frame.sent() ? "bytes.sent" : "bytes.received", Set.of());
     }
 
-    private FrameLine(Frame frame, ObservableDoubleValue width, Set<Field> unknownFields) {
+    private FrameLine(Frame frame, ObservableDoubleValue width, String directionKey, Set<Field> unknownFields) {
         super(8);
         this.unknownFields = unknownFields;
-        Label direction = Labels.of(texts.text(frame.sent() ? "bytes.sent" : "bytes.received"), "hint");
+        Label direction = Labels.of(texts.text(directionKey), "hint");
         Ems.minWidth(direction, 76);
         FlowPane fields = new FlowPane(12, 4);
         // By default, the pane would be at least as wide as the preferred width of its widest field.
@@ -51,9 +51,13 @@ public final class FrameLine extends HBox {
         getChildren().addAll(direction, fields);
     }
 
-    /** Shows a frame whose request id is unknown. */
-    public static FrameLine withoutRequestId(Frame frame, ObservableDoubleValue width) {
-        return new FrameLine(frame, width, Set.of(Field.REQUEST_ID));
+    /** Shows a frame that was rebuilt from a server's decision, which does not tell whether the reply has arrived. */
+    public static FrameLine rebuilt(Frame frame, ObservableDoubleValue width, boolean hasRequestId) {
+        return new FrameLine(
+                frame,
+                width,
+                frame.sent() ? "bytes.request" : "bytes.reply",
+                hasRequestId ? Set.of() : Set.of(Field.REQUEST_ID));
     }
 
     private Node cell(FrameField field, FlowPane place) {
