@@ -10,7 +10,9 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +26,13 @@ public final class BareResponder {
 
     /**
      * Starts the server. The arguments are the wire protocol version ({@code 0.3} or {@code 0.4}) and, optionally,
-     * {@code queueing}.
+     * {@code queueing}. A log file and the port of a {@link BareFollower} after that make it a {@link BareLeader}.
      */
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws InterruptedException, IOException {
         boolean queueing = arguments.length > 1 && arguments[1].equals("queueing");
         BareWire wire = arguments[0].equals("0.4") ? new BareWire04() : new BareWire03();
-        SharedState shared = new SharedState();
+        SharedState shared = new SharedState(
+                arguments.length > 2 ? new BareLeader(Path.of(arguments[2]), Integer.parseInt(arguments[3])) : null);
         Channel listening = new ServerBootstrap()
                 .group(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()))
                 .channel(NioServerSocketChannel.class)
@@ -78,6 +81,9 @@ public final class BareResponder {
         }
 
         private GrantingHandler answers(Channel channel) {
+            if (shared.leader != null) {
+                return new ReplicatingHandler(wire, shared, channel, shared.leader);
+            }
             return queueing ? new QueueingHandler(wire, shared, channel) : new GrantingHandler(wire, shared, channel);
         }
     }
@@ -86,7 +92,12 @@ public final class BareResponder {
     private static final class SharedState {
         final BareQueues<QueueingHandler> queues = new BareQueues<>();
         private final Set<GrantingHandler> unflushed = new LinkedHashSet<>();
+        private final @Nullable BareLeader leader;
         private long token;
+
+        SharedState(@Nullable BareLeader leader) {
+            this.leader = leader;
+        }
 
         void flush() {
             unflushed.forEach(GrantingHandler::flush);
@@ -114,7 +125,7 @@ public final class BareResponder {
             answer(request);
         }
 
-        final void answer(Object request) {
+        void answer(Object request) {
             if (answers == null) {
                 answers = channel.alloc().directBuffer(INITIAL_BUFFER_BYTES);
                 shared.unflushed.add(this);
@@ -134,7 +145,7 @@ public final class BareResponder {
     }
 
     /** Grants an acquire only when the key's previous holder has released it. */
-    private static final class QueueingHandler extends GrantingHandler {
+    private static class QueueingHandler extends GrantingHandler {
         QueueingHandler(BareWire wire, SharedState shared, Channel channel) {
             super(wire, shared, channel);
         }
@@ -150,6 +161,33 @@ public final class BareResponder {
             } else if (shared.queues.tryAcquire(wire.keyOf(request), new BareQueues.Waiter<>(this, request))) {
                 answer(request);
             }
+        }
+    }
+
+    /** Holds the replies back until they are stored. */
+    private static final class ReplicatingHandler extends QueueingHandler {
+        private final BareLeader leader;
+
+        ReplicatingHandler(BareWire wire, SharedState shared, Channel channel, BareLeader leader) {
+            super(wire, shared, channel);
+            this.leader = leader;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object request) {
+            leader.onRequest();
+            super.channelRead(context, request);
+        }
+
+        @Override
+        void answer(Object request) {
+            leader.onReply();
+            super.answer(request);
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext context) {
+            leader.commitSoon(context.channel().eventLoop(), shared::flush);
         }
     }
 }

@@ -2,11 +2,22 @@ package io.ticketing.benchmarks.comparison;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadFactory;
 
-/** A client of a cluster that provides locks. Implementations are thread-safe. */
+/** A client of a lock service. Implementations are thread-safe. */
 interface ComparedLocks extends AutoCloseable {
-    /** Returns the description of the cluster that is printed with its results. */
+    /** Returns the description of the service that is printed with its results. */
     String name();
+
+    /** Returns the kind of threads with which this client is fastest. */
+    default ThreadFactory threads() {
+        return Thread.ofVirtual().factory();
+    }
+
+    /** Returns false if the result of {@link #acquire} means nothing. */
+    default boolean hasFencingTokens() {
+        return true;
+    }
 
     /** Blocks until the calling thread holds the key, and returns the fencing token. */
     long acquire(int key) throws InterruptedException;

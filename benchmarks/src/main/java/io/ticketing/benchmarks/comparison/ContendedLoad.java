@@ -20,7 +20,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * The load of a cluster comparison. Each of 64 virtual threads takes the next of 32 keys from a shuffled list, acquires
+ * The load of a comparison. Each of up to 64 threads takes the next of up to 32 keys from a shuffled list, acquires
  * it, yields, increments an unsynchronized counter and releases the key. An operation is one acquire and its
  * acknowledged release. A round fails if two threads held a key at once, or if a fencing token did not increase. Only
  * one thread may call {@link #run}.
@@ -34,8 +34,7 @@ final class ContendedLoad implements AutoCloseable {
     private final ComparedLocks locks;
     private final LongSupplier nanoTime;
     /** All rounds use the same threads, as a service does. Hazelcast gets slower with each new thread that takes a lock. */
-    private final ExecutorService threads =
-            Executors.newFixedThreadPool(THREADS, Thread.ofVirtual().factory());
+    private final ExecutorService threads;
 
     private final List<Integer> keyOrder = new ArrayList<>();
     private final AtomicLong nextIndex = new AtomicLong();
@@ -45,6 +44,7 @@ final class ContendedLoad implements AutoCloseable {
     ContendedLoad(ComparedLocks locks, LongSupplier nanoTime) {
         this.locks = locks;
         this.nanoTime = nanoTime;
+        this.threads = Executors.newFixedThreadPool(THREADS, locks.threads());
         for (int key = 0; key < KEYS; key++) {
             keyOrder.addAll(Collections.nCopies(OPERATIONS_PER_KEY, key));
         }
@@ -70,24 +70,24 @@ final class ContendedLoad implements AutoCloseable {
         @Override
         public String toString() {
             return String.format(
-                    "%,.0f ops/s, p50 %.2f ms, p99 %.2f ms, p99.9 %.2f ms",
+                    "%,.0f ops/s, p50 %.3f ms, p99 %.2f ms, p99.9 %.2f ms",
                     opsPerSecond, millisAt(50), millisAt(99), millisAt(99.9));
         }
     }
 
     /** Starts operations for the given duration, and returns when the last one has finished. */
-    Result run(Duration length) throws InterruptedException {
+    Result run(LoadShape shape, Duration length) throws InterruptedException {
         Histogram latency = new ConcurrentHistogram(600_000_000_000L, 3);
         LongAdder endedInTime = new LongAdder();
         long endNanos = nanoTime.getAsLong() + length.toNanos();
         CompletionService<Void> running = new ExecutorCompletionService<>(threads);
-        for (int i = 0; i < THREADS; i++) {
+        for (int i = 0; i < shape.tasks; i++) {
             var _ = running.submit(() -> {
-                endedInTime.add(operateUntil(endNanos, latency));
+                endedInTime.add(operateUntil(endNanos, shape.keys, latency));
                 return null;
             });
         }
-        awaitAll(running, length.plus(STALL_TIMEOUT));
+        awaitAll(running, shape.tasks, length.plus(STALL_TIMEOUT));
         if (Arrays.stream(counters).sum() != nextIndex.get()) {
             throw new IllegalStateException(locks.name() + " let two threads hold a key at once.");
         }
@@ -98,9 +98,9 @@ final class ContendedLoad implements AutoCloseable {
      * Waits for the threads in the order in which they finish. A thread that failed may have left a key locked, and its
      * failure must not wait behind the threads that are now blocked.
      */
-    private void awaitAll(CompletionService<Void> running, Duration timeout) throws InterruptedException {
+    private void awaitAll(CompletionService<Void> running, int tasks, Duration timeout) throws InterruptedException {
         try {
-            for (int i = 0; i < THREADS; i++) {
+            for (int i = 0; i < tasks; i++) {
                 Future<Void> ended = running.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
                 if (ended == null) {
                     throw new IllegalStateException(locks.name() + " has stopped answering.");
@@ -113,11 +113,11 @@ final class ContendedLoad implements AutoCloseable {
     }
 
     /** Returns how many of this thread's operations ended before {@code endNanos}. */
-    private long operateUntil(long endNanos, Histogram latency) throws InterruptedException {
+    private long operateUntil(long endNanos, int keys, Histogram latency) throws InterruptedException {
         long endedInTime = 0;
         long startNanos = nanoTime.getAsLong();
         while (startNanos - endNanos < 0) {
-            operate(keyOrder.get((int) (nextIndex.getAndIncrement() % keyOrder.size())));
+            operate(keyOrder.get((int) (nextIndex.getAndIncrement() % keyOrder.size())) % keys);
             long nowNanos = nanoTime.getAsLong();
             latency.recordValue(nowNanos - startNanos);
             endedInTime += nowNanos - endNanos < 0 ? 1 : 0;
@@ -131,7 +131,7 @@ final class ContendedLoad implements AutoCloseable {
     @SuppressWarnings("ThreadPriorityCheck")
     private void operate(int key) throws InterruptedException {
         long token = locks.acquire(key);
-        if (Long.compareUnsigned(token, tokens[key]) <= 0) {
+        if (locks.hasFencingTokens() && Long.compareUnsigned(token, tokens[key]) <= 0) {
             throw new IllegalStateException("Token " + token + " of key " + key + " follows " + tokens[key] + ".");
         }
         tokens[key] = token;

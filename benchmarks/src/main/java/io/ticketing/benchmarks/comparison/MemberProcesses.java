@@ -1,8 +1,11 @@
 package io.ticketing.benchmarks.comparison;
 
 import io.ticketing.benchmarks.ChildJvm;
+import io.ticketing.benchmarks.Loopback;
+import io.ticketing.protocol.HostPort;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +25,17 @@ final class MemberProcesses implements AutoCloseable {
     /** Starts a member that is not a Java program, and discards its output. */
     void start(ProcessBuilder program) throws IOException {
         var _ = start(program, ProcessBuilder.Redirect.DISCARD);
+    }
+
+    /** Starts a server that is not a Java program, and returns when it listens on the address. */
+    void startListening(ProcessBuilder program, HostPort address, Path log) throws IOException, InterruptedException {
+        Process started = program.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+        processes.add(started);
+        if (!Loopback.awaitListening(started, address)) {
+            throw new IOException("A server exited while starting. Its output is in " + log + ".");
+        }
     }
 
     private Process start(ProcessBuilder program, ProcessBuilder.Redirect output) throws IOException {

@@ -2,17 +2,13 @@ package io.ticketing.benchmarks.comparison;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
-/**
- * One of the two clusters in a comparison, with its load and the rounds that it has run. This class is not thread-safe.
- */
+/** One of the services in a comparison, with its load. This class is not thread-safe. */
 final class Side implements AutoCloseable {
     private final ComparedLocks locks;
     private final List<ProcessHandle> nodes;
     private final ContendedLoad load;
-    private final List<Round> rounds = new ArrayList<>();
 
     private Side(ComparedLocks locks, List<ProcessHandle> nodes) {
         this.locks = locks;
@@ -20,9 +16,9 @@ final class Side implements AutoCloseable {
         this.load = new ContendedLoad(locks, System::nanoTime);
     }
 
-    /** Starts a cluster. */
+    /** Starts a service. */
     @FunctionalInterface
-    interface ClusterStarter {
+    interface Starter {
         ComparedLocks open() throws IOException, InterruptedException;
     }
 
@@ -33,6 +29,10 @@ final class Side implements AutoCloseable {
      * @param clientMicros the processor time per operation of this process, which generates the load
      */
     record Round(ContendedLoad.Result load, double nodesMicros, double clientMicros) {
+        double opsPerSecond() {
+            return load.opsPerSecond();
+        }
+
         double micros() {
             return nodesMicros + clientMicros;
         }
@@ -40,12 +40,12 @@ final class Side implements AutoCloseable {
         @Override
         public String toString() {
             return String.format(
-                    "%s; processor time per operation %.0f µs: nodes %.0f, client %.0f",
+                    "%s; processor time per operation %.1f µs: servers %.1f, client %.1f",
                     load, micros(), nodesMicros, clientMicros);
         }
     }
 
-    static Side of(ClusterStarter starter) throws IOException, InterruptedException {
+    static Side of(Starter starter) throws IOException, InterruptedException {
         List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
         ComparedLocks locks = starter.open();
         return new Side(
@@ -60,28 +60,15 @@ final class Side implements AutoCloseable {
         return locks.name();
     }
 
-    /** Returns the rounds so far, oldest first, without the first {@code skipped} rounds. */
-    List<Round> roundsAfter(int skipped) {
-        return List.copyOf(rounds.subList(skipped, rounds.size()));
-    }
-
-    Speeds speeds() {
-        return new Speeds(
-                name(),
-                rounds.stream().map(round -> round.load().opsPerSecond()).toList());
-    }
-
-    Round run(Duration length) throws InterruptedException {
+    Round run(LoadShape shape, Duration length) throws InterruptedException {
         List<ProcessHandle> client = List.of(ProcessHandle.current());
         double nodesBefore = microsOf(nodes);
         double clientBefore = microsOf(client);
-        ContendedLoad.Result result = load.run(length);
-        Round round = new Round(
+        ContendedLoad.Result result = load.run(shape, length);
+        return new Round(
                 result,
                 (microsOf(nodes) - nodesBefore) / result.operations(),
                 (microsOf(client) - clientBefore) / result.operations());
-        rounds.add(round);
-        return round;
     }
 
     private static double microsOf(List<ProcessHandle> processes) {

@@ -3,9 +3,9 @@ package io.ticketing.benchmarks.comparison;
 import java.util.List;
 
 /**
- * The throughput of one of the compared clusters in consecutive rounds of a benchmark.
+ * The throughput of one of the compared services in consecutive rounds of a benchmark.
  *
- * @param name the name of the cluster
+ * @param name the name of the service
  * @param opsPerSecond the throughput of each round, oldest first
  */
 record Speeds(String name, List<Double> opsPerSecond) {

@@ -7,11 +7,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the two clusters in a comparison run at a steady speed. If one does not, the ratio of their speeds
+ * Decides whether the two services in a comparison run at a steady speed. If one does not, the ratio of their speeds
  * depends on when it is measured.
  *
  * <p>A shared machine is noisy in two ways. Single rounds can be outliers, so only medians of several rounds are
- * compared. The whole machine also changes its speed, so a change that both clusters share is not counted.
+ * compared. The whole machine also changes its speed, so a change that both services share is not counted.
  */
 final class Steadiness {
     /**
@@ -20,11 +20,11 @@ final class Steadiness {
      */
     static final int MIN_MEASURED_ROUNDS = 6;
 
-    private static final int WINDOW_ROUNDS = 5;
+    static final int WINDOW_ROUNDS = 5;
     private static final double MAX_GAIN_WHEN_WARM = 1.1;
     private static final double MAX_CHANGE_BETWEEN_HALVES = 1.3;
     /**
-     * The factor by which a cluster may slow down after its fastest warm-up rounds. It is generous, because those
+     * The factor by which a service may slow down after its fastest warm-up rounds. It is generous, because those
      * rounds are partly fast by chance.
      */
     private static final double MAX_LOSS_SINCE_WARM_UP = 1.5;
@@ -32,7 +32,7 @@ final class Steadiness {
     private Steadiness() {}
 
     /**
-     * Returns whether the last five rounds were at most 10 % faster than the five before them. The cluster must have
+     * Returns whether the last five rounds were at most 10 % faster than the five before them. The service must have
      * run at least ten rounds.
      */
     static boolean isWarm(Speeds side) {
@@ -42,7 +42,7 @@ final class Steadiness {
     }
 
     /**
-     * Returns a message for each lasting change in the speed of either cluster, or an empty list if both were steady.
+     * Returns a message for each lasting change in the speed of either service, or an empty list if both were steady.
      *
      * @param warmUpRounds the number of rounds before the measured ones, at least five
      */
@@ -67,7 +67,7 @@ final class Steadiness {
                 : Optional.empty();
     }
 
-    /** Detects a cluster that slowed down during the warm-up. Such a cluster may look steady in the measured rounds. */
+    /** Detects a service that slowed down during the warm-up. Such a service may look steady in the measured rounds. */
     private static Optional<String> sinceWarmUp(Speeds side, Speeds other, int warmUpRounds) {
         int fastest = IntStream.rangeClosed(0, warmUpRounds - WINDOW_ROUNDS)
                 .boxed()
@@ -82,14 +82,14 @@ final class Steadiness {
                 : Optional.empty();
     }
 
-    /** An earlier and a later speed of one cluster, in operations a second. */
+    /** An earlier and a later speed of one service, in operations a second. */
     private record Change(double before, double after) {
         boolean isLoss() {
             return after < before;
         }
 
         /**
-         * Returns the factor by which this cluster's speed changed, divided by the other cluster's factor if both
+         * Returns the factor by which this service's speed changed, divided by the other service's factor if both
          * speeds changed in the same direction.
          */
         double factorBeyond(Change other) {

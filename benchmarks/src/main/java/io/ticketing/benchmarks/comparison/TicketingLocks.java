@@ -3,13 +3,16 @@ package io.ticketing.benchmarks.comparison;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
+import io.ticketing.benchmarks.ServerProcesses;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -21,38 +24,64 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Runs three Ticketing nodes in separate processes, with their logs synced to disk. */
+/** Runs servers that speak our protocol in separate processes, and uses them with our client. */
 final class TicketingLocks implements ComparedLocks {
+    private static final String WIRE = "0.4";
     private static final int FIRST_PORT = 23_225;
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(90);
     private static final int WAIT_SECONDS = 30;
     private static final int LEASE_SECONDS = 30;
 
-    private final LocalCluster cluster;
+    private final String name;
+    private final Runnable stopServers;
     private final NettyTicketingClient client;
     private final OwnerSource owners = new OwnerSource(new Random());
     private final List<KeySet> keys = IntStream.range(0, ContendedLoad.KEYS)
             .mapToObj(i -> KeySet.of(Key.of("bench-" + i)))
             .toList();
 
-    private TicketingLocks(LocalCluster cluster, NettyTicketingClient client) {
-        this.cluster = cluster;
-        this.client = client;
+    private TicketingLocks(String name, ClientOptions options, Runnable stopServers) {
+        this.name = name;
+        this.stopServers = stopServers;
+        this.client = NettyTicketingClient.open(options);
     }
 
-    /** Starts the nodes, and returns when all have joined the cluster. */
-    static TicketingLocks open(Path directory) throws IOException, InterruptedException {
+    static TicketingLocks inMemory() throws IOException {
+        return singleServer("Ticketing, in memory");
+    }
+
+    static TicketingLocks withDataDirectory(Path directory) throws IOException {
+        return singleServer(
+                "Ticketing, data directory",
+                "--data-dir",
+                directory.resolve("ticketing").toString());
+    }
+
+    private static TicketingLocks singleServer(String name, String... flags) throws IOException {
+        ServerProcesses servers = new ServerProcesses();
+        return new TicketingLocks(name, ClientOptions.to(servers.startServer(WIRE, flags)), servers::close);
+    }
+
+    /** Starts a minimal leader and follower, which show what two flushes and two round trips alone cost. */
+    static TicketingLocks floor(Path directory) throws IOException {
+        ServerProcesses servers = new ServerProcesses();
+        HostPort leader = servers.startReplicatedResponder(WIRE, directory);
+        return new TicketingLocks("Floor: two flushes and two round trips", ClientOptions.to(leader), servers::close);
+    }
+
+    /** Starts three nodes, and returns when all have joined the cluster. */
+    static TicketingLocks cluster(Path directory) throws IOException, InterruptedException {
         IdentityFingerprint fingerprint = IdentityFingerprint.parse("5".repeat(64));
         ClusterPlan plan = new ClusterPlan(3, List.of(WireVersion.V0_4), FIRST_PORT, directory, fingerprint);
         LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
         cluster.start();
         cluster.awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
-        return new TicketingLocks(cluster, NettyTicketingClient.open(plan.clientOptions()));
+        return new TicketingLocks("Ticketing, 3 nodes, synced to disk", plan.clientOptions(), cluster::close);
     }
 
     @Override
     public String name() {
-        return "Ticketing, 3 nodes, synced to disk";
+        return name;
     }
 
     @Override
@@ -76,6 +105,6 @@ final class TicketingLocks implements ComparedLocks {
     @Override
     public void close() {
         client.close();
-        cluster.close();
+        stopServers.run();
     }
 }

@@ -1,4 +1,4 @@
-/** Compares a Ticketing cluster with Hazelcast, ZooKeeper or etcd under the same load in the same run. */
+/** Compares Ticketing with other lock services, under the same loads in the same run. */
 @NullMarked
 package io.ticketing.benchmarks.comparison;
 

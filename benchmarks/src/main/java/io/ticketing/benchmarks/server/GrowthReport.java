@@ -3,8 +3,8 @@ package io.ticketing.benchmarks.server;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.DrawingElement;
-import io.ticketing.app.drawing.Svg;
 import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.benchmarks.ManualChart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,19 +23,7 @@ import java.util.regex.Pattern;
  */
 record GrowthReport(List<Series> all, long longestNanos) {
     private static final Pattern TABLE_IN_MANUAL = Pattern.compile("(?s)\\| what grows .*? ms\\.\n");
-    private static final Map<ThemeColour, String> COLOURS = Map.of(
-            ThemeColour.SURFACE,
-            "#ffffff",
-            ThemeColour.TEXT,
-            "#1c2128",
-            ThemeColour.MUTED,
-            "#57606a",
-            ThemeColour.TRACK,
-            "#d8dee4",
-            ThemeColour.ACCENT,
-            "#0b62c4",
-            ThemeColour.ALARM,
-            "#c62828");
+
     private static final int PANEL_WIDTH = 300;
     private static final int HEIGHT = 240;
     private static final int EM = 12;
@@ -88,7 +76,7 @@ record GrowthReport(List<Series> all, long longestNanos) {
         for (int i = 0; i < all.size(); i++) {
             chart.put(panel(all.get(i)), i * PANEL_WIDTH, 0);
         }
-        Files.writeString(docs.resolve("images/growth.svg"), new Svg(COLOURS).element(chart.build()));
+        ManualChart.save(chart.build(), docs.resolve("images/growth.svg"));
     }
 
     private static Drawing panel(Series series) {

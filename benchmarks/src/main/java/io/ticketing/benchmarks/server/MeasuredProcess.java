@@ -1,5 +1,6 @@
 package io.ticketing.benchmarks.server;
 
+import io.ticketing.benchmarks.ServerProcesses;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.time.Duration;

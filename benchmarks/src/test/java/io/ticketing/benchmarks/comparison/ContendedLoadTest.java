@@ -21,6 +21,7 @@ class ContendedLoadTest {
     /** Grants nothing until 64 threads have asked. Each release advances the fake clock by a millisecond. */
     private static final class FakeLocks implements ComparedLocks {
         final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        final Set<Integer> usedKeys = ConcurrentHashMap.newKeySet();
         final AtomicLong nanos = new AtomicLong();
         final AtomicLong token = new AtomicLong();
         private final CountDownLatch allAsked = new CountDownLatch(ContendedLoad.THREADS);
@@ -36,6 +37,7 @@ class ContendedLoadTest {
         @Override
         public long acquire(int key) throws InterruptedException {
             threads.add(Thread.currentThread());
+            usedKeys.add(key);
             allAsked.countDown();
             allAsked.await();
             keys.get(key).acquire();
@@ -53,10 +55,20 @@ class ContendedLoadTest {
     }
 
     @Test
+    void allThreadsCompeteForTheHotKey() throws InterruptedException {
+        try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
+            load.run(LoadShape.HOT_KEY, ROUND);
+        }
+
+        assertThat(locks.threads).hasSize(ContendedLoad.THREADS);
+        assertThat(locks.usedKeys).hasSize(1);
+    }
+
+    @Test
     void allRoundsUseTheSameThreads() throws InterruptedException {
         try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
             for (int round = 0; round < 3; round++) {
-                load.run(ROUND);
+                load.run(LoadShape.MANY_KEYS, ROUND);
             }
         }
         assertThat(locks.threads).hasSize(ContendedLoad.THREADS);
@@ -65,7 +77,7 @@ class ContendedLoadTest {
     @Test
     void operationsThatEndAfterTheRoundDoNotCountForItsSpeed() throws InterruptedException {
         try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
-            ContendedLoad.Result result = load.run(ROUND);
+            ContendedLoad.Result result = load.run(LoadShape.MANY_KEYS, ROUND);
 
             assertThat(result.opsPerSecond()).isBetween(1_000.0 - ContendedLoad.THREADS, 999.5);
             assertThat(result.operations()).isEqualTo(locks.token.get());
@@ -75,10 +87,10 @@ class ContendedLoadTest {
     @Test
     void aTokenThatFallsFailsTheRoundAlthoughItsKeyStaysLocked() throws InterruptedException {
         try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
-            load.run(ROUND);
+            load.run(LoadShape.MANY_KEYS, ROUND);
             locks.token.set(0);
 
-            assertThatThrownBy(() -> load.run(ROUND))
+            assertThatThrownBy(() -> load.run(LoadShape.MANY_KEYS, ROUND))
                     .hasMessage("Fake failed.")
                     .cause()
                     .hasMessageContaining(" follows ");

@@ -1,7 +1,7 @@
-package io.ticketing.benchmarks.server;
+package io.ticketing.benchmarks;
 
 import io.ticketing.app.boot.Main;
-import io.ticketing.benchmarks.ChildJvm;
+import io.ticketing.benchmarks.baseline.BareFollower;
 import io.ticketing.benchmarks.baseline.BareResponder;
 import io.ticketing.protocol.HostPort;
 import java.io.BufferedReader;
@@ -9,26 +9,22 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Starts Ticketing servers and {@link BareResponder}s, each in its own process. {@link #close} stops them all. */
-final class ServerProcesses implements AutoCloseable {
+public final class ServerProcesses implements AutoCloseable {
 
-    static final File LOG = new File("target/bench-servers.log");
+    public static final File LOG = new File("target/bench-servers.log");
 
     private final List<Process> processes = new ArrayList<>();
 
     /** Starts a Ticketing server for this wire version ({@code 0.3} or {@code 0.4}), and returns its address. */
-    HostPort startServer(String wire, String... flags) throws IOException {
+    public HostPort startServer(String wire, String... flags) throws IOException {
         Stream<String> serve = Stream.of("serve", "--listen", wire + "=127.0.0.1:0");
         return start(
                 "serving " + wire + " on 127.0.0.1:",
@@ -37,7 +33,7 @@ final class ServerProcesses implements AutoCloseable {
     }
 
     /** Starts {@code ticketing relay} in front of the server, and returns the relay's address. */
-    HostPort startRelay(HostPort server) throws IOException {
+    public HostPort startRelay(HostPort server) throws IOException {
         return start(
                 "relaying to " + server + " on 127.0.0.1:",
                 Main.class,
@@ -49,11 +45,9 @@ final class ServerProcesses implements AutoCloseable {
     }
 
     /** Starts HAProxy as a TCP proxy in front of the server, with these additional lines in its configuration. */
-    HostPort startHaproxy(HostPort server, String global, String proxy) throws IOException, InterruptedException {
-        HostPort address;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            address = new HostPort("127.0.0.1", free.getLocalPort());
-        }
+    public HostPort startHaproxy(HostPort server, String global, String proxy)
+            throws IOException, InterruptedException {
+        HostPort address = Loopback.freeAddress();
         Path config = Files.writeString(
                 Path.of("target/haproxy-" + processes.size() + ".cfg"),
                 """
@@ -75,29 +69,29 @@ final class ServerProcesses implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(LOG))
                 .start();
         processes.add(process);
-        while (!accepts(address)) {
-            if (process.waitFor(50, TimeUnit.MILLISECONDS)) {
-                throw new IOException("HAProxy did not start; see " + LOG.getAbsolutePath());
-            }
+        if (!Loopback.awaitListening(process, address)) {
+            throw new IOException("HAProxy did not start; see " + LOG.getAbsolutePath());
         }
         return address;
     }
 
-    private static boolean accepts(HostPort address) {
-        try (Socket _ = new Socket(address.host(), address.port())) {
-            return true;
-        } catch (IOException refused) {
-            return false;
-        }
-    }
-
     /** Returns the process that was started last. */
-    Process latest() {
+    public Process latest() {
         return processes.getLast();
     }
 
-    HostPort startResponder(String... arguments) throws IOException {
+    public HostPort startResponder(String... arguments) throws IOException {
         return start("port ", BareResponder.class, arguments);
+    }
+
+    /** Starts a queueing responder that stores its replies on its own disk and on a follower's before it sends them. */
+    public HostPort startReplicatedResponder(String wire, Path directory) throws IOException {
+        HostPort follower = start(
+                "port ",
+                BareFollower.class,
+                directory.resolve("bare-follower.log").toString());
+        return startResponder(
+                wire, "queueing", directory.resolve("bare-leader.log").toString(), Integer.toString(follower.port()));
     }
 
     private HostPort start(String portPrefix, Class<?> main, String... arguments) throws IOException {
@@ -110,7 +104,7 @@ final class ServerProcesses implements AutoCloseable {
      * Starts a JVM with this JVM's options plus {@code moreOptions}. {@code ./bench} gives this JVM the options that
      * the product runs with.
      */
-    static Process startJvm(List<String> moreOptions, Class<?> main, String... arguments) throws IOException {
+    public static Process startJvm(List<String> moreOptions, Class<?> main, String... arguments) throws IOException {
         List<String> options =
                 new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
         options.addAll(moreOptions);

@@ -1,0 +1,91 @@
+package io.ticketing.benchmarks.comparison;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs each load on several services in alternating rounds. Closing it stops the services. */
+final class Comparison implements AutoCloseable {
+    /** On two cores, the JIT compilers of the servers and the client make the speed uneven for a long time. */
+    private static final int MIN_WARM_UP_ROUNDS = 16;
+
+    private static final int MAX_WARM_UP_ROUNDS = 24;
+
+    /** The later loads find the services warm, and so need fewer and shorter rounds. */
+    private static final Duration LATER_ROUND_LENGTH = Duration.ofSeconds(1);
+
+    private final List<Side> sides = new ArrayList<>();
+
+    /** Returns the number of measured rounds that the user asked for, or exits with code 2. */
+    static int roundsIn(String[] arguments, int index) {
+        String rounds = arguments.length > index ? arguments[index] : "11";
+        if (!rounds.matches("\\d{1,6}") || Integer.parseInt(rounds) < Steadiness.MIN_MEASURED_ROUNDS) {
+            System.err.println("bench: ask for at least " + Steadiness.MIN_MEASURED_ROUNDS
+                    + " rounds. Fewer rounds cannot show whether a side drifts.");
+            System.exit(2);
+        }
+        return Integer.parseInt(rounds);
+    }
+
+    /** Creates a directory for data and logs. The system's temporary one is often in memory, where a sync is free. */
+    static Path newDirectory() throws IOException {
+        Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target", "data")), "run-")
+                .toAbsolutePath();
+        System.out.println("The data and logs of the servers are in " + directory + ".");
+        return directory;
+    }
+
+    /** Starts a service, and returns its name in the results. */
+    String add(Side.Starter starter) throws IOException, InterruptedException {
+        sides.add(Side.of(starter));
+        return sides.getLast().name();
+    }
+
+    /**
+     * Returns the results in the order of {@link LoadShape}. Rounds have a fixed length, so that all services warm up
+     * for the same time and a slow one does not prolong the run.
+     */
+    List<LoadResults> run(Duration firstRoundLength, int rounds) throws InterruptedException {
+        List<LoadResults> all = new ArrayList<>();
+        for (LoadShape shape : LoadShape.values()) {
+            LoadResults results = new LoadResults(shape, rounds);
+            Duration length = all.isEmpty() ? firstRoundLength : LATER_ROUND_LENGTH;
+            if (all.isEmpty()) {
+                warmUp(results, length);
+            } else {
+                runRounds("warm-up", Steadiness.WINDOW_ROUNDS, results, length);
+            }
+            runRounds("measured", rounds, results, length);
+            all.add(results);
+        }
+        return all;
+    }
+
+    private void warmUp(LoadResults results, Duration length) throws InterruptedException {
+        runRounds("warm-up", MIN_WARM_UP_ROUNDS, results, length);
+        for (int done = MIN_WARM_UP_ROUNDS; done < MAX_WARM_UP_ROUNDS && !results.isWarm(); done++) {
+            runRounds("warm-up", 1, results, length);
+        }
+        if (!results.isWarm()) {
+            System.out.println("A side was still getting faster when the warm-up reached its limit.");
+        }
+    }
+
+    private void runRounds(String phase, int rounds, LoadResults results, Duration length) throws InterruptedException {
+        for (int i = 0; i < rounds; i++) {
+            for (Side side : sides) {
+                Side.Round round = side.run(results.shape(), length);
+                results.add(side.name(), round);
+                System.out.println(results.shape().title + ", " + phase + ": " + side.name() + ": " + round);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        sides.forEach(Side::close);
+    }
+}

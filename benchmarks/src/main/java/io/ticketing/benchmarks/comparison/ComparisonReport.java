@@ -1,0 +1,73 @@
+package io.ticketing.benchmarks.comparison;
+
+import io.ticketing.benchmarks.ManualChart;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** Prints the results of a comparison. It gives no ratio for services whose speed was not {@linkplain Steadiness steady}. */
+final class ComparisonReport {
+    private final List<LoadResults> loads;
+    private final Consumer<String> lines;
+    private boolean hasDrifted;
+
+    ComparisonReport(List<LoadResults> loads, Consumer<String> lines) {
+        this.loads = loads;
+        this.lines = lines;
+    }
+
+    void printMedianRounds() {
+        for (LoadResults load : loads) {
+            lines.accept("");
+            lines.accept(load.shape().title + ", median round");
+            load.services().forEach(service -> lines.accept("  " + service + ": " + load.medianRound(service)));
+        }
+    }
+
+    /** Compares a service's throughput under each load with that of the peer which is fastest under that load. */
+    void printRatios(String service, List<String> peers) {
+        lines.accept("");
+        lines.accept(service + ": median and range of the rounds' ratios");
+        for (LoadResults load : loads) {
+            String peer = load.fastestOf(peers);
+            lines.accept("  " + load.shape().title + ", to " + peer + ": " + ratio(load, service, peer));
+        }
+    }
+
+    private String ratio(LoadResults load, String service, String peer) {
+        List<String> drifts = load.drifts(service, peer);
+        if (!drifts.isEmpty()) {
+            hasDrifted = true;
+            return "no ratio. " + String.join(" ", drifts) + " Repeat the run on a quiet machine.";
+        }
+        List<Double> ratios = load.ratios(service, peer);
+        return String.format(
+                Locale.ROOT,
+                "%.2f (%.2f to %.2f)",
+                Speeds.median(ratios),
+                Collections.min(ratios),
+                Collections.max(ratios));
+    }
+
+    /** Compares the service's very first round with its steady throughput under the same load. */
+    void printFirstRound(String service) {
+        lines.accept(String.format(
+                Locale.ROOT,
+                "  first round, to its own steady throughput: %.2f",
+                loads.getFirst().firstRoundToSteady(service)));
+    }
+
+    void saveChart(Path svgFile, List<String> ours) throws IOException {
+        ManualChart.save(ComparisonChart.of(loads, ours), svgFile);
+        lines.accept("");
+        lines.accept("The chart is in " + svgFile.toAbsolutePath() + ".");
+    }
+
+    /** Returns 1 if a ratio was left out, and otherwise 0. */
+    int exitCode() {
+        return hasDrifted ? 1 : 0;
+    }
+}

@@ -1,0 +1,44 @@
+package io.ticketing.benchmarks.comparison;
+
+import io.ticketing.benchmarks.comparison.RedissonLocks.Kind;
+import io.ticketing.benchmarks.comparison.RedissonLocks.Storage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Compares a single Ticketing server with Redis and PostgreSQL. The arguments are the Redis or Valkey server, the
+ * directory of PostgreSQL's programs and, optionally, the number of measured rounds. Run it with {@code ./bench single}.
+ */
+final class SingleServerComparison {
+    private static final Duration ROUND_LENGTH = Duration.ofSeconds(1);
+
+    private SingleServerComparison() {}
+
+    public static void main(String[] arguments) throws Exception {
+        System.exit(compare(arguments[0], Path.of(arguments[1]), Comparison.roundsIn(arguments, 2)));
+    }
+
+    private static int compare(String redis, Path postgres, int rounds) throws IOException, InterruptedException {
+        Path directory = Comparison.newDirectory();
+        try (Comparison comparison = new Comparison()) {
+            String inMemory = comparison.add(TicketingLocks::inMemory);
+            List<String> peersInMemory = List.of(
+                    comparison.add(() -> PostgresLocks.open(postgres, directory)),
+                    comparison.add(() -> RedissonLocks.open(redis, directory, Storage.MEMORY, Kind.PLAIN)),
+                    comparison.add(() -> RedissonLocks.open(redis, directory, Storage.MEMORY, Kind.FAIR)));
+            String onDisk = comparison.add(() -> TicketingLocks.withDataDirectory(directory));
+            List<String> peersOnDisk = List.of(
+                    comparison.add(() -> RedissonLocks.open(redis, directory, Storage.SYNCED, Kind.PLAIN)),
+                    comparison.add(() -> RedissonLocks.open(redis, directory, Storage.SYNCED, Kind.FAIR)));
+
+            ComparisonReport report = new ComparisonReport(comparison.run(ROUND_LENGTH, rounds), System.out::println);
+            report.printMedianRounds();
+            report.printRatios(inMemory, peersInMemory);
+            report.printRatios(onDisk, peersOnDisk);
+            report.saveChart(Path.of("target", "single-comparison.svg"), List.of(inMemory, onDisk));
+            return report.exitCode();
+        }
+    }
+}

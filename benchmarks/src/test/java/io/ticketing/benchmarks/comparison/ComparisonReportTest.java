@@ -1,0 +1,60 @@
+package io.ticketing.benchmarks.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Test;
+
+class ComparisonReportTest {
+    private static final int WARM_UP_ROUNDS = 5;
+    private static final int MEASURED_ROUNDS = 6;
+
+    private final LoadResults manyKeys = new LoadResults(LoadShape.MANY_KEYS, MEASURED_ROUNDS);
+    private final LoadResults hotKey = new LoadResults(LoadShape.HOT_KEY, MEASURED_ROUNDS);
+    private final List<String> lines = new ArrayList<>();
+    private final ComparisonReport report = new ComparisonReport(List.of(manyKeys, hotKey), lines::add);
+
+    private static void run(LoadResults load, String service, double whileWarmingUp, double whileMeasured) {
+        for (int round = 0; round < WARM_UP_ROUNDS + MEASURED_ROUNDS; round++) {
+            double speed = round < WARM_UP_ROUNDS ? whileWarmingUp : whileMeasured;
+            load.add(service, new Side.Round(new ContendedLoad.Result(speed, new Histogram(1)), 0, 0));
+        }
+    }
+
+    @Test
+    void eachLoadIsComparedWithItsOwnFastestPeer() {
+        run(manyKeys, "ours", 150, 600);
+        run(manyKeys, "plain", 200, 200);
+        run(manyKeys, "fair", 100, 100);
+        run(hotKey, "ours", 20, 20);
+        run(hotKey, "plain", 10, 10);
+        run(hotKey, "fair", 40, 40);
+
+        report.printRatios("ours", List.of("plain", "fair"));
+        report.printFirstRound("ours");
+
+        assertThat(lines)
+                .endsWith(
+                        "  64 tasks on 32 keys, to plain: 3.00 (3.00 to 3.00)",
+                        "  64 tasks on one key, to fair: 0.50 (0.50 to 0.50)",
+                        "  first round, to its own steady throughput: 0.25");
+        assertThat(report.exitCode()).isZero();
+    }
+
+    @Test
+    void aPeerThatHasSlowedDownGivesNoRatioForThatLoad() {
+        run(manyKeys, "ours", 600, 600);
+        run(manyKeys, "peer", 300, 100);
+        run(hotKey, "ours", 20, 20);
+        run(hotKey, "peer", 10, 10);
+
+        report.printRatios("ours", List.of("peer"));
+
+        assertThat(String.join("\n", lines))
+                .contains("32 keys, to peer: no ratio. peer fell", "one key, to peer: 2.00")
+                .doesNotContain("6.00");
+        assertThat(report.exitCode()).isOne();
+    }
+}
