@@ -4,18 +4,21 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the frames of one connection, and flushes once for all frames written in one iteration of the event loop. Use
+ * Writes the frames of one connection. The frames of one iteration of the event loop share a buffer and a flush. Use
  * it only on the client's event loop.
  */
 final class FrameWriter {
-    /** The initial buffer size. It fits any request for one key, so the buffer rarely has to grow. */
-    private static final int FRAME_BYTES = 160;
+    private static final int INITIAL_BYTES = 1_024;
+
+    /** A new buffer begins at this size, so that a burst of requests is not copied into ever larger buffers. */
+    private static final int FULL_BYTES = 16 * 1_024;
 
     private final Channel channel;
     private final Runnable onWrite;
-    private boolean flushPending;
+    private @Nullable ByteBuf batch;
 
     FrameWriter(Channel channel, Runnable onWrite) {
         this.channel = channel;
@@ -23,21 +26,36 @@ final class FrameWriter {
     }
 
     void write(WireTap tap, Consumer<ByteBuf> encoder) {
-        ByteBuf frame = channel.alloc().buffer(FRAME_BYTES);
-        encoder.accept(frame);
+        ByteBuf frames = batch();
+        int start = frames.writerIndex();
+        encoder.accept(frames);
         if (!tap.equals(WireTap.NONE)) {
-            tap.sent(ByteBufUtil.getBytes(frame));
+            tap.sent(ByteBufUtil.getBytes(frames, start, frames.writerIndex() - start));
         }
-        var unused = channel.write(frame, channel.voidPromise());
         onWrite.run();
-        if (!flushPending) {
-            flushPending = true;
+        if (frames.readableBytes() >= FULL_BYTES) {
+            writeBatch();
+        }
+    }
+
+    private ByteBuf batch() {
+        if (batch == null) {
             channel.eventLoop().execute(this::flush);
+            batch = channel.alloc().buffer(INITIAL_BYTES);
+        }
+        return batch;
+    }
+
+    private void writeBatch() {
+        ByteBuf frames = batch;
+        if (frames != null) {
+            batch = null;
+            var unused = channel.write(frames, channel.voidPromise());
         }
     }
 
     private void flush() {
-        flushPending = false;
+        writeBatch();
         channel.flush();
     }
 }
