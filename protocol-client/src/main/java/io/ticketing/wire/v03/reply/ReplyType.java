@@ -19,6 +19,7 @@ public enum ReplyType implements FrameType {
     SKIPPED(-1);
 
     private final int opcode;
+    private final int fixedBytes;
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final List<Field> fields;
@@ -26,6 +27,7 @@ public enum ReplyType implements FrameType {
     ReplyType(int opcode, Field... fields) {
         this.opcode = opcode;
         this.fields = List.of(fields);
+        this.fixedBytes = FrameType.super.fixedBytes();
     }
 
     @Override
@@ -36,5 +38,10 @@ public enum ReplyType implements FrameType {
     @Override
     public List<Field> fields() {
         return fields;
+    }
+
+    @Override
+    public int fixedBytes() {
+        return fixedBytes;
     }
 }

@@ -10,6 +10,7 @@ public enum RequestType implements FrameType {
     RELEASE('R', Field.TOKEN, Field.KEY);
 
     private final int opcode;
+    private final int fixedBytes;
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final List<Field> fields;
@@ -17,6 +18,7 @@ public enum RequestType implements FrameType {
     RequestType(int opcode, Field... fields) {
         this.opcode = opcode;
         this.fields = List.of(fields);
+        this.fixedBytes = FrameType.super.fixedBytes();
     }
 
     @Override
@@ -27,5 +29,10 @@ public enum RequestType implements FrameType {
     @Override
     public List<Field> fields() {
         return fields;
+    }
+
+    @Override
+    public int fixedBytes() {
+        return fixedBytes;
     }
 }

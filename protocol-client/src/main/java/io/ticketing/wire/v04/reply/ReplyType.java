@@ -24,6 +24,7 @@ public enum ReplyType implements FrameType {
     LEADER_CHANGED('L', Field.SLOT);
 
     private final int opcode;
+    private final int fixedBytes;
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final List<Field> fields;
@@ -31,6 +32,7 @@ public enum ReplyType implements FrameType {
     ReplyType(int opcode, Field... fields) {
         this.opcode = opcode;
         this.fields = List.of(fields);
+        this.fixedBytes = FrameType.super.fixedBytes();
     }
 
     @Override
@@ -41,6 +43,11 @@ public enum ReplyType implements FrameType {
     @Override
     public List<Field> fields() {
         return fields;
+    }
+
+    @Override
+    public int fixedBytes() {
+        return fixedBytes;
     }
 
     /**

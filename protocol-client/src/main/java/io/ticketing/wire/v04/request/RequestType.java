@@ -12,6 +12,7 @@ public enum RequestType implements FrameType {
     RELEASE_SET('G', Field.REQUEST_ID, Field.TOKEN, Field.REST);
 
     private final int opcode;
+    private final int fixedBytes;
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final List<Field> fields;
@@ -19,6 +20,7 @@ public enum RequestType implements FrameType {
     RequestType(int opcode, Field... fields) {
         this.opcode = opcode;
         this.fields = List.of(fields);
+        this.fixedBytes = FrameType.super.fixedBytes();
     }
 
     @Override
@@ -29,5 +31,10 @@ public enum RequestType implements FrameType {
     @Override
     public List<Field> fields() {
         return fields;
+    }
+
+    @Override
+    public int fixedBytes() {
+        return fixedBytes;
     }
 }
