@@ -10,6 +10,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.ticketing.server.frontend.ClientConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -75,7 +76,11 @@ public final class BareResponder {
             ByteBuf acceptance = context.alloc().buffer();
             wire.writeAcceptance(acceptance);
             var _ = context.writeAndFlush(acceptance);
-            context.pipeline().addLast(wire.requestDecoder(), answers(context.channel()));
+            context.pipeline().addLast(wire.requestDecoder());
+            if (shared.leader == null) {
+                context.pipeline().addLast(new EarlyFlush(shared));
+            }
+            context.pipeline().addLast(answers(context.channel()));
             context.pipeline().remove(this);
             context.pipeline().removeFirst();
         }
@@ -85,6 +90,30 @@ public final class BareResponder {
                 return new ReplicatingHandler(wire, shared, channel, shared.leader);
             }
             return queueing ? new QueueingHandler(wire, shared, channel) : new GrantingHandler(wire, shared, channel);
+        }
+    }
+
+    /** Sends the first replies of a long read early, as the real server does. */
+    private static final class EarlyFlush extends ChannelInboundHandlerAdapter {
+        private final SharedState shared;
+        private int requestsInRead;
+
+        EarlyFlush(SharedState shared) {
+            this.shared = shared;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object request) {
+            context.fireChannelRead(request);
+            if (++requestsInRead == ClientConnection.EARLY_FLUSH_REQUESTS) {
+                shared.flush();
+            }
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext context) {
+            requestsInRead = 0;
+            context.fireChannelReadComplete();
         }
     }
 

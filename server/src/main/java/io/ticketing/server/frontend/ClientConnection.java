@@ -17,10 +17,17 @@ import java.util.function.Consumer;
 
 /**
  * A client connection that has completed its handshake. It turns requests into commands for the lock table. The replies
- * to all requests from one socket read are flushed together. It stops reading requests while the client does not read
+ * to all requests from one socket read are sent in at most two writes. It stops reading requests while the client does not read
  * its replies. Use it only on the lock table's thread.
  */
 public final class ClientConnection extends ChannelInboundHandlerAdapter {
+    /**
+     * The replies so far are sent after this many requests of one read, so that the client works on them while the
+     * server works on the rest. Otherwise the two take turns, and each is idle half of the time. That happens only once
+     * in a read, because a second write to a client that has just left fails, and its unread releases would be lost.
+     */
+    public static final int EARLY_FLUSH_REQUESTS = 20;
+
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private final FrontEndContext frontEnd;
@@ -28,6 +35,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final ReplyWriter replies;
     private final ConnectionInfo info;
     private final ServerWire.Requests requests;
+    private int requestsInRead;
     private boolean complained;
     private boolean ended;
 
@@ -71,6 +79,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
      */
     public void acquire(
             long correlation, KeySet keys, long owner, long waitNanos, int leaseSeconds, boolean mayReclaim) {
+        // A write can fail in the middle of a read. Nothing would drop a waiter that is added after that.
+        if (!frontEnd.loop().connections().isOpen(info.number())) {
+            return;
+        }
         Requester requester = new Requester(info.number(), correlation);
         Command.Acquire command =
                 new Command.Acquire(requester, keys, owner, waitNanos, leaseSeconds * NANOS_PER_SECOND, mayReclaim);
@@ -140,13 +152,18 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (!ended) {
-            requests.accept(message);
+        if (ended) {
+            return;
+        }
+        requests.accept(message);
+        if (++requestsInRead == EARLY_FLUSH_REQUESTS) {
+            replies.flush();
         }
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
+        requestsInRead = 0;
         replies.flush();
         frontEnd.loop().flush();
         context.fireChannelReadComplete();

@@ -15,13 +15,10 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
-import io.ticketing.server.auth.AcceptedTokens;
 import io.ticketing.server.config.Listener.Options;
 import io.ticketing.server.config.LockLimits;
-import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.loop.RowCounts;
-import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.single.InMemoryLockLoop;
 import io.ticketing.server.tls.Pki;
@@ -30,15 +27,14 @@ import io.ticketing.wire.v03.Handshake;
 import io.ticketing.wire.v03.RequestEncoder;
 import io.ticketing.wire.v03.request.Acquire;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Tests that, when the socket below TLS fails, the server takes back no grant that the client may have read. */
 class TlsGrantsTest {
@@ -62,15 +58,7 @@ class TlsGrantsTest {
         loop.watch(rows);
         Pki pki = new Pki(directory);
         tls = ServerTls.open(pki.write("server", pki.issue(Pki.ofLoopback())));
-        FrontEndContext context = new FrontEndContext(
-                loop,
-                LockLimits.DEFAULT,
-                () -> AcceptedTokens.OPEN,
-                new ConnectionsByToken(loop),
-                new SecureRandom(),
-                new FrontEndCounters(),
-                channels,
-                new RateLimitedLog(LoggerFactory.getLogger(TlsGrantsTest.class), thread));
+        FrontEndContext context = FrontEndContexts.of(loop, channels);
         server = new EmbeddedChannel(new FrontEnd(context, new ServerWire03(Options.SPECIFICATION), Optional.of(tls)));
         server.pipeline().addFirst(socket);
         client = new EmbeddedChannel(SslContextBuilder.forClient()
@@ -113,7 +101,8 @@ class TlsGrantsTest {
 
     @Test
     void whereSomeOfTheGrantsMayHaveArrivedNoneIsGivenBack() {
-        socket.takes(1);
+        // The socket takes the early replies, and the first of the two records with the other replies.
+        socket.takes(2);
         ByteBuf requests = Unpooled.buffer();
         for (int number = 1; number <= MANY; number++) {
             RequestEncoder.encode(new Acquire(0, 30, number, key(number)), requests);
