@@ -45,6 +45,9 @@ final class LayoutFaults {
 
     /** Returns a description of each fault under the node. */
     static Set<String> in(Node root) {
+        // A refresh may have changed the nodes since the last frame, and users never see them before the next layout.
+        root.getScene().getRoot().applyCss();
+        root.getScene().getRoot().layout();
         LayoutFaults found = new LayoutFaults();
         List<Node> nodes = visibleNodes(root).toList();
         nodes.forEach(found::checkText);

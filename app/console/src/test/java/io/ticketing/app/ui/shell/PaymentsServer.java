@@ -48,8 +48,9 @@ final class PaymentsServer implements AutoCloseable {
             int blocked = Math.clamp(second / 2 - 4, 0, 40);
             awaitWaiters(blocked + (second >= 20 ? 3 : 0) + (second >= 30 ? 2 : 0));
             // The server samples its keys for its stored history in real time. Wait here so that a sample contains the
-            // whole incident, however fast this loop runs.
-            if (second > 32 && second < 36) {
+            // whole incident, however fast this loop runs. The crash at second 20 needs a sample of its own, or its
+            // holder would seem to hang until the next one.
+            if (second == 20 || (second > 32 && second < 36)) {
                 history.awaitWrittenAfter(skipped::incrementAndGet);
             } else {
                 skipped.incrementAndGet();
