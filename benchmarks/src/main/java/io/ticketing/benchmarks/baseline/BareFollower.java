@@ -1,6 +1,7 @@
 package io.ticketing.benchmarks.baseline;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -15,7 +16,8 @@ public final class BareFollower {
     /** Starts the follower. The argument is the file for its log. */
     public static void main(String[] arguments) throws IOException {
         BareLog log = new BareLog(Path.of(arguments[0]));
-        try (ServerSocketChannel port = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+        try (ServerSocketChannel port =
+                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             System.out.println("port " + port.socket().getLocalPort());
             follow(port.accept().setOption(StandardSocketOptions.TCP_NODELAY, true), log);
         }

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -33,7 +34,7 @@ final class BareLeader {
 
     BareLeader(Path logFile, int followerPort) throws IOException {
         log = new BareLog(logFile);
-        follower = SocketChannel.open(new InetSocketAddress("127.0.0.1", followerPort))
+        follower = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), followerPort))
                 .setOption(StandardSocketOptions.TCP_NODELAY, true);
     }
 

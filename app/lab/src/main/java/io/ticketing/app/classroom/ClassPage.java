@@ -54,21 +54,6 @@ final class ClassPage {
             </details>
             <script src="/page.js"></script>
             """;
-    /** The Python client has no public way to get an owner id, so the page pins the version that has this one. */
-    private static final String PROGRAM =
-            """
-            from saro_ticketing.broker import Ticket, TicketBroker, _next_owner
-
-            broker = TicketBroker.connect("%s")
-            # %s
-            Ticket(broker, "%s", _next_owner(), 10).release_sync()
-
-            while True:
-                input("%s ")
-                ticket = broker.acquire_sync("%s", wait=%s, lease=%s)
-                input(f"%s ")
-                print("%s" if ticket.release_sync() else "%s")
-            """;
 
     private final Locale language;
     private final Texts texts;
@@ -123,17 +108,31 @@ final class ClassPage {
 
     /** The program contains the learner's id instead of the name, so nothing that a learner has typed becomes code. */
     private String program(String id, HostPort lockServer) {
-        return PROGRAM.formatted(
-                lockServer,
-                texts.text("program.id"),
-                ClassRoster.ID_PREFIX + id,
-                texts.text("program.acquire"),
-                ClassRoster.KEY.text(),
-                ClassRoster.WAIT_SECONDS,
-                ClassRoster.LEASE_SECONDS,
-                texts.text("program.release", "{ticket.token}"),
-                texts.text("program.released"),
-                texts.text("program.late"));
+        // The Python client has no public way to get an owner id, so the page pins the version that has this one.
+        return """
+                from saro_ticketing.broker import Ticket, TicketBroker, _next_owner
+
+                broker = TicketBroker.connect("%s")
+                # %s
+                Ticket(broker, "%s", _next_owner(), 10).release_sync()
+
+                while True:
+                    input("%s ")
+                    ticket = broker.acquire_sync("%s", wait=%s, lease=%s)
+                    input(f"%s ")
+                    print("%s" if ticket.release_sync() else "%s")
+                """
+                .formatted(
+                        lockServer,
+                        texts.text("program.id"),
+                        ClassRoster.ID_PREFIX + id,
+                        texts.text("program.acquire"),
+                        ClassRoster.KEY.text(),
+                        ClassRoster.WAIT_SECONDS,
+                        ClassRoster.LEASE_SECONDS,
+                        texts.text("program.release", "{ticket.token}"),
+                        texts.text("program.released"),
+                        texts.text("program.late"));
     }
 
     /** Returns the parts of the page that change, for {@code page.js}. */

@@ -91,7 +91,7 @@ abstract class StoryPane extends BorderPane implements View {
      * that of the controls.
      */
     private void fitTextSize() {
-        long em = Math.round(Math.max(step.getFont().getSize(), getWidth() / WIDTH_EMS));
+        double em = Math.rint(Math.max(step.getFont().getSize(), getWidth() / WIDTH_EMS));
         title.setStyle("-fx-font-size: " + em + "px;");
         caption.fit(em, step.getFont().getSize());
     }
