@@ -9,7 +9,7 @@ interface ComparedLocks extends AutoCloseable {
     /** Returns the description of the service that is printed with its results. */
     String name();
 
-    /** Returns the kind of threads with which this client is fastest. */
+    /** Returns the kind of threads that use this client. */
     default ThreadFactory threads() {
         return Thread.ofVirtual().factory();
     }

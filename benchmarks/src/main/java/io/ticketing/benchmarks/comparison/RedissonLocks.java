@@ -67,10 +67,11 @@ final class RedissonLocks implements ComparedLocks {
         return new RedissonLocks(server, address, storage, kind);
     }
 
+    /** On two cores, one I/O thread is a quarter faster than the default of 32. There are no replicas to check. */
     private static Config configOf(HostPort address) {
         Config config = new Config()
                 .setUseScriptCache(true)
-                .setNettyThreads(Integer.getInteger("nt", 32))
+                .setNettyThreads(Math.max(1, Runtime.getRuntime().availableProcessors() / 2))
                 .setCheckLockSyncedSlaves(false);
         config.useSingleServer().setAddress("redis://" + address).setConnectionMinimumIdleSize(ContendedLoad.THREADS);
         return config;

@@ -25,7 +25,9 @@ final class SingleServerComparison {
         try (Comparison comparison = new Comparison()) {
             String inMemory = comparison.add(TicketingLocks::inMemory);
             List<String> peersInMemory = List.of(
-                    comparison.add(() -> PostgresLocks.open(postgres, directory)),
+                    comparison.add(() -> PostgresLocks.open(postgres, directory, Thread.ofVirtual())),
+                    comparison.add(() -> PostgresLocks.open(
+                            postgres, directory, Thread.ofPlatform().daemon())),
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.MEMORY, Kind.PLAIN)),
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.MEMORY, Kind.FAIR)));
             String onDisk = comparison.add(() -> TicketingLocks.withDataDirectory(directory));
