@@ -41,6 +41,7 @@ public final class ClassRoster {
     private final Map<String, String> namesById = new HashMap<>();
     private final Map<String, Announcement> announcementsByName = new LinkedHashMap<>();
     private final SequencedMap<Long, String> namesByClient = new LinkedHashMap<>();
+    private final Set<Long> forceReleasedTokens = new HashSet<>();
     private @Nullable ReportedKey contended;
 
     /** A name that a client on this host has announced with {@code name:NAME}. */
@@ -59,6 +60,15 @@ public final class ClassRoster {
         if (namesByClient.size() > MAX_CLIENTS) {
             namesByClient.pollFirstEntry();
         }
+    }
+
+    /** Records that the teacher has released this grant. The lock server does not tell its holder. */
+    public synchronized void recordForceRelease(long fencingToken) {
+        forceReleasedTokens.add(fencingToken);
+    }
+
+    synchronized boolean wasForceReleased(long fencingToken) {
+        return forceReleasedTokens.contains(fencingToken);
     }
 
     /**

@@ -27,6 +27,7 @@ record LearnerStatus(Phase phase, long fencingToken, long sinceNanos) {
         WAITING,
         HOLDING,
         EXPIRED,
+        FORCE_RELEASED,
         RELEASING,
         RELEASED,
         NOT_CURRENT,
@@ -34,13 +35,13 @@ record LearnerStatus(Phase phase, long fencingToken, long sinceNanos) {
         BUSY,
         FAILED;
 
-        /** A learner may still release after the lease has ended, to see what the server says to an old token. */
+        /** A learner may still release after losing the key, to see what the server says to an old token. */
         Set<Action> actions() {
             return switch (this) {
                 case IDLE, RELEASED, NOT_CURRENT, TIMED_OUT, BUSY, FAILED -> Set.of(Action.ACQUIRE);
                 case WAITING -> Set.of(Action.LEAVE);
                 case HOLDING -> Set.of(Action.RELEASE);
-                case EXPIRED -> Set.of(Action.ACQUIRE, Action.RELEASE);
+                case EXPIRED, FORCE_RELEASED -> Set.of(Action.ACQUIRE, Action.RELEASE);
                 case RELEASING -> Set.of();
             };
         }

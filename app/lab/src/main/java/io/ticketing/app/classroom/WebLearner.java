@@ -8,6 +8,7 @@ import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.KeySet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,15 +23,22 @@ final class WebLearner implements AutoCloseable {
     private final String name;
     private final Supplier<TicketingClient> connector;
     private final LongSupplier owners;
+    private final LongPredicate wasForceReleased;
     private final LongSupplier nanoTime;
     private @Nullable TicketingClient client;
     private LearnerStatus beforeReply = new LearnerStatus(Phase.IDLE, 0, 0);
     private CompletableFuture<LearnerStatus> afterReply = new CompletableFuture<>();
 
-    WebLearner(String name, Supplier<TicketingClient> connector, LongSupplier owners, LongSupplier nanoTime) {
+    WebLearner(
+            String name,
+            Supplier<TicketingClient> connector,
+            LongSupplier owners,
+            LongPredicate wasForceReleased,
+            LongSupplier nanoTime) {
         this.name = name;
         this.connector = connector;
         this.owners = owners;
+        this.wasForceReleased = wasForceReleased;
         this.nanoTime = nanoTime;
     }
 
@@ -39,7 +47,10 @@ final class WebLearner implements AutoCloseable {
     }
 
     LearnerStatus status() {
-        return afterReply.getNow(beforeReply).at(nanoTime.getAsLong());
+        LearnerStatus known = afterReply.getNow(beforeReply);
+        return known.phase() == Phase.HOLDING && wasForceReleased.test(known.fencingToken())
+                ? now(Phase.FORCE_RELEASED, known.fencingToken())
+                : known.at(nanoTime.getAsLong());
     }
 
     /** Ignores an action that is not possible now, such as the second half of a double tap. */

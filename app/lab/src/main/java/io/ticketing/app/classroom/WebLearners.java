@@ -33,7 +33,8 @@ public final class WebLearners implements AutoCloseable {
     Optional<String> join(String wanted) {
         String id = HexFormat.of().toHexDigits(random.nextLong());
         Optional<String> name = roster.join(id, wanted);
-        name.ifPresent(unique -> byId.put(id, new WebLearner(unique, this::connect, ownersOf(unique), nanoTime)));
+        name.ifPresent(unique -> byId.put(
+                id, new WebLearner(unique, this::connect, ownersOf(unique), roster::wasForceReleased, nanoTime)));
         return name.map(_ -> id);
     }
 

@@ -3,12 +3,18 @@ package io.ticketing.app.sandbox;
 import io.ticketing.app.classroom.ClassRoster;
 import io.ticketing.app.classroom.ClassSite;
 import io.ticketing.app.classroom.WebLearners;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
@@ -27,6 +33,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An embedded server for a classroom, which speaks protocol version 0.3, and the web page on which learners join it.
@@ -36,6 +44,8 @@ import java.util.function.LongSupplier;
 public final class ClassroomServer implements AutoCloseable {
     /** A port that is easy to read from a projector and to type. */
     public static final int PAGE_PORT = 7777;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClassroomServer.class);
 
     /**
      * The limits are small because strangers may reach the server. They also keep each queue short enough that
@@ -113,6 +123,26 @@ public final class ClassroomServer implements AutoCloseable {
     /** Returns the learners who have joined. */
     public ClassRoster roster() {
         return roster;
+    }
+
+    /**
+     * Releases the grant with this token for the teacher, and waits for the reply. If the key has passed to another
+     * learner in the meantime, that learner keeps it.
+     */
+    public void forceRelease(long fencingToken) {
+        ClientOptions options = ClientOptions.to(address())
+                .withWire(Optional.of(WireVersion.V0_3))
+                .withoutRetry();
+        try (TicketingClient client = NettyTicketingClient.open(options)) {
+            ReleaseOutcome outcome = client.release(new ReleaseRequest(KeySet.of(ClassRoster.KEY), fencingToken))
+                    .join();
+            switch (outcome.type()) {
+                case RELEASED -> roster.recordForceRelease(fencingToken);
+                case NOT_CURRENT -> {}
+                case OTHER_KEY_SET, MOVED, REFUSED, UNKNOWN ->
+                    LOG.warn("The force release in the class failed: {}", outcome);
+            }
+        }
     }
 
     @Override

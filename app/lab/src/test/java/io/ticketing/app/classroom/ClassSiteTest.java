@@ -107,6 +107,29 @@ class ClassSiteTest {
     }
 
     @Test
+    void aForceReleasePassesTheKeyOnAndTellsTheOldHolder() throws Exception {
+        FakeBrowser ada = acquiring("Ada", "token 1");
+        FakeBrowser ben = acquiring("Ben", "number 1");
+        server.forceRelease(1);
+        awaitStatus(ben, "You hold the key with token 2.");
+        learnersClock.addAndGet(MINUTE.toNanos());
+        assertThat(ada.status()).isEqualTo("Your teacher has released your lock. Token 1 is no longer current.");
+        ada.press("acquire");
+        awaitStatus(ada, "number 1");
+    }
+
+    @Test
+    void aLateForceReleaseLeavesTheNextHolderAlone() throws Exception {
+        FakeBrowser ada = acquiring("Ada", "token 1");
+        ada.press("release");
+        FakeBrowser ben = acquiring("Ben", "token 2");
+        server.forceRelease(1);
+        awaitStatus(ada, "You have released");
+        ben.press("release");
+        awaitStatus(ben, "You have released the key with token 2.");
+    }
+
+    @Test
     void namesThatLookAlikeGetNumbersAndABrowserJoinsOnlyOnce() throws Exception {
         FakeBrowser first = browser();
         first.join("Ada");

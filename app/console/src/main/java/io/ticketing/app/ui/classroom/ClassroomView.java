@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.classroom;
 
+import io.ticketing.app.classroom.ClassState;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.ConsoleDialog;
@@ -25,6 +26,7 @@ import javafx.scene.control.ButtonType;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -50,6 +52,8 @@ public final class ClassroomView extends BorderPane implements View {
     private final Button start;
     private final Button stop;
     private final Button copy = Buttons.of("class-copy", texts.text("copy"), () -> Clipboards.copy(page.getText()));
+    private final Button release = Buttons.of("class-release", texts.text("release"), this::releaseShownHolder);
+    private ClassState shown = ClassState.EMPTY;
 
     /**
      * Creates the view without starting a server.
@@ -70,7 +74,8 @@ public final class ClassroomView extends BorderPane implements View {
         start.managedProperty().bind(start.visibleProperty());
         getStyleClass().add("class-view");
         setCenter(picture);
-        setBottom(new VBox(status, new Toolbar(start, open, stop, copy, shows)));
+        setBottom(new VBox(status, new Toolbar(start, open, stop, copy, shows, Panes.spacer(), release)));
+        release.addEventFilter(MouseEvent.MOUSE_PRESSED, ClassroomView::ignoreRepeatedClick);
         EventHandler<WindowEvent> closed = _ -> model.stop();
         sceneProperty().flatMap(Scene::windowProperty).addListener((_, _, window) -> {
             if (window != null) {
@@ -95,6 +100,17 @@ public final class ClassroomView extends BorderPane implements View {
         }
         setTop(page);
         setRight(qrCode);
+    }
+
+    private void releaseShownHolder() {
+        shown.holder().ifPresent(model::forceRelease);
+    }
+
+    /** The second half of a double click would take the key from the learner who has just got it. */
+    private static void ignoreRepeatedClick(MouseEvent press) {
+        if (press.getClickCount() > 1) {
+            press.consume();
+        }
     }
 
     private void askToOpen(List<String> hosts) {
@@ -127,6 +143,9 @@ public final class ClassroomView extends BorderPane implements View {
         status.setText(address.map(at -> texts.text(at.host().equals(LOOPBACK) ? "local" : "opened", at))
                 .or(() -> model.problem().map(problem -> texts.text("failed", problem)))
                 .orElse(texts.text("stopped")));
-        picture.show(model.state());
+        shown = model.state();
+        release.setDisable(
+                shown.holder().filter(holder -> holder.leftSeconds() > 0).isEmpty());
+        picture.show(shown);
     }
 }

@@ -65,6 +65,10 @@ final class ClassroomViewModel {
         });
     }
 
+    void forceRelease(ClassState.Holder holder) {
+        worker.execute(() -> server.ifPresent(running -> running.forceRelease(holder.fencingToken())));
+    }
+
     /** Returns the server's address, or empty if no server is running. */
     Optional<HostPort> address() {
         return server.map(ClassroomServer::address);

@@ -72,8 +72,12 @@ class ClassUiTest {
         await().until(() -> onFx(picture::getAccessibleText).endsWith("token 1; 17 waiting"));
         Screenshots.take("learn-class", console.window);
 
+        robot.doubleClickOn("#class-release");
+        await().until(() -> onFx(picture::getAccessibleText).endsWith("token 2; 16 waiting"));
+        Screenshots.take("learn-class-released", console.window);
+
         join(page, 170, 100);
-        await().until(() -> onFx(picture::getAccessibleText).endsWith("117 waiting"));
+        await().until(() -> onFx(picture::getAccessibleText).endsWith("token 2; 116 waiting"));
         double withAddress = onFx(picture::getWidth);
         robot.clickOn("#class-show");
         await().until(() -> onFx(picture::getWidth) > withAddress);
