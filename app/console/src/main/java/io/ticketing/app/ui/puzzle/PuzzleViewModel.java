@@ -7,6 +7,7 @@ import io.ticketing.app.puzzle.PuzzleReader;
 import io.ticketing.app.puzzle.PuzzleSearch;
 import io.ticketing.app.puzzle.SearchResult;
 import io.ticketing.app.yaml.ScenarioProblem;
+import io.ticketing.problem.Problem;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,13 +18,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Holds the puzzles to choose from and the learner's attempt at one of them. Use it only on the JavaFX thread. */
 final class PuzzleViewModel {
+    private static final Logger LOG = LoggerFactory.getLogger(PuzzleViewModel.class);
+
     private final List<Puzzle> puzzles;
     private final Set<Puzzle> solved = new HashSet<>();
     private final Deque<Move> upcoming = new ArrayDeque<>();
+    private final BiFunction<Puzzle, BooleanSupplier, SearchResult> solver;
     private final Executor worker;
     private final Executor fx;
     private final Runnable onChange;
@@ -40,7 +49,17 @@ final class PuzzleViewModel {
      * @param fx runs tasks on the JavaFX thread
      */
     PuzzleViewModel(List<Puzzle> puzzles, Executor worker, Executor fx, Runnable onChange) {
+        this(puzzles, PuzzleSearch::run, worker, fx, onChange);
+    }
+
+    PuzzleViewModel(
+            List<Puzzle> puzzles,
+            BiFunction<Puzzle, BooleanSupplier, SearchResult> solver,
+            Executor worker,
+            Executor fx,
+            Runnable onChange) {
         this.puzzles = new ArrayList<>(puzzles);
+        this.solver = solver;
         this.worker = worker;
         this.fx = fx;
         this.onChange = onChange;
@@ -157,20 +176,31 @@ final class PuzzleViewModel {
     }
 
     private void startSearch() {
-        if (search != null) {
+        if (search != null && !search.isCompletedExceptionally()) {
             return;
         }
         CompletableFuture<SearchResult> started = new CompletableFuture<>();
         search = started;
         Puzzle puzzle = game.puzzle();
-        worker.execute(() -> {
-            SearchResult result = PuzzleSearch.run(puzzle, started::isCancelled);
+        worker.execute(() -> runSearch(puzzle, started));
+    }
+
+    private void runSearch(Puzzle puzzle, CompletableFuture<SearchResult> started) {
+        try {
+            SearchResult result = solver.apply(puzzle, started::isCancelled);
             fx.execute(() -> {
                 if (started.complete(result)) {
                     presentAnswer();
                 }
             });
-        });
+        } catch (RuntimeException | Error failure) {
+            LOG.warn("The search for a solution of {} failed.", puzzle.source(), failure);
+            fx.execute(() -> {
+                if (started.completeExceptionally(failure)) {
+                    onChange.run();
+                }
+            });
+        }
     }
 
     private void presentAnswer() {
@@ -183,13 +213,24 @@ final class PuzzleViewModel {
     }
 
     boolean isSearching() {
-        return (showsAnswer || hasFailedAtUnwinnable()) && search != null && !search.isDone();
+        return needsAnswer() && search != null && !search.isDone();
+    }
+
+    /** Returns the error that has ended the search that the learner was waiting for. */
+    Optional<Problem> searchFailure() {
+        return Optional.ofNullable(search)
+                .filter(ended -> needsAnswer() && ended.state() == Future.State.FAILED)
+                .map(failed -> Problem.from(failed.exceptionNow()));
+    }
+
+    private boolean needsAnswer() {
+        return showsAnswer || hasFailedAtUnwinnable();
     }
 
     /** Returns the search's result if the learner has asked for it, or has failed at a puzzle that nobody can win. */
     Optional<SearchResult> answer() {
         return Optional.ofNullable(search)
-                .filter(CompletableFuture::isDone)
+                .filter(ended -> ended.state() == Future.State.SUCCESS)
                 .map(CompletableFuture::resultNow)
                 .filter(result ->
                         showsAnswer || (hasFailedAtUnwinnable() && result instanceof SearchResult.Unwinnable));

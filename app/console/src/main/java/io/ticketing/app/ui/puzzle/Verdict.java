@@ -5,6 +5,7 @@ import io.ticketing.app.puzzle.Move;
 import io.ticketing.app.puzzle.SearchResult;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.problem.Problem;
 import java.util.List;
 
 /** What the puzzle tells the learner now: the goal, how the attempt has ended, or what the search has found. */
@@ -13,7 +14,8 @@ record Verdict(Kind kind, String headline, String detail) {
         OPEN,
         WON,
         FAILED,
-        UNWINNABLE
+        UNWINNABLE,
+        SEARCH_FAILED
     }
 
     static Verdict of(PuzzleViewModel model) {
@@ -24,7 +26,14 @@ record Verdict(Kind kind, String headline, String detail) {
         if (model.isSearching()) {
             return new Verdict(Kind.OPEN, ofOutcome(game).headline(), texts().text("searching"));
         }
-        return model.answer().map(answer -> ofAnswer(answer, game)).orElseGet(() -> ofOutcome(game));
+        return model.answer()
+                .map(answer -> ofAnswer(answer, game))
+                .or(() -> model.searchFailure().map(Verdict::ofSearchFailure))
+                .orElseGet(() -> ofOutcome(game));
+    }
+
+    private static Verdict ofSearchFailure(Problem failure) {
+        return new Verdict(Kind.SEARCH_FAILED, texts().text("search.failed"), Texts.localized(failure));
     }
 
     private static Verdict ofOutcome(Game game) {

@@ -13,6 +13,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
@@ -43,10 +44,13 @@ final class VerdictPane extends HBox {
         detail.setText(verdict.detail());
         icon.setGraphic(Icons.of(iconOf(verdict.kind())));
         pseudoClassStateChanged(PseudoClass.getPseudoClass("won"), verdict.kind() == Verdict.Kind.WON);
-        pseudoClassStateChanged(PseudoClass.getPseudoClass("failed"), verdict.kind() == Verdict.Kind.FAILED);
+        pseudoClassStateChanged(
+                PseudoClass.getPseudoClass("failed"),
+                verdict.kind() == Verdict.Kind.FAILED || verdict.kind() == Verdict.Kind.SEARCH_FAILED);
         switch (verdict.kind()) {
             case WON, UNWINNABLE -> offer(texts.text("next.puzzle"), model.nextPuzzle(), model::choose);
             case FAILED -> offer(texts.text("next.attempt"), Optional.of(model), PuzzleViewModel::restart);
+            case SEARCH_FAILED -> offer(texts.text("next.search"), Optional.of(model), PuzzleViewModel::showSolution);
             case OPEN ->
                 offer(
                         texts.text(model.answer().isPresent() ? "next.move" : "next.redo"),
@@ -67,6 +71,7 @@ final class VerdictPane extends HBox {
             case WON -> MaterialDesignT.TROPHY;
             case FAILED -> MaterialDesignR.RESTART;
             case UNWINNABLE -> MaterialDesignS.SHIELD_CHECK;
+            case SEARCH_FAILED -> MaterialDesignA.ALERT_CIRCLE;
         };
     }
 }

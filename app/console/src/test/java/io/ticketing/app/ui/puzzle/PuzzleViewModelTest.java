@@ -110,4 +110,26 @@ class PuzzleViewModelTest {
         assertThat(model.puzzles()).map(Puzzle::title).endsWith("7. The fence", "Better");
         assertThat(model.problems()).hasSize(1);
     }
+
+    @Test
+    void aSearchThatThrowsShowsItsErrorAndCanBeRepeated() {
+        var failing = new PuzzleViewModel(
+                PuzzleFiles.all(),
+                (_, _) -> {
+                    throw new IllegalStateException("No such move.");
+                },
+                background::add,
+                Runnable::run,
+                () -> {});
+        failing.showSolution();
+        background.remove().run();
+        assertThat(Verdict.of(failing))
+                .returns(Verdict.Kind.SEARCH_FAILED, Verdict::kind)
+                .returns("No such move.", Verdict::detail);
+
+        failing.restart();
+        assertThat(Verdict.of(failing).kind()).isEqualTo(Verdict.Kind.OPEN);
+        failing.showSolution();
+        assertThat(failing.isSearching()).isTrue();
+    }
 }
