@@ -7,6 +7,7 @@ import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.read.ScenarioFiles;
 import io.ticketing.app.scenario.run.StepReport;
 import io.ticketing.app.ui.learn.LessonCaptions;
+import io.ticketing.app.ui.shell.HeadlessBrowser;
 import io.ticketing.app.ui.stage.Narrator;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -24,7 +24,7 @@ class DrillReportTest {
                 DrillReportFormatter.ENGLISH);
 
         String document =
-                new Chromium(folder).open(Files.writeString(folder.resolve("drill.html"), page), "drill-report", 920);
+                HeadlessBrowser.render(Files.writeString(folder.resolve("drill.html"), page), "drill-report", 920);
 
         // The chart shows 15 s in 900 pixels, and the outage starts at 2.992 s and lasts 1.012 s.
         assertThat(document)

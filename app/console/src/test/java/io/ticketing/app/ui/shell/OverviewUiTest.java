@@ -332,7 +332,7 @@ class OverviewUiTest {
         forceRelease("refund:batch", "it died");
         Path page = saveIncident();
 
-        String document = new Chromium(folder).open(page, "incident", 2_400);
+        String document = HeadlessBrowser.render(page, "incident", 2_400);
 
         assertThat(document).contains("has held payment:settle (billing &lt;EU&gt;)", "<tbody>", "Deadlock");
         assertThat(Pattern.compile("<svg ").matcher(document).results())

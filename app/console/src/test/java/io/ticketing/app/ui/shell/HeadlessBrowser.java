@@ -1,4 +1,4 @@
-package io.ticketing.app.ui.handout;
+package io.ticketing.app.ui.shell;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -18,11 +18,11 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 
 /** Drives the Chromium that is on the PATH, without network access. */
-final class HeadlessBrowser implements AutoCloseable {
+public final class HeadlessBrowser implements AutoCloseable {
     private final ChromeDriver driver;
 
     /** Starts the browser, or skips the test if it is not installed. */
-    HeadlessBrowser() {
+    public HeadlessBrowser() {
         ChromeOptions options = new ChromeOptions().setBinary(program("chromium"));
         options.addArguments(
                 "--headless",
@@ -46,6 +46,16 @@ final class HeadlessBrowser implements AutoCloseable {
                 options);
     }
 
+    /** Returns the DOM that the browser builds from the page, and saves a screenshot of the given height. */
+    static String render(Path page, String pictureName, int height) throws IOException {
+        try (HeadlessBrowser browser = new HeadlessBrowser()) {
+            browser.emulateScreen(1_280, height, false);
+            browser.open(page, "");
+            browser.screenshot(pictureName);
+            return browser.driver.getPageSource();
+        }
+    }
+
     private static File program(String name) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .map(directory -> new File(directory, name))
@@ -59,44 +69,44 @@ final class HeadlessBrowser implements AutoCloseable {
                 });
     }
 
-    void emulateScreen(int width, int height, boolean isPhone) {
+    public void emulateScreen(int width, int height, boolean isPhone) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", isPhone));
         driver.executeCdpCommand("Emulation.setTouchEmulationEnabled", Map.of("enabled", isPhone));
     }
 
-    void preferColourScheme(String scheme) {
+    public void preferColourScheme(String scheme) {
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
-    void disableScripts() {
+    public void disableScripts() {
         driver.executeCdpCommand("Emulation.setScriptExecutionDisabled", Map.of("value", true));
     }
 
-    void open(Path page, String fragment) {
+    public void open(Path page, String fragment) {
         driver.get(page.toUri() + fragment);
     }
 
-    void reload() {
+    public void reload() {
         driver.navigate().refresh();
     }
 
-    void goBack() {
+    public void goBack() {
         driver.navigate().back();
     }
 
-    void click(String selector) {
+    public void click(String selector) {
         driver.findElement(By.cssSelector(selector)).click();
     }
 
-    void press(Keys key) {
+    public void press(Keys key) {
         new Actions(driver).sendKeys(key).perform();
     }
 
-    void swipe(int right, int down) {
+    public void swipe(int right, int down) {
         touch("touchStart", List.of(Map.of("x", 190, "y", 400)));
         touch("touchMove", List.of(Map.of("x", 190 + right, "y", 400 + down)));
         touch("touchEnd", List.of());
@@ -107,7 +117,7 @@ final class HeadlessBrowser implements AutoCloseable {
     }
 
     /** Returns the accessible name or else the text of each matching element that is not hidden. */
-    List<String> visible(String selector) {
+    public List<String> visible(String selector) {
         List<?> found = (List<?>) driver.executeScript(
                 """
                 return [...document.querySelectorAll(arguments[0])]
@@ -118,22 +128,22 @@ final class HeadlessBrowser implements AutoCloseable {
         return found.stream().map(String::valueOf).toList();
     }
 
-    String style(String selector, String property) {
+    public String style(String selector, String property) {
         return driver.findElement(By.cssSelector(selector)).getCssValue(property);
     }
 
-    long pageWidth() {
+    public long pageWidth() {
         return (Long) driver.executeScript("return document.documentElement.scrollWidth");
     }
 
     /** Returns the warnings and errors of the browser's console, which include everything that the page was forbidden to load. */
-    List<String> errors() {
+    public List<String> errors() {
         return driver.manage().logs().get("browser").getAll().stream()
                 .map(String::valueOf)
                 .toList();
     }
 
-    void screenshot(String name) throws IOException {
+    public void screenshot(String name) throws IOException {
         Path folder = Files.createDirectories(Path.of("target", "screenshots"));
         Files.write(folder.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
     }
