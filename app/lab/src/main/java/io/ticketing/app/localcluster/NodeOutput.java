@@ -4,6 +4,8 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The end of the output of one node process. It is kept in memory, because a temporary cluster's log files are deleted
@@ -15,6 +17,10 @@ final class NodeOutput {
 
     /** The prefix of the line in which a server gives its reason for stopping. */
     private static final String STOPPED = "stopped: ";
+
+    /** A server prints only English. This is its reason after a full disk, which the console can inject as a fault. */
+    private static final Pattern UNWRITABLE_LOG =
+            Pattern.compile("The log cannot be written: (.*)\\. Check that the disk is healthy[^|]*");
 
     private final ArrayDeque<String> lines = new ArrayDeque<>();
     private final ArrayDeque<String> messages = new ArrayDeque<>();
@@ -42,6 +48,13 @@ final class NodeOutput {
 
     /** Returns the node's reason for stopping, or else its last messages without the frames of stack traces. */
     synchronized Problem summary() {
-        return messages.isEmpty() ? AppProblem.of("cluster.nooutput") : Problem.verbatim(String.join(" | ", messages));
+        return messages.isEmpty() ? AppProblem.of("cluster.nooutput") : problemOf(String.join(" | ", messages));
+    }
+
+    private static Problem problemOf(String output) {
+        Matcher unwritable = UNWRITABLE_LOG.matcher(output);
+        return unwritable.matches()
+                ? AppProblem.of("cluster.log.unwritable", unwritable.group(1))
+                : Problem.verbatim(output);
     }
 }
