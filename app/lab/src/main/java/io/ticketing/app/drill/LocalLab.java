@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 
 /** Starts a cluster as processes on this machine, and injects faults into it on request. This class is thread-safe. */
 public final class LocalLab implements Lab, AutoCloseable {
-    /** The name of the cluster in the console's top bar and in stored results. */
-    static final String NAME = "Local cluster";
+    /** The name of the cluster in stored results. The console translates it for display. */
+    public static final String NAME = "Local cluster";
 
     /** The cluster's protocol version, whose clients need not know the cluster's identity fingerprint. */
     public static final WireVersion WIRE = WireVersion.V0_3;

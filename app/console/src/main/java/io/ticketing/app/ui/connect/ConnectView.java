@@ -5,7 +5,6 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
-import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.ui.kit.Buttons;
@@ -183,7 +182,7 @@ public final class ConnectView extends BorderPane implements View {
     @Override
     public void tick(long nowNanos) {
         connection.setVisible(state.target().isPresent());
-        server.setText(state.target().map(Target::name).orElse(""));
+        server.setText(state.target().map(formatter::name).orElse(""));
         link.setText(formatter.link(state, nowNanos));
         client.setText(formatter.client(state.client()));
         tryNow.setDisable(!(state.link() instanceof Link.Lost || state.link() instanceof Link.Refused));

@@ -28,6 +28,7 @@ import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -90,6 +91,11 @@ public final class DrillViewModel {
         return Optional.of(drills.lab())
                 .filter(lab ->
                         state.nodes().isCluster() && lab.status().observers().equals(observers()));
+    }
+
+    /** Returns why nodes of the local cluster have exited by themselves, by their monitoring addresses. */
+    public Map<HostPort, Problem> exitReasons() {
+        return drills.lab().status().exitReasons();
     }
 
     /** Returns the stored results, newest first. */

@@ -2,10 +2,10 @@ package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.fx.Ticker;
-import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.status.LinkFormatter;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.function.LongConsumer;
@@ -70,7 +70,7 @@ final class WallDisplay extends VBox {
             shown = now;
             nodes.show(now.state());
             // A running clock shows that the display is not frozen.
-            clock.setText(now.state().target().map(Target::name).orElse("") + "   "
+            clock.setText(now.state().target().map(new LinkFormatter()::name).orElse("") + "   "
                     + Formats.clockTime(now.now().nowWallMillis()));
             headline.show(Verdict.coarse(now));
             charts.show(now);

@@ -38,7 +38,7 @@ final class ConnectionLosses {
         record NoLeader(MissingLeader why) implements Loss {}
 
         /** One node is no longer observed, while others are. */
-        record NodeLost(String name, Problem reason) implements Loss {}
+        record NodeLost(HostPort id, String name, Problem reason) implements Loss {}
     }
 
     private record Open(Loss loss, long sinceNanos, boolean isReported) {}
@@ -100,7 +100,7 @@ final class ConnectionLosses {
             if (node.isLive() || !anyLive) {
                 open.remove(node.id());
             } else if (node.isOfCluster() && seen.contains(node.id()) && node.link() instanceof Link.Lost lost) {
-                note(node.id(), new Loss.NodeLost(node.name(), lost.reason()), nowNanos);
+                note(node.id(), new Loss.NodeLost(node.id(), node.name(), lost.reason()), nowNanos);
             }
         }
     }

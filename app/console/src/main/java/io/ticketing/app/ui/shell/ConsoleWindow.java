@@ -75,7 +75,8 @@ public final class ConsoleWindow extends BorderPane {
         this.languages = new LanguageSwitch(services.settings(), this);
         this.layouts = new ServerLayouts(services.settings());
         this.noticeLog = new NoticeLog(services.clocks().pace(), InstantSource.system());
-        this.notices = new Notices(services.clocks().pace(), services.names(), noticeLog);
+        this.notices =
+                new Notices(services.clocks().pace(), services.names(), noticeLog, services.drill()::exitReasons);
         this.overview = new OverviewViewModel(
                 services.source(),
                 services.alarms(),

@@ -9,15 +9,18 @@ import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.RequestEntry;
-import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.requests.RequestStatusFormatter;
+import io.ticketing.app.ui.status.LinkFormatter;
 import io.ticketing.app.ui.status.NoticeLog;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -35,16 +38,18 @@ final class Notices {
     private final RequestStatusFormatter formatter;
     private final LongSupplier nanoTime;
     private final NoticeLog log;
+    private final Supplier<Map<HostPort, Problem>> exitReasons;
     private final Map<Long, Long> heldBack = new HashMap<>();
     private final ConnectionLosses losses = new ConnectionLosses();
     private @Nullable Window owner;
     private DesktopNotifier desktop = DesktopNotifier.NONE;
     private ConsoleState before = ConsoleState.EMPTY;
 
-    Notices(LongSupplier nanoTime, NameLookup lookup, NoticeLog log) {
+    Notices(LongSupplier nanoTime, NameLookup lookup, NoticeLog log, Supplier<Map<HostPort, Problem>> exitReasons) {
         this.formatter = new RequestStatusFormatter(lookup);
         this.nanoTime = nanoTime;
         this.log = log;
+        this.exitReasons = exitReasons;
     }
 
     void owner(Window window) {
@@ -98,8 +103,16 @@ final class Notices {
             case ConnectionLosses.Loss.LinkLost lost -> texts.text("notice.link.lost", lost.reason());
             case ConnectionLosses.Loss.NoLeader none ->
                 texts.text("notice.leaderless", none.why().problem());
-            case ConnectionLosses.Loss.NodeLost lost -> texts.text("notice.node.lost", lost.name(), lost.reason());
+            case ConnectionLosses.Loss.NodeLost lost -> describeNode(lost);
         };
+    }
+
+    /** For a node of the local cluster, the console may know more than that the connection is lost. */
+    private String describeNode(ConnectionLosses.Loss.NodeLost lost) {
+        Problem exitReason = exitReasons.get().get(lost.id());
+        return exitReason == null
+                ? texts.text("notice.node.lost", lost.name(), lost.reason())
+                : texts.text("notice.node.exited", lost.name(), exitReason);
     }
 
     private void clusterNotices(Nodes was, Nodes is) {
@@ -152,7 +165,7 @@ final class Notices {
         if (over == null || (over.isFocused() && !(over instanceof Stage stage && stage.isIconified()))) {
             show(text);
         } else {
-            String title = before.target().map(Target::name).orElseGet(() -> texts.text("notice.title"));
+            String title = before.target().map(new LinkFormatter()::name).orElseGet(() -> texts.text("notice.title"));
             desktop.show(title, text, () -> show(text));
         }
     }

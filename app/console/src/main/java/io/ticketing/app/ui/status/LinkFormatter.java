@@ -1,7 +1,9 @@
 package io.ticketing.app.ui.status;
 
+import io.ticketing.app.drill.LocalLab;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
+import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -14,8 +16,13 @@ public final class LinkFormatter {
     /** Returns the name of the server that the console shows. */
     public String server(ConsoleState state) {
         return state.target()
-                .map(target -> state.sandbox() ? texts.text("sandbox", target.clientText()) : target.name())
+                .map(target -> state.sandbox() ? texts.text("sandbox", target.clientText()) : name(target))
                 .orElseGet(() -> texts.text(state.isStarting() ? "starting" : "none"));
+    }
+
+    /** Returns the target's name. Only the local cluster's name is translated, because the user did not choose it. */
+    public String name(Target target) {
+        return target.name().equals(LocalLab.NAME) ? texts.text("local") : target.name();
     }
 
     /** Describes the link, followed by the kind of server while the console is in contact with it. */

@@ -2,17 +2,23 @@ package io.ticketing.app.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.MissingLeader;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.shell.ConnectionLosses.Loss;
+import io.ticketing.app.ui.status.NoticeLog;
+import io.ticketing.app.ui.status.NoticeTexts;
 import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ConnectionLossesTest {
@@ -111,6 +117,26 @@ class ConnectionLossesTest {
                 .containsExactly(
                         new Loss.NoLeader(new MissingLeader.Unreachable("n1", "n0")),
                         new Loss.NoLeader(new MissingLeader.NoMajority(1, 3)));
+    }
+
+    @Test
+    void theNoticeAboutANodeThatExitedGivesItsReason() {
+        NoticeLog log = new NoticeLog(() -> nowNanos, InstantSource.system());
+        Notices notices = new Notices(
+                () -> nowNanos,
+                NameTable.EMPTY,
+                log,
+                () -> Map.of(ClusterObservations.observer(2), Problem.verbatim("The disk is full.")));
+        cluster();
+        notices.accept(Frame.unchanged(steps.state()));
+        node(1, ClusterObservations.lost(1, nowNanos));
+        node(2, ClusterObservations.lost(2, nowNanos));
+        notices.accept(Frame.unchanged(steps.state()));
+        notices.tick(nowNanos + ConnectionLosses.LASTING_NANOS);
+
+        assertThat(NoticeTexts.of(log))
+                .contains("n2 has exited: The disk is full.")
+                .anyMatch(text -> text.startsWith("The connection to n1 was lost"));
     }
 
     private void single(Signal signal) {

@@ -2,10 +2,12 @@ package io.ticketing.app.ui.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.drill.LocalLab;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class LinkFormatterTest {
@@ -15,5 +17,17 @@ class LinkFormatterTest {
         store.dispatch(new Action.TargetChosen(Target.at(HostPort.DEFAULT).named("Sandbox"), true));
 
         assertThat(new LinkFormatter().server(store.state())).isEqualTo("Sandbox on 127.0.0.1:5225");
+    }
+
+    @Test
+    void theLocalClusterIsNamedInTheConsolesLanguage() {
+        Target local = Target.at(HostPort.DEFAULT).named(LocalLab.NAME);
+        Locale before = Locale.getDefault();
+        Locale.setDefault(Locale.GERMANY);
+        try {
+            assertThat(new LinkFormatter().name(local)).isEqualTo("Lokaler Cluster");
+        } finally {
+            Locale.setDefault(before);
+        }
     }
 }
