@@ -50,7 +50,7 @@ public final class UiRobot extends ApplicationExtension {
         return WaitForAsyncUtils.waitForAsyncFx(PATIENCE_MILLIS, task);
     }
 
-    /** Waits until all input so far has been handled and a pulse has laid out the result. */
+    /** Waits until the events that have arrived are handled, and a pulse has laid out the result. */
     public static void settle() {
         CompletableFuture<Boolean> pulsed = new CompletableFuture<>();
         Platform.runLater(() -> new AnimationTimer() {
@@ -117,18 +117,20 @@ public final class UiRobot extends ApplicationExtension {
         if (onFx(() -> pointAt(query))) {
             input(robot -> robot.mouseMove(robot.getMousePosition().add(BEYOND_DOUBLE_CLICK_PIXELS, 0)));
         }
-        await(query + " is visible and stands still").until(() -> {
-            settle();
-            return onFx(() -> {
-                boolean arrived = pointAt(query);
-                if (arrived) {
-                    new Robot().mouseClick(buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons);
-                }
-                return arrived;
-            });
-        });
+        MouseButton[] clicked = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
+        await(query + " is visible and stands still")
+                .until(() -> clickIfStill(query, clicked), Optional::isPresent)
+                .orElseThrow()
+                .await();
         settle();
         return this;
+    }
+
+    private Optional<InputDelivery> clickIfStill(String query, MouseButton[] buttons) {
+        settle();
+        return onFx(() -> pointAt(query)
+                ? Optional.of(InputDelivery.send(robot -> robot.mouseClick(buttons)))
+                : Optional.empty());
     }
 
     /** Moves the pointer to the node, if it exists. Returns whether the pointer was already there. */
@@ -147,10 +149,12 @@ public final class UiRobot extends ApplicationExtension {
     @Override
     public FxRobot push(KeyCode... combination) {
         focusedScene();
-        input(robot -> {
+        InputDelivery keys = onFx(() -> InputDelivery.send(robot -> {
             List.of(combination).forEach(robot::keyPress);
             List.of(combination).reversed().forEach(robot::keyRelease);
-        });
+        }));
+        keys.await();
+        settle();
         return this;
     }
 
