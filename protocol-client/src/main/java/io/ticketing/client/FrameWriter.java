@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class FrameWriter {
     private static final int INITIAL_BYTES = 1_024;
 
-    /** A new buffer begins at this size, so that a burst of requests is not copied into ever larger buffers. */
+    /** A buffer of this size goes to the channel, so that a burst is not copied into ever larger buffers. */
     private static final int FULL_BYTES = 16 * 1_024;
 
     private final Channel channel;
@@ -44,6 +44,12 @@ final class FrameWriter {
             batch = channel.alloc().buffer(INITIAL_BYTES);
         }
         return batch;
+    }
+
+    /** Closes the connection. The channel gets the last frames first, because TLS sends those as it closes. */
+    void close() {
+        writeBatch();
+        var unused = channel.close();
     }
 
     private void writeBatch() {

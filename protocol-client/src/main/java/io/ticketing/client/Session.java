@@ -114,7 +114,7 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
         if (end == null) {
             end = reason;
         }
-        var unused = channel.close();
+        writer.close();
     }
 
     /**
