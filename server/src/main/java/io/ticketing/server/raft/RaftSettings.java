@@ -73,8 +73,8 @@ final class RaftSettings {
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, max);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, min);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, max);
-        // A leader steps down after its process was paused for this long. One that has lost its majority waits this long
-        // before it starts another election.
+        // A leader steps down after its process was paused for this long. One that has lost its majority waits
+        // this long before it starts another election.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, millis(2L * timing.electionTimeoutMaxMillis()));
         // Ratis must not shut down after a long pause. A machine that slept or a paused process is only late, not
