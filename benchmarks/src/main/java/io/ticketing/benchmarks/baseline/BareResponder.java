@@ -3,6 +3,7 @@ package io.ticketing.benchmarks.baseline;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -10,7 +11,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.ticketing.server.frontend.ClientConnection;
+import io.ticketing.server.frontend.EarlyFlush;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -76,13 +77,13 @@ public final class BareResponder {
             ByteBuf acceptance = context.alloc().buffer();
             wire.writeAcceptance(acceptance);
             var _ = context.writeAndFlush(acceptance);
+            ChannelHandler handshakeDecoder = context.pipeline().first();
             context.pipeline().addLast(wire.requestDecoder());
             if (shared.leader == null) {
-                context.pipeline().addLast(new EarlyFlush(shared));
+                context.pipeline().addLast(new FlushingHandler(shared));
             }
             context.pipeline().addLast(answers(context.channel()));
-            context.pipeline().remove(this);
-            context.pipeline().removeFirst();
+            context.pipeline().remove(this).remove(handshakeDecoder);
         }
 
         private GrantingHandler answers(Channel channel) {
@@ -94,26 +95,25 @@ public final class BareResponder {
     }
 
     /** Sends the first replies of a long read early, as the real server does. */
-    private static final class EarlyFlush extends ChannelInboundHandlerAdapter {
+    private static final class FlushingHandler extends ChannelInboundHandlerAdapter {
         private final SharedState shared;
-        private int requestsInRead;
+        private final EarlyFlush earlyFlush = new EarlyFlush();
 
-        EarlyFlush(SharedState shared) {
+        FlushingHandler(SharedState shared) {
             this.shared = shared;
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            context.pipeline().addFirst(earlyFlush);
         }
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object request) {
             context.fireChannelRead(request);
-            if (++requestsInRead == ClientConnection.EARLY_FLUSH_REQUESTS) {
+            if (earlyFlush.isDueAfterRequest()) {
                 shared.flush();
             }
-        }
-
-        @Override
-        public void channelReadComplete(ChannelHandlerContext context) {
-            requestsInRead = 0;
-            context.fireChannelReadComplete();
         }
     }
 

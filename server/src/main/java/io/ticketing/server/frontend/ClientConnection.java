@@ -21,12 +21,6 @@ import java.util.function.Consumer;
  * its replies. Use it only on the lock table's thread.
  */
 public final class ClientConnection extends ChannelInboundHandlerAdapter {
-    /**
-     * The replies so far are sent after this many requests of one read, so that the client works on them while the
-     * server works on the rest. Otherwise the two take turns, and each is idle half of the time. That happens only once
-     * in a read, because a second write to a client that has just left fails, and its unread releases would be lost.
-     */
-    public static final int EARLY_FLUSH_REQUESTS = 20;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -35,7 +29,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final ReplyWriter replies;
     private final ConnectionInfo info;
     private final ServerWire.Requests requests;
-    private int requestsInRead;
+    private final EarlyFlush earlyFlush = new EarlyFlush();
     private boolean complained;
     private boolean ended;
 
@@ -151,19 +145,23 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        context.pipeline().addFirst(earlyFlush);
+    }
+
+    @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (ended) {
             return;
         }
         requests.accept(message);
-        if (++requestsInRead == EARLY_FLUSH_REQUESTS) {
+        if (earlyFlush.isDueAfterRequest()) {
             replies.flush();
         }
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        requestsInRead = 0;
         replies.flush();
         frontEnd.loop().flush();
         context.fireChannelReadComplete();

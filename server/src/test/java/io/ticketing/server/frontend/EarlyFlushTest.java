@@ -17,6 +17,7 @@ import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.single.InMemoryLockLoop;
 import io.ticketing.server.wire04.Identity;
 import io.ticketing.server.wire04.ServerWire04;
+import io.ticketing.wire.v04.RequestEncoder;
 import io.ticketing.wire.v04.request.Acquire;
 import io.ticketing.wire.v04.request.Release;
 import io.ticketing.wire.v04.request.Request;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the replies to many requests that arrive in one read. */
 class EarlyFlushTest {
-    private static final int EARLY = ClientConnection.EARLY_FLUSH_REQUESTS;
+    private static final int EARLY = EarlyFlush.AFTER_REQUESTS;
     private static final int GRANT_BYTES = 19;
 
     private final ManualLoopThread thread = new ManualLoopThread();
@@ -42,8 +43,9 @@ class EarlyFlushTest {
 
     @BeforeEach
     void connect() {
+        ServerWire04 wire = new ServerWire04(Identity.single());
         channel.pipeline()
-                .addLast(ClientConnection.open(context, new ServerWire04(Identity.single()), channel, Credential.NONE));
+                .addLast(wire.requestDecoder(), ClientConnection.open(context, wire, channel, Credential.NONE));
     }
 
     @AfterEach
@@ -51,11 +53,11 @@ class EarlyFlushTest {
         channel.finishAndReleaseAll();
     }
 
-    private Request acquire(String key) {
+    private Acquire acquire(String key) {
         return new Acquire(++lastId, 30, 30, KeySet.of(Key.of(key)));
     }
 
-    private List<Request> acquiresOfFreeKeys(int count) {
+    private List<Acquire> acquiresOfFreeKeys(int count) {
         return IntStream.range(0, count)
                 .mapToObj(_ -> acquire("free-" + lastId))
                 .toList();
@@ -69,6 +71,24 @@ class EarlyFlushTest {
         assertThat(channel.outboundMessages())
                 .map(write -> ((ByteBuf) write).readableBytes() / GRANT_BYTES)
                 .containsExactly(3, EARLY, 4 * EARLY);
+    }
+
+    @Test
+    void nothingIsWrittenWhileTheSocketMayHoldMoreRequests() {
+        ByteBuf filled = encoded(acquiresOfFreeKeys(3 * EARLY));
+        channel.writeInbound(
+                filled.capacity(filled.readableBytes()),
+                encoded(acquiresOfFreeKeys(2 * EARLY)).ensureWritable(1));
+
+        assertThat(channel.outboundMessages())
+                .map(write -> ((ByteBuf) write).readableBytes() / GRANT_BYTES)
+                .containsExactly(4 * EARLY, EARLY);
+    }
+
+    private ByteBuf encoded(List<Acquire> requests) {
+        ByteBuf bytes = channel.alloc().buffer();
+        requests.forEach(request -> RequestEncoder.encode(request, bytes));
+        return bytes;
     }
 
     @Test
