@@ -19,6 +19,13 @@ final class Comparison implements AutoCloseable {
 
     private final List<Side> sides = new ArrayList<>();
 
+    Comparison() {
+        // This also stops the servers after a signal, and a server whose client could not connect.
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
+    }
+
     /** Returns the number of measured rounds that the user asked for, or exits with code 2. */
     static int roundsIn(String[] arguments, int index) {
         String rounds = arguments.length > index ? arguments[index] : "11";

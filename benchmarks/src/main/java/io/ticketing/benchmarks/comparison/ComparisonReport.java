@@ -56,7 +56,8 @@ final class ComparisonReport {
     void printFirstRound(String service) {
         lines.accept(String.format(
                 Locale.ROOT,
-                "  first round, to its own steady throughput: %.2f",
+                "The first round of %s, to the steady throughput: %.2f",
+                loads.getFirst().shape().title,
                 loads.getFirst().firstRoundToSteady(service)));
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -15,8 +16,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A new PostgreSQL server with a random password. Its files are in the system's temporary directory, which another user
- * can reach. That gives it no advantage, because advisory locks are never written to disk.
+ * A new PostgreSQL server with a random password. Its files are in the system's temporary directory, so that the user
+ * {@code nobody} can reach them. That is no advantage, because advisory locks are never written to disk.
  */
 final class PostgresServer implements AutoCloseable {
     private static final String DATABASE_USER = "bench";
@@ -39,11 +40,12 @@ final class PostgresServer implements AutoCloseable {
 
     /** Returns when the server accepts sessions. */
     void start() throws IOException, InterruptedException {
-        Files.writeString(directory.resolve("password"), password);
+        Path passwordFile = Files.writeString(directory.resolve("password"), password);
         if (IS_ROOT) {
-            Files.setOwner(
-                    directory,
-                    directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+            UserPrincipal nobody =
+                    directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
+            Files.setOwner(passwordFile, nobody);
+            Files.setOwner(directory, nobody);
         }
         if (exitCodeOf(command(
                         "initdb",

@@ -3,6 +3,7 @@ package io.ticketing.benchmarks.comparison;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 
 /** One of the services in a comparison, with its load. This class is not thread-safe. */
 final class Side implements AutoCloseable {
@@ -40,8 +41,12 @@ final class Side implements AutoCloseable {
         @Override
         public String toString() {
             return String.format(
+                    Locale.ROOT,
                     "%s; processor time per operation %.1f µs: servers %.1f, client %.1f",
-                    load, micros(), nodesMicros, clientMicros);
+                    load,
+                    micros(),
+                    nodesMicros,
+                    clientMicros);
         }
     }
 

@@ -2,6 +2,7 @@ package io.ticketing.benchmarks.comparison;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -102,7 +103,7 @@ final class Steadiness {
 
         @Override
         public String toString() {
-            return String.format("from %,.0f to %,.0f operations a second", before, after);
+            return String.format(Locale.ROOT, "from %,.0f to %,.0f operations a second", before, after);
         }
     }
 }

@@ -66,7 +66,7 @@ final class TicketingLocks implements ComparedLocks {
     static TicketingLocks floor(Path directory) throws IOException {
         ServerProcesses servers = new ServerProcesses();
         HostPort leader = servers.startReplicatedResponder(WIRE, directory);
-        return new TicketingLocks("Floor: two flushes and two round trips", ClientOptions.to(leader), servers::close);
+        return new TicketingLocks("Minimal replicated server", ClientOptions.to(leader), servers::close);
     }
 
     /** Starts three nodes, and returns when all have joined the cluster. */

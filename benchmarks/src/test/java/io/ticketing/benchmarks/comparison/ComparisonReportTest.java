@@ -39,7 +39,7 @@ class ComparisonReportTest {
                 .endsWith(
                         "  64 tasks on 32 keys, to plain: 3.00 (3.00 to 3.00)",
                         "  64 tasks on one key, to fair: 0.50 (0.50 to 0.50)",
-                        "  first round, to its own steady throughput: 0.25");
+                        "The first round of 64 tasks on 32 keys, to the steady throughput: 0.25");
         assertThat(report.exitCode()).isZero();
     }
 
