@@ -128,20 +128,27 @@ public final class ClassroomServer implements AutoCloseable {
     /**
      * Releases the grant with this token for the teacher, and waits for the reply. If the key has passed to another
      * learner in the meantime, that learner keeps it.
+     *
+     * @return whether the grant is known to have ended
      */
-    public void forceRelease(long fencingToken) {
+    public boolean forceRelease(long fencingToken) {
         ClientOptions options = ClientOptions.to(address())
                 .withWire(Optional.of(WireVersion.V0_3))
                 .withoutRetry();
         try (TicketingClient client = NettyTicketingClient.open(options)) {
             ReleaseOutcome outcome = client.release(new ReleaseRequest(KeySet.of(ClassRoster.KEY), fencingToken))
                     .join();
-            switch (outcome.type()) {
-                case RELEASED -> roster.recordForceRelease(fencingToken);
-                case NOT_CURRENT -> {}
-                case OTHER_KEY_SET, MOVED, REFUSED, UNKNOWN ->
+            return switch (outcome.type()) {
+                case RELEASED -> {
+                    roster.recordForceRelease(fencingToken);
+                    yield true;
+                }
+                case NOT_CURRENT -> true;
+                case OTHER_KEY_SET, MOVED, REFUSED, UNKNOWN -> {
                     LOG.warn("The force release in the class failed: {}", outcome);
-            }
+                    yield false;
+                }
+            };
         }
     }
 

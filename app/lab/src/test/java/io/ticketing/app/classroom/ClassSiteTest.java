@@ -110,7 +110,7 @@ class ClassSiteTest {
     void aForceReleasePassesTheKeyOnAndTellsTheOldHolder() throws Exception {
         FakeBrowser ada = acquiring("Ada", "token 1");
         FakeBrowser ben = acquiring("Ben", "number 1");
-        server.forceRelease(1);
+        assertThat(server.forceRelease(1)).isTrue();
         awaitStatus(ben, "You hold the key with token 2.");
         learnersClock.addAndGet(MINUTE.toNanos());
         assertThat(ada.status()).isEqualTo("Your teacher has released your lock. Token 1 is no longer current.");
@@ -123,7 +123,7 @@ class ClassSiteTest {
         FakeBrowser ada = acquiring("Ada", "token 1");
         ada.press("release");
         FakeBrowser ben = acquiring("Ben", "token 2");
-        server.forceRelease(1);
+        assertThat(server.forceRelease(1)).isTrue();
         awaitStatus(ada, "You have released");
         ben.press("release");
         awaitStatus(ben, "You have released the key with token 2.");

@@ -140,10 +140,13 @@ public final class ClassroomView extends BorderPane implements View {
         copy.setDisable(address.isEmpty());
         page.setText(model.page().map(URI::toString).orElse(""));
         qrCode.setAccessibleText(texts.text("qr"));
-        status.setText(address.map(at -> texts.text(at.host().equals(LOOPBACK) ? "local" : "opened", at))
+        shown = model.state();
+        status.setText(shown.holder()
+                .filter(model::hasFailedToRelease)
+                .map(_ -> texts.text("release.failed"))
+                .or(() -> address.map(at -> texts.text(at.host().equals(LOOPBACK) ? "local" : "opened", at)))
                 .or(() -> model.problem().map(problem -> texts.text("failed", problem)))
                 .orElse(texts.text("stopped")));
-        shown = model.state();
         release.setDisable(
                 shown.holder().filter(holder -> holder.leftSeconds() > 0).isEmpty());
         picture.show(shown);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -27,6 +28,8 @@ final class ClassroomViewModel {
     private volatile Optional<ClassroomServer> server = Optional.empty();
 
     private volatile Optional<Problem> problem = Optional.empty();
+
+    private volatile OptionalLong unreleasedToken = OptionalLong.empty();
 
     ClassroomViewModel(Executor fx, LongSupplier nanoTime, Supplier<List<String>> networkHosts) {
         this.fx = fx;
@@ -62,11 +65,20 @@ final class ClassroomViewModel {
             server.ifPresent(ClassroomServer::close);
             server = Optional.empty();
             problem = Optional.empty();
+            unreleasedToken = OptionalLong.empty();
         });
     }
 
     void forceRelease(ClassState.Holder holder) {
-        worker.execute(() -> server.ifPresent(running -> running.forceRelease(holder.fencingToken())));
+        worker.execute(() -> server.ifPresent(running -> {
+            if (!running.forceRelease(holder.fencingToken())) {
+                unreleasedToken = OptionalLong.of(holder.fencingToken());
+            }
+        }));
+    }
+
+    boolean hasFailedToRelease(ClassState.Holder holder) {
+        return unreleasedToken.equals(OptionalLong.of(holder.fencingToken()));
     }
 
     /** Returns the server's address, or empty if no server is running. */

@@ -72,7 +72,7 @@ class ClassUiTest {
         await().until(() -> onFx(picture::getAccessibleText).endsWith("token 1; 17 waiting"));
         Screenshots.take("learn-class", console.window);
 
-        robot.doubleClickOn("#class-release");
+        robot.clickOn("#class-release");
         await().until(() -> onFx(picture::getAccessibleText).endsWith("token 2; 16 waiting"));
         Screenshots.take("learn-class-released", console.window);
 
