@@ -24,13 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs the server as a node of a cluster. */
 final class ClusterMode implements ServingMode {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterMode.class);
-
     private final ClusterConfig cluster;
     private final LoggedLocks locks;
     private final RaftStatusSource source;
@@ -99,10 +95,8 @@ final class ClusterMode implements ServingMode {
     }
 
     @Override
-    public void transferLeadership() {
-        if (locks.log().filter(log -> log.transferLeadership().join()).isPresent()) {
-            LOG.info("leadership was transferred to another node");
-        }
+    public void prepareToStop() {
+        locks.prepareToStop();
     }
 
     @Override

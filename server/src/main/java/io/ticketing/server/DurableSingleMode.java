@@ -50,6 +50,11 @@ final class DurableSingleMode extends SingleMode {
     }
 
     @Override
+    public void prepareToStop() {
+        locks.prepareToStop();
+    }
+
+    @Override
     public void close() {
         locks.close();
     }

@@ -34,6 +34,9 @@ final class InMemorySingleMode extends SingleMode {
     }
 
     @Override
+    public void prepareToStop() {}
+
+    @Override
     public void close() {}
 
     @Override

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,18 +48,9 @@ final class LoggedLocks {
         this.clocks = clocks;
         TokenFloor floor = TokenFloor.of(cluster.consecutiveTokens(), clocks);
         ExpiryRule expiry = cluster.isSingleServer() ? ExpiryRule.LAZY : ExpiryRule.AT_ONCE;
-        this.loop = new ClusterLoop(
-                limits, floor, expiry, cluster.slot(), replica, this::propose, thread, clocks.nanoTime());
+        this.loop =
+                new ClusterLoop(limits, floor, expiry, cluster.slot(), replica, new Log(), thread, clocks.nanoTime());
         var _ = loop.broken().thenAccept(broken::complete);
-    }
-
-    private void propose(LogEntry entry, Consumer<DecisionLog.Failure> failed) {
-        RaftNode log = raft;
-        if (log == null) {
-            failed.accept(DecisionLog.Failure.REFUSED);
-        } else {
-            log.propose(entry, failed);
-        }
     }
 
     ClusterLoop loop() {
@@ -96,6 +88,31 @@ final class LoggedLocks {
         return broken;
     }
 
+    /** See {@link ServingMode#prepareToStop}. */
+    void prepareToStop() {
+        log().filter(RaftNode::isOpen).ifPresent(log -> {
+            drain().join();
+            log.prepareToStop();
+        });
+    }
+
+    /** Drains the loop. The future also completes if the log fails or takes too long. */
+    private CompletableFuture<Void> drain() {
+        CompletableFuture<Void> drained = new CompletableFuture<>();
+        loop.execute(() -> {
+            var _ = loop.drain().thenAccept(drained::complete);
+        });
+        return drained.runAfterEither(broken, () -> {})
+                .orTimeout(RaftEventListener.DRAIN_MILLIS, TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> {
+                    LOG.warn(
+                            "The last changes were not committed within {} ms, so their clients may get no reply. A key"
+                                    + " that was granted among them can stay locked until its lease ends.",
+                            RaftEventListener.DRAIN_MILLIS);
+                    return null;
+                });
+    }
+
     void close() {
         closing = true;
         log().ifPresent(RaftNode::close);
@@ -105,6 +122,19 @@ final class LoggedLocks {
             } catch (IOException failed) {
                 LOG.warn("Cannot close the data directory {}: {}", cluster.dataDirectory(), failed.getMessage());
             }
+        }
+    }
+
+    /** Stands in for the Raft log, which is opened after the loop has been created. */
+    private final class Log implements DecisionLog {
+        @Override
+        public void propose(LogEntry entry, Consumer<Failure> failed) {
+            log().ifPresentOrElse(log -> log.propose(entry, failed), () -> failed.accept(Failure.REFUSED));
+        }
+
+        @Override
+        public void confirmLeadership(Consumer<Boolean> answer) {
+            log().ifPresentOrElse(log -> log.confirmLeadership(answer), () -> answer.accept(false));
         }
     }
 
@@ -149,6 +179,16 @@ final class LoggedLocks {
         @Override
         public void snapshotInstalled() {
             loop.execute(loop::snapshotInstalled);
+        }
+
+        @Override
+        public CompletionStage<Void> beforeTransfer() {
+            return drain();
+        }
+
+        @Override
+        public void afterTransfer() {
+            loop.execute(loop::resume);
         }
 
         @Override

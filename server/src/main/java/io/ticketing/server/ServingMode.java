@@ -51,10 +51,10 @@ interface ServingMode {
     void afterPortsOpen() throws IOException;
 
     /**
-     * Transfers leadership to another node, if this server leads a cluster. It is called before the ports close, and
-     * blocks for a few seconds at most.
+     * Stops deciding requests, sends the replies that are on their way through the log, and moves a cluster's
+     * leadership. It is called before the ports close, and blocks for some seconds at most.
      */
-    void transferLeadership();
+    void prepareToStop();
 
     /** Closes the log, if there is one. It is called after the server has stopped accepting connections. */
     void close();

@@ -45,7 +45,4 @@ abstract sealed class SingleMode implements ServingMode permits InMemorySingleMo
 
     @Override
     public void afterPortsOpen() {}
-
-    @Override
-    public void transferLeadership() {}
 }

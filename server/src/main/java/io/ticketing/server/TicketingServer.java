@@ -288,9 +288,9 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     /**
-     * Shuts the server down. It transfers leadership if it leads a cluster, stops accepting connections, and freezes
-     * the lock table, so that nothing is released or handed over during shutdown. It then tells waiters that their
-     * requests had no effect, flushes pending replies and closes all connections, waiting a few seconds at most.
+     * Shuts the server down. It delivers the grants that it has made, transfers leadership if it leads a cluster, stops
+     * accepting connections, and freezes the lock table. It then tells waiters that their requests had no effect, and
+     * closes all connections. Each step waits for a few seconds at most.
      *
      * <p>A second call does nothing. Do not call this on the loop thread.
      */
@@ -299,7 +299,7 @@ public final class TicketingServer implements AutoCloseable {
         if (closed.compareAndSet(false, true)) {
             metricsPort.ifPresent(MetricsPort::stopping);
             namedTokens.ifPresent(TokenReloader::close);
-            mode.transferLeadership();
+            mode.prepareToStop();
             ports.stopAccepting();
             loop().execute(loop()::stop);
             mode.close();

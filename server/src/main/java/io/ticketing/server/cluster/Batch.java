@@ -7,6 +7,7 @@ import io.ticketing.server.replica.Decision.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A group of effects (results of lock commands, such as grants and refusals) that the leader has not published yet. The
@@ -24,6 +25,9 @@ final class Batch {
     private int answers;
     private int waiterEffects;
     private int decidedKeys;
+    private long shortestLeaseNanos = Long.MAX_VALUE;
+    private long proposedNanos;
+    private boolean isConfirmed;
 
     /** A result of a lock command, and the time at which it happened on the leader. */
     record TimedEffect(Effect effect, long atNanos) {}
@@ -33,6 +37,40 @@ final class Batch {
         decisionOf(effect).ifPresent(this::decide);
         answers += effect instanceof Effect.Reply ? 1 : 0;
         waiterEffects += isWaiterEffect(effect) ? 1 : 0;
+        if (effect instanceof Effect.Granted grant) {
+            shortestLeaseNanos = Math.min(shortestLeaseNanos, grant.leaseNanos());
+        }
+    }
+
+    void proposedAt(long nanos) {
+        proposedNanos = nanos;
+    }
+
+    /** Returns when the batch was proposed. On no node can one of its leases have started earlier. */
+    long proposedNanos() {
+        return proposedNanos;
+    }
+
+    /** Returns whether a quarter of one of the batch's leases has passed since the proposal. */
+    boolean isSlowAt(long nowNanos) {
+        return nowNanos - proposedNanos > shortestLeaseNanos / 4;
+    }
+
+    /** Records that no other leader had been elected when this node applied the batch. */
+    void confirm() {
+        isConfirmed = true;
+    }
+
+    boolean isConfirmed() {
+        return isConfirmed;
+    }
+
+    void forEachReply(Consumer<Effect.Reply> action) {
+        for (TimedEffect effect : effects) {
+            if (effect.effect() instanceof Effect.Reply reply) {
+                action.accept(reply);
+            }
+        }
     }
 
     /**

@@ -15,7 +15,8 @@ import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
-import java.util.function.Consumer;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>When leadership is lost</b>, waiters and clients whose requests were not yet proposed are told to ask another
  * node. Requests that were already proposed are in doubt. The log soon shows whether they were committed, and their
- * clients wait for that for up to ten seconds. So a client gets the reply "indeterminate" only from a node that is cut
- * off from the others.
+ * clients wait for that for up to ten seconds. So a client gets the reply "indeterminate" only from a node that was
+ * cut off or paused. A leader that leaves on purpose {@linkplain #drain drains} first, so that nothing is in doubt. See
+ * {@code docs/adr/0031-grants-on-their-way.md}.
  */
 public final class ClusterLoop extends AbstractLockLoop {
     /**
@@ -59,6 +61,8 @@ public final class ClusterLoop extends AbstractLockLoop {
     private final DeadlineTimer batchTimer;
     private final InDoubtBatches inDoubt = new InDoubtBatches();
     private final EarlyCommands early = new EarlyCommands();
+    private final Drain drain = new Drain();
+    private final UntoldGrants untold = new UntoldGrants();
     private @Nullable LeaderTerm term;
     private int leaderSlot = UNKNOWN_SLOT;
     private boolean mayLead;
@@ -118,6 +122,20 @@ public final class ClusterLoop extends AbstractLockLoop {
         stopped = true;
         endTerm();
         early.close().forEach(this::decline);
+    }
+
+    /**
+     * Holds back new requests and expiries until {@link #resume}, or until this node stops leading. The future completes
+     * on the loop thread when all replies that depend on the log have been sent.
+     */
+    public CompletionStage<Void> drain() {
+        deadline.cancel();
+        return drain.begin();
+    }
+
+    /** Undoes one call of {@link #drain}. */
+    public void resume() {
+        drain.end().forEach(this::apply);
     }
 
     /**
@@ -228,11 +246,13 @@ public final class ClusterLoop extends AbstractLockLoop {
         deadline.cancel();
         batchTimer.cancel();
         watchers.onStateReplaced(replica, nowNanos());
-        ended.inDoubt().forEach(batch -> forEachReply(batch, reply -> replies.mayHaveServed(reply.requester())));
+        ended.publishUnconfirmed(false, nowNanos());
+        ended.inDoubt().forEach(batch -> batch.forEachReply(reply -> replies.mayHaveServed(reply.requester())));
         ended.table().forEachWaiting(this::decline);
         ended.notProposed().forEach(this::didNotHappen);
+        drain.takeHeld().forEach(this::apply);
         inDoubt.add(ended.takeoverIndex(), ended.nextSequence(), ended.inDoubt());
-        if (!inDoubt.isEmpty()) {
+        if (inDoubt.isAwaited()) {
             settleInTime();
         }
     }
@@ -282,6 +302,15 @@ public final class ClusterLoop extends AbstractLockLoop {
         }
 
         @Override
+        public void happenedUntold(Batch batch) {
+            batch.forEachReply(reply -> {
+                if (reply instanceof Effect.Granted grant) {
+                    apply(Command.ReturnGrant.of(grant));
+                }
+            });
+        }
+
+        @Override
         public void didNotHappen(Batch batch) {
             ClusterLoop.this.didNotHappen(batch);
         }
@@ -320,6 +349,7 @@ public final class ClusterLoop extends AbstractLockLoop {
         term = begun;
         watchers.onStateReplaced(begun.table(), nowNanos());
         leaderChanged(slot);
+        untold.takeAll().forEach(this::apply);
         early.close().forEach(this::apply);
         begun.announceTakeover(nowNanos());
     }
@@ -328,8 +358,21 @@ public final class ClusterLoop extends AbstractLockLoop {
         inDoubt.applied(decisions, verdict);
         if (term != null && term.takeoverIndex() == decisions.takeoverIndex()) {
             term.applied(decisions.sequence(), nowNanos());
+            confirmIfNeeded(term);
         } else {
             decisions.decisions().forEach(decision -> watchers.onReplicated(decision.keys(), nowNanos()));
+        }
+    }
+
+    /** Asks the replica, which learns of a later leader before this loop does. */
+    private boolean isLatest(LeaderTerm own) {
+        return replica.progress().takeoverIndex() == own.takeoverIndex();
+    }
+
+    private void confirmIfNeeded(LeaderTerm asking) {
+        if (asking.needsConfirmation()) {
+            log.confirmLeadership(
+                    leads -> execute(() -> asking.publishUnconfirmed(leads && isLatest(asking), nowNanos())));
         }
     }
 
@@ -344,8 +387,40 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     private void publishBatch(Batch batch) {
+        long now = nowNanos();
+        boolean isUndisputed = term != null && isLatest(term);
         for (Batch.TimedEffect effect : batch.effects()) {
-            publish(effect.effect(), effect.atNanos());
+            if (effect.effect() instanceof Effect.Granted grant) {
+                watchers.onEffect(grant, effect.atNanos());
+                deliverIfFresh(grant, leaseStartNanos(grant, batch, isUndisputed), now);
+            } else {
+                publish(effect.effect(), effect.atNanos());
+            }
+        }
+    }
+
+    /**
+     * Returns the earliest time from which any leader may count the lease of an applied grant, or empty if the grant
+     * has ended.
+     */
+    private OptionalLong leaseStartNanos(Effect.Granted grant, Batch batch, boolean isUndisputed) {
+        if (batch.isConfirmed()) {
+            return replica.grantedNanos(grant.keys(), grant.fencingToken());
+        }
+        return isUndisputed
+                        || replica.grantedNanos(grant.keys(), grant.fencingToken())
+                                .isPresent()
+                ? OptionalLong.of(batch.proposedNanos())
+                : OptionalLong.empty();
+    }
+
+    private void deliverIfFresh(Effect.Granted grant, OptionalLong leaseStartNanos, long now) {
+        long sendBy = leaseStartNanos.isPresent() ? sendByNanos(grant, leaseStartNanos.getAsLong()) : Long.MIN_VALUE;
+        if (now <= sendBy) {
+            deliver(grant, sendBy);
+        } else {
+            replies.notServed(grant.requester(), true, new NotServed.Indeterminate());
+            apply(Command.ReturnGrant.of(grant));
         }
     }
 
@@ -354,19 +429,11 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     private void answerIndeterminate() {
-        inDoubt.takeAll().forEach(batch -> declineAll(batch, new NotServed.Indeterminate()));
+        inDoubt.abandon().forEach(batch -> declineAll(batch, new NotServed.Indeterminate()));
     }
 
     private void declineAll(Batch batch, NotServed why) {
-        forEachReply(batch, reply -> replies.notServed(reply.requester(), isAcquire(reply), why));
-    }
-
-    private static void forEachReply(Batch batch, Consumer<Effect.Reply> action) {
-        for (Batch.TimedEffect effect : batch.effects()) {
-            if (effect.effect() instanceof Effect.Reply reply) {
-                action.accept(reply);
-            }
-        }
+        batch.forEachReply(reply -> replies.notServed(reply.requester(), isAcquire(reply), why));
     }
 
     private static boolean isAcquire(Effect.Reply reply) {
@@ -391,11 +458,19 @@ public final class ClusterLoop extends AbstractLockLoop {
     protected void applyNext(Command command) {
         LeaderTerm current = term;
         if (current == null) {
-            if (!early.take(command)) {
+            if (command instanceof Command.ReturnGrant grant) {
+                untold.add(grant);
+            } else if (!early.take(command)) {
                 decline(command);
             }
-            return;
+        } else if (command instanceof Command.Request && drain.isFull()) {
+            decline(command);
+        } else if (!drain.holds(command)) {
+            decide(current, command);
         }
+    }
+
+    private void decide(LeaderTerm current, Command command) {
         switch (command) {
             case Command.Release _ when current.isFull() -> decline(command);
             case Command.Acquire acquire when current.isOverloaded() -> refuseAtOnce(acquire);
@@ -425,7 +500,7 @@ public final class ClusterLoop extends AbstractLockLoop {
         LeaderTerm current = term;
         if (current == null) {
             decline(command);
-        } else if (current.isOverloaded()) {
+        } else if (current.isOverloaded() || drain.isActive()) {
             refuseAtOnce(command);
         } else {
             long now = nowNanos();
@@ -440,9 +515,14 @@ public final class ClusterLoop extends AbstractLockLoop {
         if (current != null && !isBroken()) {
             current.flush(nowNanos());
             batchTimer.armAt(current.flushAgainNanos());
-            deadline.armAt(current.expiry().nextNanos());
+            if (!drain.isActive()) {
+                deadline.armAt(current.expiry().nextNanos());
+            }
         }
         replies.flush();
+        if (drain.isActive() && (term == null ? !inDoubt.isAwaited() : term.isIdle())) {
+            drain.complete();
+        }
     }
 
     private void expire() {

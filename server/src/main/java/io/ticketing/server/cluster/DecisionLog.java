@@ -14,6 +14,16 @@ public interface DecisionLog {
      */
     void propose(LogEntry entry, Consumer<Failure> failed);
 
+    /**
+     * Asks a majority of the nodes whether this node is still their leader, and returns immediately. The question waits
+     * for no disk. A log that cannot ask confirms nothing.
+     *
+     * @param answer called once, on any thread, with true if no later leader had been elected before this call
+     */
+    default void confirmLeadership(Consumer<Boolean> answer) {
+        answer.accept(false);
+    }
+
     /** What is known about an entry whose proposal failed. */
     enum Failure {
         /** The entry was not appended to the log and never will be. */

@@ -13,11 +13,15 @@ final class InDoubtBatches {
     private long takeoverIndex;
     private long nextSequence;
     private ArrayDeque<Batch> batches = new ArrayDeque<>();
+    private boolean isAbandoned;
 
     /** Receives the outcome of each batch that was proposed but not yet applied when this node stopped leading. */
     interface Resolution {
         /** Called when the batch's entry has been applied. */
         void happened(Batch batch);
+
+        /** Called when the entry of an {@linkplain #abandon abandoned} batch has been applied. */
+        void happenedUntold(Batch batch);
 
         /** Called when the batch's entry can no longer take effect. */
         void didNotHappen(Batch batch);
@@ -28,8 +32,9 @@ final class InDoubtBatches {
         return takeoverIndex;
     }
 
-    boolean isEmpty() {
-        return batches.isEmpty();
+    /** Returns whether clients are still waiting for the outcome of a batch. */
+    boolean isAwaited() {
+        return !isAbandoned && !batches.isEmpty();
     }
 
     /**
@@ -40,6 +45,7 @@ final class InDoubtBatches {
         takeoverIndex = endedIndex;
         nextSequence = firstSequence;
         batches = new ArrayDeque<>(inDoubt);
+        isAbandoned = false;
     }
 
     /**
@@ -53,17 +59,24 @@ final class InDoubtBatches {
                         && decisions.sequence() == nextSequence
                         && !batches.isEmpty()) {
                     nextSequence++;
-                    verdict.happened(batches.remove());
+                    if (isAbandoned) {
+                        verdict.happenedUntold(batches.remove());
+                    } else {
+                        verdict.happened(batches.remove());
+                    }
                 }
             }
-            case LogEntry.Takeover _ -> takeAll().forEach(verdict::didNotHappen);
+            case LogEntry.Takeover _ -> {
+                abandon().forEach(verdict::didNotHappen);
+                batches.clear();
+            }
         }
     }
 
-    /** Removes and returns all unresolved batches. */
-    List<Batch> takeAll() {
-        List<Batch> all = List.copyOf(batches);
-        batches.clear();
-        return all;
+    /** Returns the batches whose clients are still waiting. The caller must answer those clients. */
+    List<Batch> abandon() {
+        List<Batch> awaited = isAbandoned ? List.of() : List.copyOf(batches);
+        isAbandoned = true;
+        return awaited;
     }
 }

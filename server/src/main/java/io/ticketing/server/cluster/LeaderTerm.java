@@ -9,6 +9,7 @@ import io.ticketing.server.replica.Replica;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a leader for one unbroken period of serving clients, which starts with its takeover entry in the log.
@@ -42,8 +43,8 @@ final class LeaderTerm {
     private final ArrayDeque<Batch> inFlight = new ArrayDeque<>();
     private final BatchingPolicy batching = new BatchingPolicy();
     private final UnproposedBatches unproposed = new UnproposedBatches();
+    private @Nullable Batch unconfirmed;
     private long proposedSequence;
-    private long proposedNanos;
     private long appliedSequence;
     private long nowNanos;
 
@@ -133,15 +134,20 @@ final class LeaderTerm {
      * batch that contains neither a reply nor a change of holder is published without a log entry.
      */
     void flush(long atNanos) {
-        if (inFlight.isEmpty() && !unproposed.needsLog()) {
+        if (isIdle()) {
             publishBatch();
         } else if (mayPropose() && (unproposed.isNextFull() || batching.isDone(atNanos))) {
             propose(atNanos);
         }
     }
 
+    /** Returns whether every reply and every change of holder that was decided has also been published. */
+    boolean isIdle() {
+        return inFlight.isEmpty() && unconfirmed == null && !unproposed.needsLog();
+    }
+
     private boolean mayPropose() {
-        return unproposed.needsLog() && inFlight.size() < ENTRIES_IN_FLIGHT;
+        return unconfirmed == null && unproposed.needsLog() && inFlight.size() < ENTRIES_IN_FLIGHT;
     }
 
     /**
@@ -159,13 +165,16 @@ final class LeaderTerm {
     }
 
     private void propose(long atNanos) {
-        proposedNanos = atNanos;
         Batch batch = unproposed.take();
+        batch.proposedAt(atNanos);
         inFlight.add(batch);
         log.propose(new LogEntry.Decisions(takeoverIndex, ++proposedSequence, batch.decisions()), failed);
     }
 
-    /** Publishes the batch of results whose log entry, with this sequence number, has been applied. */
+    /**
+     * Publishes the batch whose log entry has been applied, unless that took long. The cause may be a slow disk, but
+     * also a pause during which another leader let the leases run. Such a batch waits for {@link #publishUnconfirmed}.
+     */
     void applied(long sequence, long atNanos) {
         if (sequence != appliedSequence + 1 || inFlight.isEmpty()) {
             throw new IllegalStateException(
@@ -173,7 +182,32 @@ final class LeaderTerm {
         }
         appliedSequence = sequence;
         Batch batch = inFlight.remove();
-        batching.onReplies(batch.answers(), atNanos - proposedNanos, atNanos);
+        if (batch.isSlowAt(atNanos)) {
+            unconfirmed = batch;
+        } else {
+            publishApplied(batch, atNanos);
+        }
+    }
+
+    /** Returns whether an applied batch waits until the other nodes have said whether this node still leads. */
+    boolean needsConfirmation() {
+        return unconfirmed != null;
+    }
+
+    /** Publishes the batch that {@linkplain #needsConfirmation waits}, if there is one. */
+    void publishUnconfirmed(boolean stillLeads, long atNanos) {
+        Batch batch = unconfirmed;
+        if (batch != null) {
+            unconfirmed = null;
+            if (stillLeads) {
+                batch.confirm();
+            }
+            publishApplied(batch, atNanos);
+        }
+    }
+
+    private void publishApplied(Batch batch, long atNanos) {
+        batching.onReplies(batch.answers(), atNanos - batch.proposedNanos(), atNanos);
         batch.decisions().forEach(decision -> expiry.committed(decision, atNanos));
         committed.accept(batch);
     }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.handler.codec.DecoderException;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.auth.Credential;
@@ -11,7 +12,6 @@ import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionInfo;
-import io.ticketing.server.net.LingeringClose;
 import io.ticketing.server.net.Ports;
 import java.util.function.Consumer;
 
@@ -127,8 +127,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         replies.flush();
         ByteBuf out = channel.alloc().buffer();
         lastReply.accept(out);
-        LingeringClose.after(channel, out);
-        replies.closed();
+        replies.closeAfter(out);
     }
 
     private void recordProtocolError(String reason) {
@@ -172,6 +171,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         channel.config().setAutoRead(channel.isWritable());
         context.fireChannelWritabilityChanged();
+    }
+
+    /** Reads to the end of the input after a failed write, because a client may send its releases and leave. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelOutputShutdownEvent) {
+            channel.config().setAutoRead(true);
+        }
+        context.fireUserEventTriggered(event);
     }
 
     @Override

@@ -34,6 +34,8 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
         context.counters().accepted();
         channel.closeFuture().addListener(_ -> context.counters().closed());
         context.channels().add(channel);
+        // After a failed write, Netty then shuts down only the output, and the client's last releases are still read.
+        channel.config().setAutoClose(false);
         ServerHandshake handshake = wire.handshake(context.random());
         ChannelHandler decoder = handshake.decoder();
         tls.ifPresent(secure -> {

@@ -2,6 +2,7 @@ package io.ticketing.server.frontend;
 
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.socket.DuplexChannel;
 import io.ticketing.server.auth.AcceptedTokens;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.AbstractLockLoop;
@@ -39,6 +40,10 @@ public record FrontEndContext(
      * memory stops the server, and any other exception is logged as a bug.
      */
     void closeAfter(Throwable cause, Channel channel) {
+        if (cause instanceof IOException && channel instanceof DuplexChannel socket && socket.isOutputShutdown()) {
+            // A write has failed. Netty closes the connection when it has read the rest of the input.
+            return;
+        }
         if (cause instanceof OutOfMemoryError exhausted) {
             loop.ranOutOfMemory(exhausted);
         } else if (!(cause instanceof IOException)) {

@@ -12,6 +12,7 @@ import java.util.List;
 final class ReplyBatch {
     private final ByteBuf bytes;
     private final List<BufferedGrant> grants = new ArrayList<>();
+    private long sendByNanos = Long.MAX_VALUE;
 
     /** A grant and the buffer offset at which its reply ends. */
     private record BufferedGrant(Effect.Granted effect, int end) {}
@@ -30,6 +31,15 @@ final class ReplyBatch {
 
     void addGrant(Effect.Granted effect) {
         grants.add(new BufferedGrant(effect, bytes.writerIndex()));
+    }
+
+    /** Records a time after which one of the grants must not be sent. */
+    void sendBy(long nanos) {
+        sendByNanos = Math.min(sendByNanos, nanos);
+    }
+
+    boolean isLateAt(long nowNanos) {
+        return nowNanos > sendByNanos;
     }
 
     boolean hasGrants() {

@@ -1,6 +1,7 @@
 package io.ticketing.server.frontend;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.ticketing.protocol.WireVersion;
@@ -11,6 +12,7 @@ import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
+import io.ticketing.server.net.LingeringClose;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ final class ReplyWriter implements ReplySink {
     private int waiting;
     private boolean hasReplied;
     private boolean mayHaveServed;
+    private boolean isClosing;
 
     ReplyWriter(AbstractLockLoop loop, Channel channel, ServerWire wire) {
         this.loop = loop;
@@ -72,6 +75,12 @@ final class ReplyWriter implements ReplySink {
     }
 
     @Override
+    public void grant(Effect.Granted grant, long sendByNanos) {
+        reply(grant);
+        batch().sendBy(sendByNanos);
+    }
+
+    @Override
     public void notServed(Requester requester, boolean isAcquire, NotServed why) {
         if (isAcquire) {
             waiting--;
@@ -81,8 +90,10 @@ final class ReplyWriter implements ReplySink {
         // unknown instead.
         boolean wouldMislead = wire.version() == WireVersion.V0_3 && mayHaveServed && !hasReplied;
         if (!wire.encode(requester, wouldMislead ? new NotServed.Indeterminate() : why, batch().bytes())) {
+            mayHaveServed = true;
             loop.execute(() -> {
-                var _ = channel.close();
+                flush();
+                closeAfter(Unpooled.EMPTY_BUFFER);
             });
         }
     }
@@ -113,6 +124,11 @@ final class ReplyWriter implements ReplySink {
     public void flush() {
         ReplyBatch sent = batch;
         if (sent == null) {
+            return;
+        }
+        if (sent.hasGrants() && sent.isLateAt(loop.nowNanos())) {
+            // The process was paused after the grant was encoded. Closing tells the client that the outcome is unknown.
+            closeAfter(Unpooled.EMPTY_BUFFER);
             return;
         }
         batch = null;
@@ -147,6 +163,17 @@ final class ReplyWriter implements ReplySink {
             return sent.undelivered();
         }
         return records.sentNoneAfter(recordsBefore) ? sent.grants() : List.of();
+    }
+
+    /** Closes the connection so that the client can still read what was flushed, and then {@code lastReply}. */
+    void closeAfter(ByteBuf lastReply) {
+        if (isClosing) {
+            lastReply.release();
+        } else {
+            isClosing = true;
+            LingeringClose.after(channel, lastReply);
+        }
+        closed();
     }
 
     /** Handles the closing of the connection, and gives any unsent grants back to the lock table. */

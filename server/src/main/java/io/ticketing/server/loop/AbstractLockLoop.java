@@ -224,21 +224,28 @@ public abstract class AbstractLockLoop implements LockSource {
         publish(new Effect.Busy(command.requester(), command.keys(), command.owner(), limit), now);
     }
 
-    /**
-     * Passes a command's result to the listeners and, if it is a reply, to its connection. If that connection has
-     * closed and the reply is a grant, the grant is taken back.
-     */
+    /** Passes a command's result to the listeners and, if it is a reply, to its connection. */
     protected final void publish(Effect effect, long atNanos) {
         watchers.onEffect(effect, atNanos);
-        if (effect instanceof Effect.Reply reply && !replies.reply(reply)) {
-            switch (reply) {
-                case Effect.Granted unheard -> apply(Command.ReturnGrant.of(unheard));
-                case Effect.TimedOut _,
-                        Effect.Busy _,
-                        Effect.Released _,
-                        Effect.NotCurrent _,
-                        Effect.OtherKeySet _ -> {}
-            }
+        if (effect instanceof Effect.Granted grant) {
+            deliver(grant, sendByNanos(grant, atNanos));
+        } else if (effect instanceof Effect.Reply reply) {
+            replies.reply(reply);
+        }
+    }
+
+    /**
+     * Returns the last time at which a grant may be sent. A client counts its lease from the reply, so it must not get
+     * a grant that has used up more than half of its lease.
+     */
+    protected static long sendByNanos(Effect.Granted grant, long leaseStartNanos) {
+        return leaseStartNanos + grant.leaseNanos() / 2;
+    }
+
+    /** Passes a grant to its connection, or takes the grant back if that connection has closed. */
+    protected final void deliver(Effect.Granted grant, long sendByNanos) {
+        if (!replies.grant(grant, sendByNanos)) {
+            apply(Command.ReturnGrant.of(grant));
         }
     }
 

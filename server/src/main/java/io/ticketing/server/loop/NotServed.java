@@ -13,6 +13,9 @@ public sealed interface NotServed {
     /** The request had no effect, because the server is stopping. */
     record Stopping() implements NotServed {}
 
-    /** The request may or may not have taken effect, because leadership was lost after it was proposed. */
+    /**
+     * The request may or may not have taken effect. Leadership was lost after it was proposed, or its grant is too old
+     * to be sent.
+     */
     record Indeterminate() implements NotServed {}
 }

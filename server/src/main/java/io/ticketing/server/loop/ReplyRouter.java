@@ -15,9 +15,14 @@ public final class ReplyRouter {
         this.connections = connections;
     }
 
-    /** Writes a reply for the next {@link #flush}. Returns false if its connection has closed. */
-    public boolean reply(Effect.Reply reply) {
-        return write(reply.requester().connection(), sink -> sink.reply(reply));
+    /** Writes a reply for the next {@link #flush}, unless its connection has closed. */
+    void reply(Effect.Reply reply) {
+        write(reply.requester().connection(), sink -> sink.reply(reply));
+    }
+
+    /** Writes a grant for the next {@link #flush}. Returns false if its connection has closed. */
+    boolean grant(Effect.Granted grant, long sendByNanos) {
+        return write(grant.requester().connection(), sink -> sink.grant(grant, sendByNanos));
     }
 
     /** Writes a reply saying that the request was not served. */

@@ -12,6 +12,14 @@ public interface ReplySink {
     void reply(Effect.Reply reply);
 
     /**
+     * Buffers a grant that must not be sent after the given time on the loop's clock. A sink without a socket may ignore
+     * that time.
+     */
+    default void grant(Effect.Granted grant, long sendByNanos) {
+        reply(grant);
+    }
+
+    /**
      * Buffers a reply saying that a request was not served.
      *
      * @param isAcquire true for an acquire, false for a release

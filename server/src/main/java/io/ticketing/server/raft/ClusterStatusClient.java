@@ -3,6 +3,7 @@ package io.ticketing.server.raft;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.raft.rpc.PeerMap;
+import io.ticketing.server.raft.rpc.RemoteLeader;
 import io.ticketing.tls.Causes;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,6 +47,29 @@ final class ClusterStatusClient {
         return of(slots.stream()
                 .map(slot -> pollAsync(slot).completeOnTimeout(Optional.empty(), millis, TimeUnit.MILLISECONDS))
                 .toList());
+    }
+
+    /**
+     * Polls the nodes without blocking. The result is true as soon as {@code needed} answers pass the test, so that a
+     * silent node delays nothing. Otherwise it is false within a few seconds.
+     */
+    CompletableFuture<Boolean> atLeast(int needed, Collection<Integer> slots, Predicate<PeerStatus> test) {
+        CompletableFuture<Boolean> enough = new CompletableFuture<>();
+        AtomicInteger missing = new AtomicInteger(needed);
+        CompletableFuture<?>[] polls = slots.stream()
+                .map(slot -> pollAsync(slot).thenAccept(answer -> {
+                    if (answer.filter(test).isPresent() && missing.decrementAndGet() == 0) {
+                        enough.complete(true);
+                    }
+                }))
+                .toArray(CompletableFuture<?>[]::new);
+        var _ = CompletableFuture.allOf(polls).whenComplete((_, _) -> enough.complete(missing.get() <= 0));
+        return enough;
+    }
+
+    /** Returns a client for admin requests to the leader at this slot. */
+    RemoteLeader leaderAt(int slot) {
+        return new RemoteLeader(peers, group, RaftPeers.idOf(slot));
     }
 
     private CompletableFuture<Optional<PeerStatus>> pollAsync(int slot) {

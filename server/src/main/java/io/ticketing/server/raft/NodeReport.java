@@ -12,17 +12,25 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param flushNanos the flush latency of its disk, or {@link Long#MAX_VALUE} for an older release that does not report
  *     it
  * @param leaderHasEnded whether it has found the leader's port closed; see {@link EarlyElection}
+ * @param isStopping whether it is about to stop; see {@link LeadershipTransfer}
  */
-record NodeReport(long term, boolean isVoter, long flushNanos, GrantTimes grantTimes, boolean leaderHasEnded) {
+record NodeReport(
+        long term,
+        boolean isVoter,
+        long flushNanos,
+        GrantTimes grantTimes,
+        boolean leaderHasEnded,
+        boolean isStopping) {
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
-        return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + 1 + Integer.BYTES + ages.length + 1)
+        return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + 1 + Integer.BYTES + ages.length + 2)
                 .putLong(term)
                 .put((byte) (isVoter ? 1 : 0))
                 .putLong(flushNanos)
                 .putInt(ages.length)
                 .put(ages)
                 .put((byte) (leaderHasEnded ? 1 : 0))
+                .put((byte) (isStopping ? 1 : 0))
                 .flip());
     }
 
@@ -34,6 +42,8 @@ record NodeReport(long term, boolean isVoter, long flushNanos, GrantTimes grantT
         int length = in.getInt();
         GrantTimes grantTimes = GrantTimes.ofAges(in.slice(in.position(), length), nowNanos);
         in.position(in.position() + length);
-        return new NodeReport(term, votes, flushNanos, grantTimes, in.hasRemaining() && in.get() != 0);
+        boolean leaderHasEnded = in.hasRemaining() && in.get() != 0;
+        boolean isStopping = in.hasRemaining() && in.get() != 0;
+        return new NodeReport(term, votes, flushNanos, grantTimes, leaderHasEnded, isStopping);
     }
 }

@@ -1,9 +1,14 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.server.raft.rpc.RemoteLeader;
 import io.ticketing.server.replica.LogEntry;
+import java.util.concurrent.CompletionStage;
 
 /** Receives the events of the replicated log. They arrive in order, but on any of the log's threads. */
 public interface RaftEventListener {
+    /** How long a leader that leaves on purpose waits for its last entries. */
+    int DRAIN_MILLIS = RemoteLeader.DRAIN_MILLIS;
+
     /**
      * Called when this node has won an election. The node may serve clients only after the call of
      * {@link #leaderReady}, which may never come.
@@ -32,6 +37,15 @@ public interface RaftEventListener {
 
     /** Called after a snapshot from the leader has replaced this node's copy of the lock holders. */
     void snapshotInstalled();
+
+    /**
+     * Called before this node tries to transfer its leadership. The transfer starts when the result completes, which
+     * must take no more than {@link #DRAIN_MILLIS}.
+     */
+    CompletionStage<Void> beforeTransfer();
+
+    /** Called once for each {@link #beforeTransfer}, when the transfer has succeeded or failed. */
+    void afterTransfer();
 
     /**
      * Called when the log has failed and the node must stop.

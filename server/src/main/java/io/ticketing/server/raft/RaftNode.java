@@ -6,7 +6,6 @@ import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
@@ -15,7 +14,6 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +29,6 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode implements DecisionLog, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-    private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
-
     private final ClusterConfig cluster;
     private final RaftGroup group;
     private final RaftServer server;
@@ -40,6 +36,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     private final RaftClientAsynchronousProtocol submitter;
     private final StatusReader status;
     private final RaftNodeComponents components;
+    private final LeadershipTransfer transfer;
     private final NodeMonitor monitor;
     private final ClientId self = ClientId.randomId();
     private final AtomicLong lastCall = new AtomicLong();
@@ -54,11 +51,10 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         this.submitter = division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
         this.status = new StatusReader(division);
         this.components = components;
-        this.monitor = new NodeMonitor(cluster, status, components, slot -> {
-            var _ = transferLeadershipTo(slot);
-        });
+        this.transfer = new LeadershipTransfer(cluster, server, status, components);
+        this.monitor = new NodeMonitor(cluster, status, components, transfer::startTo);
         EarlyElection early = new EarlyElection(division, components.statusClient(), components.safetyRules());
-        components.safetyRules().begin(status, early::checkLeader);
+        components.safetyRules().begin(status, early::checkLeader, transfer::start);
         monitor.start();
     }
 
@@ -100,6 +96,18 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
                 .build();
     }
 
+    /** A later leader needs the votes of a majority, and each of those voters reports a later term. */
+    @Override
+    public void confirmLeadership(Consumer<Boolean> answer) {
+        long term = status.term();
+        List<Integer> others = status.otherMembers();
+        int needed = RaftPeers.majorityOf(others.size() + 1) - 1;
+        var _ = components
+                .statusClient()
+                .atLeast(needed, others, node -> node.term() == term)
+                .thenAccept(agreed -> answer.accept(agreed && status.isReadyLeader() && status.term() == term));
+    }
+
     /** Returns whether this log belongs to a single server rather than a cluster. */
     public boolean isOfSingleServer() {
         return cluster.isSingleServer();
@@ -137,31 +145,11 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     }
 
     /**
-     * Transfers leadership to the most up-to-date follower, if this node is the leader and has one. The future
-     * completes within a few seconds, with true if the transfer succeeded.
+     * Moves the leadership to where this node's stop does no harm. It blocks for some seconds at most. The caller must
+     * have stopped proposing.
      */
-    public CompletableFuture<Boolean> transferLeadership() {
-        return SuccessorSelector.of(
-                        status.read(),
-                        components.peers().latest(),
-                        cluster.timing().electionTimeoutMaxMillis())
-                .map(this::transferLeadershipTo)
-                .orElseGet(() -> CompletableFuture.completedFuture(false));
-    }
-
-    private CompletableFuture<Boolean> transferLeadershipTo(int slot) {
-        try {
-            return server.transferLeadershipAsync(new TransferLeadershipRequest(
-                            self,
-                            server.getId(),
-                            group.getGroupId(),
-                            lastCall.incrementAndGet(),
-                            RaftPeers.idOf(slot),
-                            TRANSFER_TIMEOUT_MILLIS))
-                    .handle((reply, broken) -> broken == null && reply.isSuccess());
-        } catch (IOException notTaken) {
-            return CompletableFuture.completedFuture(false);
-        }
+    public void prepareToStop() {
+        transfer.beforeStop();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 /** The components that {@link RaftNodeFactory} assembles for a node, besides the Ratis server. */
 record RaftNodeComponents(
         Replica replica,
+        RaftEventListener listener,
         LeadershipTracker leadership,
         RaftSafetyRules safetyRules,
         ClusterStatusClient statusClient,

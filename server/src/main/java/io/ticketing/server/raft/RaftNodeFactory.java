@@ -112,7 +112,8 @@ public final class RaftNodeFactory {
                 cluster,
                 group,
                 server,
-                new RaftNodeComponents(replica, leadership, rules, client, peers, disk, grantAges, handler, nanoTime));
+                new RaftNodeComponents(
+                        replica, listener, leadership, rules, client, peers, disk, grantAges, handler, nanoTime));
     }
 
     /**

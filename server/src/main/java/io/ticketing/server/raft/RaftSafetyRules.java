@@ -6,9 +6,13 @@ import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +29,10 @@ final class RaftSafetyRules implements RpcHooks {
     private final AtomicLong activityCount = new AtomicLong();
     private volatile @Nullable StatusReader status;
     private volatile Runnable leaderDisconnectHandler = () -> {};
+    private volatile Function<TransferLeadershipRequest, CompletableFuture<RaftClientReply>> transferHandler =
+            _ -> CompletableFuture.failedFuture(new IOException("This node is starting."));
     private volatile boolean leaderHasEnded;
+    private volatile boolean isStopping;
     private volatile boolean isVoter;
     private volatile long lowestTermToFollow;
     private volatile boolean shutdownRequested;
@@ -45,9 +52,14 @@ final class RaftSafetyRules implements RpcHooks {
      * Lets the node take part in Raft, once its log is open. Until this call, the node rejects vote requests and
      * appends.
      */
-    void begin(StatusReader opened, Runnable onDoubtOfLeader) throws IOException {
+    void begin(
+            StatusReader opened,
+            Runnable onDoubtOfLeader,
+            Function<TransferLeadershipRequest, CompletableFuture<RaftClientReply>> onTransferRequest)
+            throws IOException {
         ceiling.raiseToAtLeast(opened.term());
         leaderDisconnectHandler = onDoubtOfLeader;
+        transferHandler = onTransferRequest;
         status = opened;
     }
 
@@ -136,6 +148,16 @@ final class RaftSafetyRules implements RpcHooks {
         leaderHasEnded = true;
     }
 
+    @Override
+    public CompletableFuture<RaftClientReply> transferLeadership(TransferLeadershipRequest request) {
+        return transferHandler.apply(request);
+    }
+
+    /** Makes this node's status replies say that it is about to stop. */
+    void announceStop() {
+        isStopping = true;
+    }
+
     private void enter(long term) throws IOException {
         StatusReader own = status();
         if (Generations.of(term) != Generations.of(own.term()) && (own.hasData() || term < own.term())) {
@@ -194,7 +216,8 @@ final class RaftSafetyRules implements RpcHooks {
                         opened != null && isVoter,
                         disk.state().flushNanos(),
                         replica.grantTimes(),
-                        leaderHasEnded)
+                        leaderHasEnded,
+                        isStopping)
                 .toBytes(nanoTime.getAsLong());
     }
 }

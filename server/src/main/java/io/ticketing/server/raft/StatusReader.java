@@ -60,6 +60,12 @@ final class StatusReader {
         return RaftPeers.bySlot(division.getRaftConf().getAllPeers());
     }
 
+    /** Returns the slots of the members other than this node. */
+    List<Integer> otherMembers() {
+        int own = RaftPeers.slotOf(division.getId());
+        return members().keySet().stream().filter(slot -> slot != own).toList();
+    }
+
     /**
      * Returns whether the newest configuration omits this node, even if the old one still applies during a joint
      * configuration.

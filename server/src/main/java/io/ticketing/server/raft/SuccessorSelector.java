@@ -21,11 +21,12 @@ final class SuccessorSelector {
 
     /**
      * Chooses a stopping leader's successor: the most up-to-date follower that answered within {@code recentMillis},
-     * preferably a voter.
+     * preferably a voter that is not stopping too.
      */
     static Optional<Integer> of(RaftStatus leader, ClusterStatus others, long recentMillis) {
         return furthest(leader, recentMillis, slot -> others.node(slot)
-                        .map(status -> status.report().isVoter())
+                        .map(status ->
+                                status.report().isVoter() && !status.report().isStopping())
                         .orElse(true))
                 .or(() -> furthest(leader, recentMillis, _ -> true));
     }

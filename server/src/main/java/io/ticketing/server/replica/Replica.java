@@ -1,6 +1,7 @@
 package io.ticketing.server.replica;
 
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
@@ -9,6 +10,7 @@ import io.ticketing.server.lock.KeyView.WaiterView;
 import io.ticketing.server.lock.LockState;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The replicated state: the holders that result from applying the log. Wait queues are not replicated; only the leader
@@ -232,6 +234,14 @@ public final class Replica implements LockState {
         return Optional.ofNullable(index.of(key))
                 .map(grantTimes::dated)
                 .map(held -> new KeyView(key, holderOf(held), 0, 0, held.grantedNanos(), MatrixRow.A1));
+    }
+
+    /** Returns when this node applied the grant with this token, or empty if that grant has ended. */
+    public synchronized OptionalLong grantedNanos(KeySet keys, long fencingToken) {
+        InitialHolder held = index.of(keys.first());
+        return held != null && held.fencingToken() == fencingToken
+                ? OptionalLong.of(held.grantedNanos())
+                : OptionalLong.empty();
     }
 
     private static HolderView holderOf(InitialHolder held) {

@@ -45,14 +45,8 @@ final class ClusterLoopFixture implements ReplySink {
     final ManualLoopThread thread = new ManualLoopThread();
     final Replica replica = new Replica();
     final ArrayDeque<Proposed> proposed = new ArrayDeque<>();
-    final ClusterLoop loop = new ClusterLoop(
-            LIMITS,
-            TokenFloor.NONE,
-            SLOT,
-            replica,
-            (entry, failed) -> proposed.add(new Proposed(entry, failed)),
-            thread,
-            thread);
+    final ArrayDeque<Consumer<Boolean>> leadershipQuestions = new ArrayDeque<>();
+    final ClusterLoop loop = new ClusterLoop(LIMITS, TokenFloor.NONE, SLOT, replica, new Log(), thread, thread);
     final List<String> receivedReplies = new ArrayList<>();
     final ConnectionInfo client = loop.connect(new HostPort("127.0.0.1", 1), WireVersion.V0_4, this);
 
@@ -96,6 +90,24 @@ final class ClusterLoopFixture implements ReplySink {
     }
 
     // ---- the log
+
+    private final class Log implements DecisionLog {
+        @Override
+        public void propose(LogEntry entry, Consumer<Failure> failed) {
+            proposed.add(new Proposed(entry, failed));
+        }
+
+        @Override
+        public void confirmLeadership(Consumer<Boolean> answer) {
+            leadershipQuestions.add(answer);
+        }
+    }
+
+    /** Answers the node's question whether it still leads. */
+    void confirmLeadership(boolean stillLeads) {
+        leadershipQuestions.remove().accept(stillLeads);
+        thread.runTasks();
+    }
 
     /** Commits and applies the oldest proposal. */
     void commit() {

@@ -323,6 +323,7 @@ class ClusterLoopTest {
         node.acquire("a", 60, 5);
         node.thread.advanceSeconds(6);
         node.commit();
+        node.confirmLeadership(true);
         assertThat(node.receivedReplies).containsExactly("1 Granted 1");
         node.thread.advanceSeconds(4.9);
         assertThat(node.proposed).isEmpty();

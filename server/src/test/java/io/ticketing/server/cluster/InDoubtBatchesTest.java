@@ -11,12 +11,18 @@ class InDoubtBatchesTest {
     private final Batch third = new Batch();
     private final Batch fourth = new Batch();
     private final List<Batch> happened = new ArrayList<>();
+    private final List<Batch> untold = new ArrayList<>();
     private final List<Batch> not = new ArrayList<>();
     private final InDoubtBatches inDoubt = new InDoubtBatches();
     private final InDoubtBatches.Resolution verdict = new InDoubtBatches.Resolution() {
         @Override
         public void happened(Batch batch) {
             happened.add(batch);
+        }
+
+        @Override
+        public void happenedUntold(Batch batch) {
+            untold.add(batch);
         }
 
         @Override
@@ -37,7 +43,7 @@ class InDoubtBatchesTest {
 
         assertThat(happened).containsExactly(third);
         assertThat(not).containsExactly(fourth);
-        assertThat(inDoubt.isEmpty()).isTrue();
+        assertThat(inDoubt.isAwaited()).isFalse();
     }
 
     @Test
@@ -49,8 +55,8 @@ class InDoubtBatchesTest {
 
         assertThat(happened).isEmpty();
         assertThat(not).isEmpty();
-        assertThat(inDoubt.takeAll()).containsExactly(third);
-        assertThat(inDoubt.isEmpty()).isTrue();
+        assertThat(inDoubt.abandon()).containsExactly(third);
+        assertThat(inDoubt.isAwaited()).isFalse();
     }
 
     @Test
@@ -60,5 +66,17 @@ class InDoubtBatchesTest {
         inDoubt.applied(decisions(9, 4), verdict);
 
         assertThat(happened).containsExactly(third);
+    }
+
+    @Test
+    void theClientsOfAbandonedBatchesAreNotAnsweredAgain() {
+        inDoubt.add(9, 3, List.of(third, fourth));
+        assertThat(inDoubt.abandon()).containsExactly(third, fourth);
+        inDoubt.applied(decisions(9, 3), verdict);
+        inDoubt.applied(new LogEntry.Takeover(0), verdict);
+
+        assertThat(untold).containsExactly(third);
+        assertThat(happened).isEmpty();
+        assertThat(not).isEmpty();
     }
 }

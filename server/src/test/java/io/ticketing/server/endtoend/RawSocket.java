@@ -68,7 +68,7 @@ final class RawSocket implements AutoCloseable {
         }
     }
 
-    private static String answerTo(String nonce) {
+    static String answerTo(String nonce) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(nonce.getBytes(StandardCharsets.ISO_8859_1));
             return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);

@@ -5,6 +5,7 @@ import static io.ticketing.server.config.ServerSettings.DATA_DIRECTORY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
@@ -23,6 +24,8 @@ import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
+import io.ticketing.testing.OrderlyStops;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -39,6 +42,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +104,27 @@ class SingleServerRestartTest {
             client03.exchange(Frames.acquire(0, 600, 8, "b"), Frames.timedOut(8, "b"));
             client03.exchange(Frames.acquire(0, 600, 9, "released"), Frames.granted(4, 9, "released"));
             client03.exchange(Frames.release(1, "held"), Frames.released(1, "held"));
+        }
+    }
+
+    @Test
+    @Tag("clusters")
+    void stopsOfTheServerAndOfClientsUnderLoadStrandNoKey() throws Exception {
+        HostPort wire03 = TestPorts.next();
+        HostPort wire04 = TestPorts.next();
+        ServerFlags flags = durable().with(ServerSettings.LISTEN, List.of("0.3=" + wire03, "0.4=" + wire04));
+        List<ClientOptions> ports = List.of(ClientOptions.to(wire03), ClientOptions.to(wire04));
+        AtomicReference<TicketingServer> server = new AtomicReference<>(start(flags));
+        try {
+            for (int round = 0; round < 5; round++) {
+                OrderlyStops.assertClosingStrandsNoKey(ports);
+                OrderlyStops.assertNoKeyIsStranded(ports, () -> {
+                    server.get().close();
+                    server.set(start(flags));
+                });
+            }
+        } finally {
+            server.get().close();
         }
     }
 

@@ -85,6 +85,28 @@ class EarlyFlushTest {
                 .containsExactly(4 * EARLY, EARLY);
     }
 
+    @Test
+    void nothingIsWrittenEarlyInTheReadThatEndsTheHandshake() {
+        // The handshake's decoder passes the rest of that read on from behind the first handler.
+        channel.pipeline().firstContext().fireChannelRead(encoded(acquiresOfFreeKeys(3 * EARLY)));
+        assertThat(channel.outboundMessages()).isEmpty();
+        channel.flushInbound();
+
+        assertThat(channel.outboundMessages()).hasSize(1);
+    }
+
+    @Test
+    void aGrantThatWaitedInTheBufferThroughAPauseIsTakenBack() {
+        channel.pipeline().fireChannelRead(acquire("k"));
+        assertThat(loop.state().keyCount()).isOne();
+        thread.advanceSeconds(16);
+        channel.pipeline().fireChannelReadComplete();
+
+        assertThat(channel.outboundMessages()).noneMatch(write -> ((ByteBuf) write).isReadable());
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(loop.state().keyCount()).isZero();
+    }
+
     private ByteBuf encoded(List<Acquire> requests) {
         ByteBuf bytes = channel.alloc().buffer();
         requests.forEach(request -> RequestEncoder.encode(request, bytes));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
@@ -77,8 +78,6 @@ final class FakeRatis {
                     "getGroupInfoAsync",
                     FakeRatis::refuse,
                     "setConfigurationAsync",
-                    FakeRatis::refuse,
-                    "transferLeadershipAsync",
                     FakeRatis::refuse));
 
     /**
@@ -89,7 +88,10 @@ final class FakeRatis {
         Files.writeString(files.termCeiling(), "1000\n");
         RaftSafetyRules rules = new RaftSafetyRules(
                 files, new DiskMonitor(files, () -> Long.MAX_VALUE, () -> 0), new Replica(), () -> 0);
-        rules.begin(new StatusReader(division), () -> {});
+        rules.begin(
+                new StatusReader(division),
+                () -> {},
+                _ -> CompletableFuture.failedFuture(new IOException("This fake transfers nothing.")));
         return rules;
     }
 

@@ -58,7 +58,8 @@ class NodeFramesFuzzTest extends FuzzTarget {
                 .addFollowerInfoBuilder()
                 .setId(PEER);
         group.getLogInfoBuilder().getLastEntryBuilder().setTerm(2).setIndex(7);
-        NodeReport report = new NodeReport(2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), true);
+        NodeReport report =
+                new NodeReport(2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), true, false);
         return new NodeInfo(group.build(), report.toBytes(0));
     }
 

@@ -24,6 +24,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
@@ -178,6 +179,14 @@ final class RealNode implements Closeable {
 
         @Override
         public void snapshotInstalled() {}
+
+        @Override
+        public CompletableFuture<Void> beforeTransfer() {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public void afterTransfer() {}
 
         @Override
         public void broken(String sentence) {

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.ratis.util.MD5FileUtil;
@@ -176,6 +177,14 @@ class SnapshotStoreTest {
 
         @Override
         public void snapshotInstalled() {}
+
+        @Override
+        public CompletableFuture<Void> beforeTransfer() {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public void afterTransfer() {}
 
         @Override
         public void broken(String sentence) {}

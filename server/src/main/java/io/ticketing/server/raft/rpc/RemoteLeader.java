@@ -18,8 +18,12 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
  * <p>Ratis' own client is not used, because it deserializes arbitrary Java objects from whoever replies.
  */
 public record RemoteLeader(PeerMap peers, RaftGroupId group, RaftPeerId id) {
-    private static final int TRANSFER_MILLIS = 3_000;
-    private static final int TRANSFER_REPLY_MILLIS = TRANSFER_MILLIS + 2_000;
+    /** How long a leader waits for its last entries before it starts a transfer. */
+    public static final int DRAIN_MILLIS = 5_000;
+    /** How long Ratis may take for the transfer itself. */
+    public static final int TRANSFER_MILLIS = 3_000;
+
+    private static final int TRANSFER_REPLY_MILLIS = DRAIN_MILLIS + TRANSFER_MILLIS + 2_000;
 
     /** This timeout is long because the leader replies to a membership change only when the new node has caught up. */
     private static final int CHANGE_REPLY_MILLIS = 60_000;

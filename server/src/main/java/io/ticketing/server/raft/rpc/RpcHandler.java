@@ -72,7 +72,7 @@ final class RpcHandler {
                                 ClientProtoUtils.toSetConfigurationRequest(request.getSetConfigurationRequest()))
                         .thenApply(RpcHandler::ofClient);
             case TRANSFERLEADERSHIPREQUEST ->
-                server.transferLeadershipAsync(
+                hooks.transferLeadership(
                                 ClientProtoUtils.toTransferLeadershipRequest(request.getTransferLeadershipRequest()))
                         .thenApply(RpcHandler::ofClient);
             default -> throw new IOException("This kind of request is not supported between nodes.");

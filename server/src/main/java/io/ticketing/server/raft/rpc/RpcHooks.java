@@ -1,7 +1,10 @@
 package io.ticketing.server.raft.rpc;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
@@ -35,6 +38,9 @@ public interface RpcHooks {
      * thread and may block.
      */
     void leaderDisconnected();
+
+    /** Carries out the request of another node or of an operator that this node transfer its leadership. */
+    CompletableFuture<RaftClientReply> transferLeadership(TransferLeadershipRequest request);
 
     /** Called when the leader has replied that this node is not a member. */
     void onShutdownRequested();

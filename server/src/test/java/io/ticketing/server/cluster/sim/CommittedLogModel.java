@@ -3,6 +3,7 @@ package io.ticketing.server.cluster.sim;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.replica.Decision;
+import io.ticketing.server.replica.Decision.Cause;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ final class CommittedLogModel {
     private final Map<Key, Long> holders = new HashMap<>();
     private final Set<Long> granted = new HashSet<>();
     private final Set<Long> ended = new HashSet<>();
+    private final Set<Long> expired = new HashSet<>();
     private final Map<Long, Long> checksums = new HashMap<>();
     private final boolean silent;
     private long takeoverIndex;
@@ -80,10 +82,14 @@ final class CommittedLogModel {
             require(Long.valueOf(end.fencingToken()).equals(holders.remove(key)), "Only holders end: " + end);
         }
         ended.add(end.fencingToken());
+        if (end.cause() == Cause.EXPIRED) {
+            expired.add(end.fencingToken());
+        }
     }
 
-    /** Checks that a grant that a node reports has been committed. */
+    /** Checks that a grant that a node reports has been committed, and has not expired on any leader. */
     void acknowledgedGrant(long token) {
+        require(!expired.contains(token), "No grant is sent after its lease: " + token);
         require(silent || granted.contains(token), "A grant is answered once it is committed: " + token);
     }
 

@@ -58,7 +58,7 @@ final class SimProcess {
         this.flaw = flaw;
         this.thread = new SimThread(scheduler, flaw == Flaw.CLOCKS_RACE && slot % 2 == 0);
         this.raftEvents = new FifoDelivery(scheduler);
-        this.loop = new ClusterLoop(LIMITS, TokenFloor.NONE, slot, replica, this::propose, thread, thread);
+        this.loop = new ClusterLoop(LIMITS, TokenFloor.NONE, slot, replica, new Log(), thread, thread);
         loop.watch(new ReferenceModelWatcher(LIMITS, thread));
     }
 
@@ -112,6 +112,19 @@ final class SimProcess {
     }
 
     // ---- the log
+
+    private final class Log implements DecisionLog {
+        @Override
+        public void propose(LogEntry entry, Consumer<Failure> failed) {
+            SimProcess.this.propose(entry, failed);
+        }
+
+        @Override
+        public void confirmLeadership(Consumer<Boolean> answer) {
+            boolean stillLeads = log.leader() == SimProcess.this && isReached();
+            thread.later(scheduler.between(0, 300 * SimScheduler.MILLI), () -> answer.accept(stillLeads));
+        }
+    }
 
     private void propose(LogEntry entry, Consumer<DecisionLog.Failure> failed) {
         if (flaw == Flaw.ANSWERS_BEFORE_COMMIT && entry instanceof LogEntry.Decisions) {

@@ -1,0 +1,114 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.raft.rpc.RemoteLeader;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the leadership on purpose: at a stop, because of a slow disk, or on request. The leader always delivers its last
+ * grants first. This class is thread-safe.
+ */
+final class LeadershipTransfer {
+    private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
+
+    private static final long POLL_MILLIS = 1_000;
+
+    private final ClusterConfig cluster;
+    private final RaftServer server;
+    private final StatusReader status;
+    private final RaftNodeComponents components;
+
+    LeadershipTransfer(ClusterConfig cluster, RaftServer server, StatusReader status, RaftNodeComponents components) {
+        this.cluster = cluster;
+        this.server = server;
+        this.status = status;
+        this.components = components;
+    }
+
+    /** Starts a transfer to the node at this slot, and returns immediately. */
+    void startTo(int slot) {
+        var _ = start(requestFor(slot));
+    }
+
+    /** Starts a transfer. If it fails, this node goes on serving, and its waiters keep their places. */
+    CompletableFuture<RaftClientReply> start(TransferLeadershipRequest request) {
+        return components
+                .listener()
+                .beforeTransfer()
+                .thenComposeAsync(_ -> submit(request), Thread::startVirtualThread)
+                .whenComplete((_, _) -> {
+                    // The listener must know first whether it still leads, or it would propose what it has held back.
+                    components.leadership().ready(status.isReadyLeader());
+                    components.listener().afterTransfer();
+                })
+                .toCompletableFuture();
+    }
+
+    /**
+     * Prepares the cluster for this node's stop, which blocks for some seconds at most. This node must have drained.
+     *
+     * <p>If a majority stays, it gets the leadership. Otherwise the leadership leaves with this node: a leader that
+     * stayed behind would write grants to its log that take effect after the outage, when their clients have gone.
+     */
+    void beforeStop() {
+        // Announce before asking, so that of two nodes that stop together at least one knows of the other.
+        components.safetyRules().announceStop();
+        List<Integer> slots = status.otherMembers();
+        ClusterStatus others = components.statusClient().pollWithin(slots, POLL_MILLIS);
+        long staying = others.nodes().stream()
+                .filter(node -> !node.report().isStopping())
+                .count();
+        if (staying >= RaftPeers.majorityOf(status.members().size())) {
+            handOver(others);
+        } else if (components.safetyRules().isVoter()) {
+            others.leader().ifPresent(this::takeFrom);
+        }
+    }
+
+    private void handOver(ClusterStatus others) {
+        Optional<Integer> successor =
+                SuccessorSelector.of(status.read(), others, cluster.timing().electionTimeoutMaxMillis());
+        if (successor.isPresent()
+                && submit(requestFor(successor.get()))
+                        .handle((reply, broken) -> broken == null && reply.isSuccess())
+                        .join()) {
+            LOG.info("leadership was transferred to another node");
+        }
+    }
+
+    private void takeFrom(PeerStatus leader) {
+        LOG.info("no majority remains without this node, so it takes over the leadership before it stops");
+        try {
+            var _ = components.statusClient().leaderAt(leader.slot()).transferTo(server.getId());
+        } catch (IOException noAnswer) {
+            LOG.debug("The leader did not transfer its leadership: {}", noAnswer.toString());
+        }
+    }
+
+    private TransferLeadershipRequest requestFor(int slot) {
+        return new TransferLeadershipRequest(
+                ClientId.randomId(),
+                server.getId(),
+                RaftPeers.groupIdOf(cluster),
+                0,
+                RaftPeers.idOf(slot),
+                RemoteLeader.TRANSFER_MILLIS);
+    }
+
+    private CompletableFuture<RaftClientReply> submit(TransferLeadershipRequest request) {
+        try {
+            return server.transferLeadershipAsync(request);
+        } catch (IOException notTaken) {
+            return CompletableFuture.failedFuture(notTaken);
+        }
+    }
+}

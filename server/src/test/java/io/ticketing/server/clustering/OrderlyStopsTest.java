@@ -1,0 +1,54 @@
+package io.ticketing.server.clustering;
+
+import io.ticketing.client.ClientOptions;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.testing.OrderlyStops;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("clusters")
+class OrderlyStopsTest {
+    @TempDir
+    private Path directory;
+
+    /** The nodes are counted from the leader, which is 0. Nodes in one word stop at the same moment. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "012", "12 0", "1 2 0", "0 1 2"})
+    void stoppingNodesUnderLoadStrandsNoKey(String order) throws Exception {
+        try (TestCluster cluster = TestCluster.start(directory)) {
+            OrderlyStops.assertNoKeyIsStranded(bothWires(cluster), () -> {
+                int leader = cluster.awaitLeader();
+                for (String together : order.split(" ", -1)) {
+                    stopTogether(cluster, together.chars().map(digit -> (leader + digit - '0') % TestCluster.SIZE));
+                }
+                cluster.startAll();
+            });
+        }
+    }
+
+    @Test
+    void closingAClientUnderLoadStrandsNoKey() throws Exception {
+        try (TestCluster cluster = TestCluster.start(directory)) {
+            OrderlyStops.assertClosingStrandsNoKey(bothWires(cluster));
+        }
+    }
+
+    private static void stopTogether(TestCluster cluster, IntStream slots) {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            slots.forEach(slot -> threads.execute(() -> cluster.stop(slot)));
+        }
+    }
+
+    private static List<ClientOptions> bothWires(TestCluster cluster) {
+        return Stream.of(WireVersion.values()).map(cluster::clientOptions).toList();
+    }
+}
