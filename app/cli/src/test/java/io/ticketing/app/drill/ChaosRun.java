@@ -56,6 +56,7 @@ final class ChaosRun implements AutoCloseable {
     private final Map<Integer, Long> processIds = new ConcurrentHashMap<>();
     private final Map<Integer, End> ends = new ConcurrentHashMap<>();
     private final Queue<LeaderReport> leaderReports = new ConcurrentLinkedQueue<>();
+    private final LateGrants lateGrants = new LateGrants();
     private volatile int leader = -1;
     private volatile long lastStartNanos;
 
@@ -67,7 +68,7 @@ final class ChaosRun implements AutoCloseable {
     private ChaosRun(Path directory, int round, UnaryOperator<ClusterPlan> change)
             throws IOException, InterruptedException {
         random = new Random(round);
-        plan = FreePorts.planOn(WireVersion.V0_4, directory, change);
+        plan = FreePorts.planOn(List.of(WireVersion.V0_4, WireVersion.V0_3), directory, change);
         cluster = new LocalCluster(plan, new Notes());
         watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), new Leaders());
         try {
@@ -124,6 +125,13 @@ final class ChaosRun implements AutoCloseable {
 
     private ClientOptions optionsTo(List<HostPort> nodes) {
         return ClientOptions.to(nodes.getFirst()).withAddresses(nodes).withIdentity(Optional.of(plan.fingerprint()));
+    }
+
+    /** Returns the options of a client of each wire. */
+    List<ClientOptions> bothWires() {
+        List<HostPort> wire03 = plan.clients(WireVersion.V0_3);
+        return List.of(
+                optionsTo(plan.clients()), ClientOptions.to(wire03.getFirst()).withAddresses(wire03));
     }
 
     /** Returns the slot of the leader of the newest term. */
@@ -230,6 +238,7 @@ final class ChaosRun implements AutoCloseable {
         History history = Histories.merge(loads.stream().map(Load::history).toList());
         System.out.println(history.operations().size() + " calls and returns were checked.");
         Histories.assertNoViolations(history);
+        lateGrants.check(history);
         assertThat(history.operations()).isNotEmpty();
         return history;
     }

@@ -3,6 +3,7 @@ package io.ticketing.app.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drill.ChaosRun.LeaderReport;
+import io.ticketing.testing.OrderlyStops;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Injects one fault after another for {@code -Dticketing.chaos.minutes}: into one node, into two at once, or a power
  * cut of all. {@code -Dticketing.chaos.seed} determines the faults and their lengths. The clients' requests and replies
- * are checked against the lock guarantees every minute.
+ * are checked against the lock guarantees every minute, and then clients and nodes stop in an orderly way.
  */
 @Tag("failures")
 final class ChaosTest {
@@ -54,12 +56,28 @@ final class ChaosTest {
                 TimeUnit.MILLISECONDS.sleep(random.nextLong(MAX_CALM_MILLIS));
                 if (System.nanoTime() - judgedNanos > CHECK_EVERY_NANOS) {
                     chaos.checkHistoryAndContinue();
+                    checkOrderlyStops(chaos);
                     judgedNanos = System.nanoTime();
                 }
             }
+            checkOrderlyStops(chaos);
             chaos.awaitGrants();
             chaos.checkHistory();
         }
+    }
+
+    private void checkOrderlyStops(ChaosRun chaos) throws Exception {
+        OrderlyStops.assertClosingStrandsNoKey(chaos.bothWires());
+        int first = chaos.leader() + random.nextInt(2);
+        List<Integer> slots = IntStream.rangeClosed(first, first + random.nextInt(NODES))
+                .mapToObj(slot -> slot % NODES)
+                .toList();
+        System.out.println("nodes " + slots + " stop in an orderly way, while node " + chaos.leader() + " leads");
+        OrderlyStops.assertNoKeyIsStranded(chaos.bothWires(), () -> {
+            slots.forEach(slot -> chaos.node(slot).stop());
+            slots.forEach(chaos::awaitStopped);
+            chaos.restartExitedNodes();
+        });
     }
 
     /** Chooses the next faults, keyed by the index of the node. */

@@ -11,6 +11,7 @@ import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.testing.OrderlyStops;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,9 +27,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Injects one fault after another into a single server with a data directory, under load on both protocol versions. It
- * uses the same properties for minutes and seed as {@link ChaosTest}. Fencing tokens are consecutive, so a grant that
- * the server forgot shows up as a duplicate token.
+ * Injects one fault after another into a single server, under load on both protocol versions. It
+ * uses the same properties for minutes and seed as {@link ChaosTest}. With a data directory, fencing tokens are consecutive,
+ * so a grant that the server forgot shows up as a duplicate token.
  */
 @Tag("failures")
 final class SingleServerChaosTest {
@@ -44,6 +45,8 @@ final class SingleServerChaosTest {
     private final HostPort wire04 = TestPorts.next();
     private final List<Process> processes = new ArrayList<>();
     private final List<Load> loads = new ArrayList<>();
+    private final LateGrants lateGrants = new LateGrants();
+    private List<String> storage = List.of();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -59,7 +62,22 @@ final class SingleServerChaosTest {
 
     @Test
     void noKeyIsHeldTwiceAndNoLockIsLost() throws Exception {
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("ticketing.chaos.minutes", 1));
+        storage = List.of("--data-dir=" + data(), "--consecutive-tokens");
+        run(length(), List.of(ServerFault.values()));
+    }
+
+    /** A server in memory forgets its locks when it exits, so it gets fewer kinds of faults and less time. */
+    @Test
+    void aServerInMemorySurvivesPausesAndClosingClients() throws Exception {
+        run(length().dividedBy(5), List.of(ServerFault.PAUSED, ServerFault.NO_HANDLES));
+    }
+
+    private static Duration length() {
+        return Duration.ofMinutes(Long.getLong("ticketing.chaos.minutes", 1));
+    }
+
+    private void run(Duration length, List<ServerFault> faults) throws Exception {
+        long end = System.nanoTime() + length.toNanos();
         System.out.println("Chaos of seed " + seed + ", log in " + directory + ".");
         start();
         try (NettyTicketingClient client03 =
@@ -73,16 +91,26 @@ final class SingleServerChaosTest {
                     loads.add(new Load(WORK, client, random, round + "-", _ -> {}));
                     loads.getLast().start();
                 }
-                runWithFault(ServerFault.POWER_CUT, witness);
+                runWithFault(faults.getFirst(), witness);
                 for (int i = 0; i < 5; i++) {
-                    runWithFault(ServerFault.values()[random.nextInt(ServerFault.values().length)], witness);
+                    runWithFault(faults.get(random.nextInt(faults.size())), witness);
                 }
                 checkHistory();
+                checkOrderlyStops();
             }
         } finally {
             loads.forEach(Load::close);
             server().destroyForcibly().waitFor();
         }
+    }
+
+    private void checkOrderlyStops() throws Exception {
+        List<ClientOptions> ports = List.of(ClientOptions.to(wire03), ClientOptions.to(wire04));
+        OrderlyStops.assertClosingStrandsNoKey(ports);
+        OrderlyStops.assertNoKeyIsStranded(ports, () -> {
+            inflict(ServerFault.STOPPED, 0);
+            start();
+        });
     }
 
     private void runWithFault(ServerFault fault, Locks witness) throws IOException, InterruptedException {
@@ -160,18 +188,19 @@ final class SingleServerChaosTest {
         History history = Histories.merge(loads.stream().map(Load::history).toList());
         loads.clear();
         Histories.assertNoViolations(history);
+        lateGrants.check(history);
         System.out.println(history.operations().size() + " calls and returns were checked.");
     }
 
     private void start() throws IOException {
-        Process server = TicketingProcess.of(
-                        "serve",
-                        "--listen=0.3=" + wire03,
-                        "--listen=0.4=" + wire04,
-                        "--observer=127.0.0.1:0",
-                        "--data-dir=" + data(),
-                        "--consecutive-tokens",
-                        "--stop-with-stdin")
+        List<String> arguments = new ArrayList<>(List.of(
+                "serve",
+                "--listen=0.3=" + wire03,
+                "--listen=0.4=" + wire04,
+                "--observer=127.0.0.1:0",
+                "--stop-with-stdin"));
+        arguments.addAll(storage);
+        Process server = TicketingProcess.of(arguments.toArray(String[]::new))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("server.log").toFile()))

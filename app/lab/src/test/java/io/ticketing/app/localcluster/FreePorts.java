@@ -31,7 +31,7 @@ public final class FreePorts {
         return planOn(wires, directory, UnaryOperator.identity());
     }
 
-    private static ClusterPlan planOn(List<WireVersion> wires, Path directory, UnaryOperator<ClusterPlan> change) {
+    public static ClusterPlan planOn(List<WireVersion> wires, Path directory, UnaryOperator<ClusterPlan> change) {
         for (int i = 0; i < STEPS; i++) {
             int port = firstPortAt(i);
             ClusterPlan plan = change.apply(

@@ -1,0 +1,58 @@
+package io.ticketing.app.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.history.History;
+import io.ticketing.history.Operation;
+import io.ticketing.history.OperationText;
+import io.ticketing.history.Outcome;
+import io.ticketing.history.Request;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Checks that grants do not reach their clients after their lease, over all the histories of one run. */
+final class LateGrants {
+    private static final long ONE_WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final List<Operation> late = new ArrayList<>();
+
+    /**
+     * Fails if late grants have arrived at two different moments. One write in a run is excused, because a pause can hit
+     * the microseconds between a server's last look at the clock and its socket.
+     */
+    void check(History history) {
+        for (Operation grant : in(history)) {
+            System.out.println("This grant arrived after its lease: " + OperationText.line(grant, grant.callNanos()));
+            late.add(grant);
+        }
+        assertThat(late)
+                .as("grants that arrived after their lease")
+                .noneMatch(grant -> grant.returnNanos() - late.getFirst().returnNanos() > ONE_WRITE_NANOS);
+    }
+
+    /**
+     * Returns the grants that had demonstrably ended within a quarter of their lease after they arrived: the first release
+     * that can have had an effect was answered with "not current" by then.
+     */
+    static List<Operation> in(History history) {
+        Map<Long, Operation> firstReleases = new HashMap<>();
+        for (Operation each : history.operations()) {
+            if (each.request() instanceof Request.Release(var _, long token)
+                    && !(each.outcome() instanceof Outcome.NothingDone)) {
+                firstReleases.merge(token, each, (one, other) -> one.callNanos() < other.callNanos() ? one : other);
+            }
+        }
+        return history.operations().stream()
+                .filter(grant -> grant.outcome() instanceof Outcome.Granted(long token)
+                        && grant.request() instanceof Request.Acquire acquire
+                        && firstReleases.get(token) instanceof Operation release
+                        && release.outcome() instanceof Outcome.NotCurrent
+                        && release.returnNanos() - grant.returnNanos() < acquire.leaseNanos() / 4)
+                .sorted(Comparator.comparingLong(Operation::returnNanos))
+                .toList();
+    }
+}
