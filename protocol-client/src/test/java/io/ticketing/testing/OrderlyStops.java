@@ -72,9 +72,7 @@ public final class OrderlyStops {
             await().until(() -> grants.get() > 10 * KEYS);
             stop.run();
             ending = true;
-            for (Thread worker : workers) {
-                worker.join();
-            }
+            await().until(() -> workers.stream().noneMatch(Thread::isAlive));
             assertThat(keys.stream().filter(key -> !isFree(clients.get(0), key)).toList())
                     .as("keys that are held although no client knows their token")
                     .isEmpty();

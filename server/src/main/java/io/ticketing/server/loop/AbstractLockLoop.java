@@ -249,10 +249,7 @@ public abstract class AbstractLockLoop implements LockSource {
         }
     }
 
-    /**
-     * Replies to a client that its request was not served. Internal commands are dropped, so an undelivered grant that
-     * such a command would have released stays until its lease ends.
-     */
+    /** Replies to a client that its request was not served. Internal commands are dropped. */
     protected final void decline(Command command) {
         switch (command) {
             case Command.Acquire acquire -> replies.notServed(acquire.requester(), true, notServedReason());

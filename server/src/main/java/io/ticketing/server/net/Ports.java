@@ -98,6 +98,11 @@ public final class Ports implements AutoCloseable {
         for (Channel connection : connections) {
             connection.eventLoop().execute(() -> LingeringClose.after(connection, Unpooled.EMPTY_BUFFER));
         }
+        awaitConnectionsClosed();
+    }
+
+    /** Waits until every connection has closed, for two seconds at most. */
+    public void awaitConnectionsClosed() {
         connections.newCloseFuture().awaitUninterruptibly(LAST_WRITES_SECONDS, TimeUnit.SECONDS);
     }
 

@@ -8,6 +8,7 @@ import io.ticketing.server.raft.rpc.PeerSecurity;
 import io.ticketing.server.raft.rpc.RemoteLeader;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -103,9 +104,29 @@ public final class ClusterAdmin implements AutoCloseable {
 
     /**
      * Permanently removes the node with the given slot (its number in the cluster), which then stops by itself. The
-     * remaining nodes must still have a majority.
+     * remaining nodes must still have a majority. A leader first hands over its leadership, which delivers its last grants.
      */
     public MembershipOutcome remove(int slot) {
+        return successorBeforeRemovalOf(slot)
+                .map(this::transferTo)
+                .filter(MembershipOutcome.Failed.class::isInstance)
+                .orElseGet(() -> removeFollower(slot));
+    }
+
+    private Optional<Integer> successorBeforeRemovalOf(int slot) {
+        ClusterStatus status = pollStatus();
+        if (status.leader().filter(leader -> leader.slot() == slot).isEmpty()
+                || MembershipValidator.ofRemoval(slot, status).isPresent()) {
+            return Optional.empty();
+        }
+        return status.nodes().stream()
+                .filter(node -> node.slot() != slot
+                        && MembershipValidator.ofTransfer(node.slot(), status).isEmpty())
+                .max(Comparator.comparingLong(PeerStatus::lastIndex))
+                .map(PeerStatus::slot);
+    }
+
+    private MembershipOutcome removeFollower(int slot) {
         return change(
                 status -> MembershipValidator.ofRemoval(slot, status),
                 leader -> !leader.members().containsKey(slot),

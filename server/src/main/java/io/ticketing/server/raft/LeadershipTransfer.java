@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
@@ -21,6 +23,8 @@ final class LeadershipTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
 
     private static final long POLL_MILLIS = 1_000;
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final ClusterConfig cluster;
     private final RaftServer server;
@@ -39,7 +43,7 @@ final class LeadershipTransfer {
         var _ = start(requestFor(slot));
     }
 
-    /** Starts a transfer. If it fails, this node goes on serving, and its waiters keep their places. */
+    /** Starts a transfer. If it fails, this node goes on serving with the same queues. */
     CompletableFuture<RaftClientReply> start(TransferLeadershipRequest request) {
         return components
                 .listener()
@@ -62,16 +66,35 @@ final class LeadershipTransfer {
     void beforeStop() {
         // Announce before asking, so that of two nodes that stop together at least one knows of the other.
         components.safetyRules().announceStop();
-        List<Integer> slots = status.otherMembers();
-        ClusterStatus others = components.statusClient().pollWithin(slots, POLL_MILLIS);
-        long staying = others.nodes().stream()
-                .filter(node -> !node.report().isStopping())
-                .count();
-        if (staying >= RaftPeers.majorityOf(status.members().size())) {
-            handOver(others);
-        } else if (components.safetyRules().isVoter()) {
-            others.leader().ifPresent(this::takeFrom);
+        long endNanos = components.nanoTime().getAsLong() + PATIENCE_NANOS;
+        while (!tryToLeave()) {
+            if (components.nanoTime().getAsLong() - endNanos > 0) {
+                LOG.warn(
+                        "No majority remains without this node, and no leader has handed over to it. A key that is granted"
+                                + " just now can stay locked until its lease ends.");
+                return;
+            }
+            LockSupport.parkNanos(RETRY_NANOS);
         }
+    }
+
+    /** Returns false if a node that stays without a majority may still lead, or may be about to. */
+    private boolean tryToLeave() {
+        ClusterStatus others = components.statusClient().pollWithin(status.otherMembers(), POLL_MILLIS);
+        List<NodeReport> voters = others.nodes().stream()
+                .map(PeerStatus::report)
+                .filter(NodeReport::isVoter)
+                .toList();
+        long staying = voters.stream().filter(voter -> !voter.isStopping()).count();
+        int majority = RaftPeers.majorityOf(status.members().size());
+        if (staying >= majority) {
+            handOver(others);
+            return true;
+        }
+        boolean anotherCanServe = staying > 0 && components.safetyRules().isVoter() && voters.size() + 1 >= majority;
+        return !anotherCanServe
+                || status.isReadyLeader()
+                || others.leader().filter(this::takeFrom).isPresent();
     }
 
     private void handOver(ClusterStatus others) {
@@ -85,12 +108,13 @@ final class LeadershipTransfer {
         }
     }
 
-    private void takeFrom(PeerStatus leader) {
-        LOG.info("no majority remains without this node, so it takes over the leadership before it stops");
+    private boolean takeFrom(PeerStatus leader) {
+        LOG.info("too few other nodes answer to form a majority, so this node asks for the leadership before it stops");
         try {
-            var _ = components.statusClient().leaderAt(leader.slot()).transferTo(server.getId());
+            return components.statusClient().leaderAt(leader.slot()).transferTo(server.getId());
         } catch (IOException noAnswer) {
             LOG.debug("The leader did not transfer its leadership: {}", noAnswer.toString());
+            return false;
         }
     }
 

@@ -104,8 +104,20 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         int needed = RaftPeers.majorityOf(others.size() + 1) - 1;
         var _ = components
                 .statusClient()
-                .atLeast(needed, others, node -> node.term() == term)
+                .atLeast(needed, others, node -> confirms(node, term))
                 .thenAccept(agreed -> answer.accept(agreed && status.isReadyLeader() && status.term() == term));
+    }
+
+    /** Also learns when that node applied the grants, because it would count their leases from then. */
+    private boolean confirms(PeerStatus node, long term) {
+        if (node.term() != term) {
+            return false;
+        }
+        components
+                .replica()
+                .mergeGrantTimes(
+                        node.report().grantTimes(), components.nanoTime().getAsLong());
+        return true;
     }
 
     /** Returns whether this log belongs to a single server rather than a cluster. */

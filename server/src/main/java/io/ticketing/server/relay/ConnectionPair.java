@@ -44,6 +44,7 @@ final class ConnectionPair {
     private boolean hasServerEnded;
     private int endedOutputs;
     private boolean isCut;
+    private boolean isStopping;
 
     /** Creates the pair without connecting. It runs {@code onClosed} when the client's connection is closed. */
     ConnectionPair(RelayContext context, long id, int route, Channel client, Runnable onClosed) {
@@ -105,6 +106,19 @@ final class ConnectionPair {
         closeGently(server);
     }
 
+    /**
+     * Passes on no more requests, and closes when the server has sent its last replies. The server counts a grant as
+     * delivered once it has reached the relay.
+     */
+    void stop() {
+        isStopping = true;
+        if (server == null || hasServerEnded) {
+            output.afterHeld(this::cut);
+        } else {
+            clientEnded();
+        }
+    }
+
     private static void closeGently(@Nullable Channel channel) {
         if (channel != null && channel.isActive()) {
             LingeringClose.after(channel, Unpooled.EMPTY_BUFFER);
@@ -131,6 +145,10 @@ final class ConnectionPair {
         hasServerEnded = true;
         conversation.end();
         output.afterHeld(() -> {
+            if (isStopping) {
+                cut();
+                return;
+            }
             endOutput(client);
             var timer = client.eventLoop().schedule(this::cut, LAST_READ_SECONDS, TimeUnit.SECONDS);
             var _ = client.closeFuture().addListener(_ -> timer.cancel(false));
@@ -186,6 +204,10 @@ final class ConnectionPair {
         @Override
         public void channelRead(ChannelHandlerContext handler, Object message) {
             ByteBuf bytes = (ByteBuf) message;
+            if (hasClientEnded) {
+                bytes.release();
+                return;
+            }
             if (server != null && server.isActive() && !isCut) {
                 var _ = server.writeAndFlush(bytes.retainedSlice(), server.voidPromise());
             }

@@ -107,8 +107,15 @@ public final class Relay implements AutoCloseable {
         }
     }
 
+    /** Passes on the replies that the servers have already sent, for two seconds at most, and closes everything. */
     @Override
     public void close() {
+        if (thread().isShuttingDown()) {
+            return;
+        }
+        ports.stopAccepting();
+        thread().execute(() -> List.copyOf(pairs.values()).forEach(ConnectionPair::stop));
+        ports.awaitConnectionsClosed();
         ports.close();
     }
 }

@@ -236,11 +236,11 @@ public final class Replica implements LockState {
                 .map(held -> new KeyView(key, holderOf(held), 0, 0, held.grantedNanos(), MatrixRow.A1));
     }
 
-    /** Returns when this node applied the grant with this token, or empty if that grant has ended. */
+    /** Returns the earliest known time at which a node applied this grant, or empty if the grant has ended. */
     public synchronized OptionalLong grantedNanos(KeySet keys, long fencingToken) {
         InitialHolder held = index.of(keys.first());
         return held != null && held.fencingToken() == fencingToken
-                ? OptionalLong.of(held.grantedNanos())
+                ? OptionalLong.of(grantTimes.dated(held).grantedNanos())
                 : OptionalLong.empty();
     }
 

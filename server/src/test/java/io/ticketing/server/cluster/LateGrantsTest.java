@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.Decision.Cause;
+import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.LogEntry;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,5 +126,15 @@ class LateGrantsTest {
         node.lead();
 
         assertThat(node.replica.keyCount()).isOne();
+    }
+
+    @Test
+    void aGrantThatAFollowerAppliedLongAgoIsNotFreshOnAConfirmedLeader() {
+        node.replica.mergeGrantTimes(GrantTimes.upTo(1, node.thread.getAsLong()), node.thread.getAsLong());
+        node.thread.advanceSeconds(3);
+        node.commit();
+        node.confirmLeadership(true);
+
+        assertThat(node.receivedReplies).containsExactly("1 Indeterminate");
     }
 }

@@ -1,10 +1,15 @@
 package io.ticketing.server.clustering;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ticketing.client.ClientOptions;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.raft.ClusterAdmin;
+import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.testing.OrderlyStops;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -36,6 +41,23 @@ class OrderlyStopsTest {
     }
 
     @Test
+    void transferringAndRemovingLeadersUnderLoadStrandsNoKey() throws Exception {
+        try (TestCluster cluster = TestCluster.start(directory);
+                ClusterAdmin admin = ClusterAdmin.of(cluster.placeOf(0))) {
+            OrderlyStops.assertNoKeyIsStranded(bothWires(cluster), () -> assertThat(
+                            admin.transferTo((cluster.awaitLeader() + 1) % TestCluster.SIZE))
+                    .isEqualTo(new MembershipOutcome.Done()));
+            for (int members = TestCluster.SIZE; members > 1; members--) {
+                OrderlyStops.assertNoKeyIsStranded(bothWires(cluster), () -> {
+                    int leader = cluster.awaitLeader();
+                    assertThat(admin.remove(leader)).isEqualTo(new MembershipOutcome.Done());
+                    cluster.stop(leader);
+                });
+            }
+        }
+    }
+
+    @Test
     void closingAClientUnderLoadStrandsNoKey() throws Exception {
         try (TestCluster cluster = TestCluster.start(directory)) {
             OrderlyStops.assertClosingStrandsNoKey(bothWires(cluster));
@@ -44,7 +66,9 @@ class OrderlyStopsTest {
 
     private static void stopTogether(TestCluster cluster, IntStream slots) {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            slots.forEach(slot -> threads.execute(() -> cluster.stop(slot)));
+            slots.mapToObj(slot -> CompletableFuture.runAsync(() -> cluster.stop(slot), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
         }
     }
 

@@ -45,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -146,6 +147,27 @@ class RelayTest {
         pass(ascii("TICKETING nonce\n"), server, client);
         pass(ascii("answer\n"), client, server);
         seen.expect("opened 0.3");
+    }
+
+    @Test
+    void aStoppingRelayPassesOnTheGrantThatIsOnItsWay() throws IOException {
+        CompletableFuture<Void> stopped;
+        try (RawSocket client = RawSocket.open(open(fakeAddress));
+                RawSocket server = accept()) {
+            server.send("HELLO nonce\n");
+            client.readLine();
+            client.send("answer\n").send(Frames.acquire(60, 60, 7, "k"));
+            server.readLine();
+            server.expect(Frames.acquire(60, 60, 7, "k"));
+
+            stopped = CompletableFuture.runAsync(relay::close);
+            server.expectClose();
+            client.send(Frames.acquire(60, 60, 8, "late"));
+            server.send(Frames.granted(1, 7, "k")).endOutput();
+
+            client.expect(Frames.granted(1, 7, "k")).expectClose();
+        }
+        stopped.join();
     }
 
     @Test

@@ -6,7 +6,9 @@ import io.ticketing.history.History;
 import io.ticketing.history.Outcome;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +48,27 @@ final class PausedLeaderTest {
             assertThat(history.operations())
                     .as("asked before or during the pause, answered after it")
                     .anyMatch(each -> each.callNanos() < wokenNanos && each.returnNanos() > wokenNanos);
+        }
+    }
+
+    /** Whether a pause catches a grant on its way is a matter of chance, so this test pauses many times. */
+    @Test
+    @Tag("failures")
+    void resumedLeadersSendNoGrantAfterItsLease() throws Exception {
+        try (ChaosRun chaos = ChaosRun.begin(directory, 1)) {
+            // A client that knows only one node waits for that node's replies through the pause.
+            IntStream.range(0, 3).forEach(chaos::addLoadOn);
+            for (int pause = 0; pause < 8; pause++) {
+                TimeUnit.SECONDS.sleep(ChaosRun.LEASE_SECONDS);
+                chaos.awaitGrants();
+                int paused = chaos.leader();
+                chaos.node(paused).pause();
+                chaos.awaitOtherLeaderThan(paused);
+                TimeUnit.SECONDS.sleep(ChaosRun.LEASE_SECONDS + 1);
+                chaos.node(paused).resume();
+                chaos.awaitCaughtUp();
+            }
+            chaos.checkHistory();
         }
     }
 }

@@ -95,7 +95,7 @@ final class SimCluster {
     }
 
     private void start(int slot) {
-        SimProcess process = new SimProcess(slot, scheduler, log, model, flaw);
+        SimProcess process = new SimProcess(slot, scheduler, log, model, flaw, this::alive);
         processes.set(slot, process);
         byte[] snapshot = snapshots.get(slot);
         if (snapshot != null) {

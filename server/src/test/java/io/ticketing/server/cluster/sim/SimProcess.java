@@ -5,6 +5,7 @@ import io.ticketing.server.cluster.DecisionLog;
 import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.replica.EntryCodec;
+import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
@@ -12,7 +13,10 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One simulated process of a node, from start to death. It contains the server's real request loop and replicated lock
@@ -35,6 +39,7 @@ final class SimProcess {
     private final SimLog log;
     private final CommittedLogModel model;
     private final Flaw flaw;
+    private final Supplier<List<SimProcess>> nodes;
     private final Replica replica = new Replica();
     private final FifoDelivery raftEvents;
     private boolean pumping;
@@ -50,7 +55,14 @@ final class SimProcess {
     private boolean electedReported;
     private boolean readyReported;
 
-    SimProcess(int slot, SimScheduler scheduler, SimLog log, CommittedLogModel model, Flaw flaw) {
+    SimProcess(
+            int slot,
+            SimScheduler scheduler,
+            SimLog log,
+            CommittedLogModel model,
+            Flaw flaw,
+            Supplier<List<SimProcess>> nodes) {
+        this.nodes = nodes;
         this.slot = slot;
         this.scheduler = scheduler;
         this.log = log;
@@ -122,8 +134,17 @@ final class SimProcess {
         @Override
         public void confirmLeadership(Consumer<Boolean> answer) {
             boolean stillLeads = log.leader() == SimProcess.this && isReached();
+            if (stillLeads) {
+                nodes.get().forEach(SimProcess.this::learnGrantTimesFrom);
+            }
             thread.later(scheduler.between(0, 300 * SimScheduler.MILLI), () -> answer.accept(stillLeads));
         }
+    }
+
+    private void learnGrantTimesFrom(SimProcess other) {
+        long otherNanos = other.thread.getAsLong();
+        byte[] ages = GrantTimes.of(other.copy().holders(), otherNanos).toAges(otherNanos);
+        replica.mergeGrantTimes(GrantTimes.ofAges(ByteBuffer.wrap(ages), thread.getAsLong()), thread.getAsLong());
     }
 
     private void propose(LogEntry entry, Consumer<DecisionLog.Failure> failed) {
