@@ -91,6 +91,10 @@ final class LeadershipTransfer {
             handOver(others);
             return true;
         }
+        if (!others.members().containsKey(cluster.slot())) {
+            // Nobody has answered, or this node was removed and does not know it yet.
+            return true;
+        }
         boolean anotherCanServe = staying > 0 && components.safetyRules().isVoter() && voters.size() + 1 >= majority;
         return !anotherCanServe
                 || status.isReadyLeader()
