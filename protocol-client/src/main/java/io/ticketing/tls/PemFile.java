@@ -34,6 +34,9 @@ public final class PemFile {
     private static final String TRUSTED = "TRUSTED CERTIFICATE";
     private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE", TRUSTED, "PKCS7");
     private static final String KEY = "PRIVATE KEY";
+    private static final String PKCS1_KEY = "RSA PRIVATE KEY";
+    private static final String SEC1_KEY = "EC PRIVATE KEY";
+    private static final String ENCRYPTION_HEADER = "DEK-Info:";
 
     private final Path file;
     private final byte[] bytes;
@@ -127,17 +130,33 @@ public final class PemFile {
     }
 
     /**
-     * Returns the first unencrypted PKCS #8 private key, or empty if there is none.
+     * Returns the first unencrypted private key, or empty if there is none. If no key is in PKCS #8 format, a key in
+     * PKCS #1 or SEC 1 format is converted.
      *
      * @throws IOException if that key is damaged
      */
     public Optional<PKCS8EncodedKeySpec> privateKey() throws IOException {
-        for (Block block : blocks) {
-            if (block.label().equals(KEY)) {
-                return Optional.of(new PKCS8EncodedKeySpec(decode(block)));
-            }
+        Optional<Block> key = unencrypted(KEY).or(() -> unencrypted(PKCS1_KEY, SEC1_KEY));
+        return key.isEmpty() ? Optional.empty() : Optional.of(new PKCS8EncodedKeySpec(asPkcs8(key.get())));
+    }
+
+    private Optional<Block> unencrypted(String... labels) {
+        return blocks.stream()
+                .filter(block -> List.of(labels).contains(block.label()))
+                .filter(block -> !block.body().contains(ENCRYPTION_HEADER))
+                .findFirst();
+    }
+
+    private byte[] asPkcs8(Block key) throws IOException {
+        try {
+            return switch (key.label()) {
+                case PKCS1_KEY -> Pkcs8.ofPkcs1(decode(key));
+                case SEC1_KEY -> Pkcs8.ofSec1(decode(key));
+                default -> decode(key);
+            };
+        } catch (IllegalArgumentException malformed) {
+            throw damaged(key);
         }
-        return Optional.empty();
     }
 
     private byte[] decode(Block block) throws IOException {

@@ -94,7 +94,7 @@ public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
         }
         return pem.privateKey()
                 .orElseThrow(() -> new IOException("The key in " + file
-                        + " has a password or is not in PKCS #8 format (BEGIN PRIVATE KEY). Convert it with"
+                        + " has a password or is not in PKCS #8, PKCS #1 or SEC 1 format. Convert it with"
                         + " \"openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW\"."));
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
  * The files that hold a server's certificate and key.
  *
  * @param certificate the certificate chain in PEM format, in any order
- * @param key the unencrypted private key in PEM format (PKCS #8); it may be the same file
+ * @param key the unencrypted private key in PEM format (PKCS #8, PKCS #1 or SEC 1); it may be the same file
  */
 public record TlsFiles(Path certificate, Path key) {
     /**

@@ -9,9 +9,14 @@ import io.netty.pkitesting.X509Bundle;
 import io.ticketing.server.tls.Pki;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.interfaces.ECPrivateKey;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.ECPoint;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
@@ -20,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the various ways in which users assemble and save certificate files. */
@@ -114,6 +120,51 @@ class CertificatePairTest {
     }
 
     @Test
+    void anRsaKeyInPkcs1FormatIsRead() throws Exception {
+        X509Bundle rsa = pki.issue(Pki.ofLoopback().rsa2048());
+        byte[] pkcs8 = rsa.getKeyPair().getPrivate().getEncoded();
+        int envelopeBytes = 26;
+        String key = keyBlock(
+                "RSA", Base64.getEncoder().encodeToString(Arrays.copyOfRange(pkcs8, envelopeBytes, pkcs8.length)));
+
+        assertThat(read(rsa.getCertificatePEM() + key, UTF_8).key().getEncoded())
+                .isEqualTo(pkcs8);
+        // A file may still contain an old key beside the one in PKCS #8 format.
+        assertIsWhole(read(key + text("sirk"), UTF_8));
+    }
+
+    /** The templates are OpenSSL's layout, with places for the secret number and the public point. */
+    @ParameterizedTest
+    @CsvSource({
+        "ecp256, 30770201010420%064xa00a06082a8648ce3d030107a14403420004%064x%064x",
+        "ecp384, 3081a40201010430%096xa00706052b81040022a16403620004%096x%096x"
+    })
+    void anEllipticCurveKeyInSec1FormatIsRead(CertificateBuilder.Algorithm curve, String template) throws Exception {
+        X509Bundle bundle = pki.issue(Pki.ofLoopback().algorithm(curve));
+        BigInteger secret = ((ECPrivateKey) bundle.getKeyPair().getPrivate()).getS();
+        ECPoint point = ((ECPublicKey) bundle.getKeyPair().getPublic()).getW();
+        String key = sec1Block(template.formatted(secret, point.getAffineX(), point.getAffineY()));
+
+        CertificatePair pair = read(bundle.getCertificatePEM() + key, UTF_8);
+
+        assertThat(((ECPrivateKey) pair.key()).getS()).isEqualTo(secret);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "30", "3077020101", "3003020101", "3084ffffffff", "30847fffffff"})
+    void aDamagedSec1KeyIsNamed(String hex) {
+        assertIsRefused(text("s") + sec1Block(hex), "is damaged in block 2");
+    }
+
+    private static String sec1Block(String hex) {
+        return keyBlock("EC", Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex)));
+    }
+
+    private static String keyBlock(String kind, String body) {
+        return "-----BEGIN " + kind + " PRIVATE KEY-----\n" + body + "\n-----END " + kind + " PRIVATE KEY-----\n";
+    }
+
+    @Test
     void aGapInTheChainIsNamed() {
         assertIsRefused(text("srk"), "is not part of the chain: CN=loopback was issued by CN=intermediate");
     }
@@ -130,7 +181,10 @@ class CertificatePairTest {
     void wrongFileContentsAreNamedInTheError() {
         assertIsRefused(text("sk").replace("CERTIFICATE", "CERTIFICATE REQUEST"), "but a BEGIN CERTIFICATE REQUEST");
         assertIsRefused(text("sk").replace("PRIVATE", "ENCRYPTED PRIVATE"), "has a password");
-        assertIsRefused(text("sk").replace("PRIVATE", "EC PRIVATE"), "openssl pkcs8");
+        assertIsRefused(text("sk").replace("PRIVATE", "DSA PRIVATE"), "openssl pkcs8");
+        assertIsRefused(
+                text("s") + keyBlock("RSA", "Proc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\nAAAA"),
+                "has a password");
     }
 
     @Test
