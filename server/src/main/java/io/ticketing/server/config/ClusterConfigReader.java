@@ -77,6 +77,7 @@ public final class ClusterConfigReader {
         List<PeerList> lists =
                 check.all(PEERS).stream().map(SourcedValue::value).toList();
         PeerList first = lists.getFirst();
+        List<HostPort> tunnels = check.find(RAFT_VIA, first::raftAddresses).orElse(List.of());
         return slotAmongPeers.apply(lists).flatMap(slot -> DataDirectoryReader.ofNode(
                         check, first.addresses().get(slot))
                 .map(data -> new ClusterConfig(
@@ -85,12 +86,14 @@ public final class ClusterConfigReader {
                         RaftListenerReader.read(
                                 check,
                                 first.addresses().get(slot),
-                                nodes.get(slot).raft()),
+                                nodes.get(slot).raft(),
+                                nodes,
+                                tunnels),
                         data,
                         fingerprint(check, lists),
                         timing,
                         TlsReader.betweenPeers(check),
-                        check.find(RAFT_VIA, first::raftAddresses).orElse(List.of()),
+                        tunnels,
                         check.values().get(JOIN),
                         check.values().get(CONSECUTIVE_TOKENS))));
     }

@@ -30,12 +30,12 @@ final class PortsReader {
     private final ConfigCheck check;
     private final Optional<ClusterConfig> cluster;
     private final List<SourcedValue<Listener>> listeners;
+    private final Optional<SourcedValue<Listener>> ofEnvironment;
 
     PortsReader(ConfigCheck check, Optional<ClusterConfig> cluster) {
         this.check = check;
         this.cluster = cluster;
-        Optional<SourcedValue<Listener>> ofEnvironment =
-                ofEnvironment().filter(_ -> check.values().origin(LISTEN) != SourcedValue.Origin.FLAG);
+        ofEnvironment = ofEnvironment().filter(_ -> check.values().origin(LISTEN) != SourcedValue.Origin.FLAG);
         listeners = new ArrayList<>(ofEnvironment.map(List::of).orElseGet(() -> check.all(LISTEN)));
         if (cluster.isPresent()) {
             addOwnAddresses(cluster.get());
@@ -99,6 +99,34 @@ final class PortsReader {
         }
         token.filter(this::asksForNoToken).flatMap(_ -> cluster).ifPresent(this::checkLoopback);
         return listeners.stream().map(SourcedValue::value).toList();
+    }
+
+    /**
+     * Returns a warning for each listener of the file that the environment has displaced. The container image sets
+     * {@code socket_bind}, so the user may not know of that variable.
+     */
+    List<ConfigProblem> warnings() {
+        return ofEnvironment.stream()
+                .flatMap(used -> check.values().texts(LISTEN).stream()
+                        .filter(inFile -> !isInUse(inFile.value()))
+                        .map(inFile -> displaced(inFile, used)))
+                .toList();
+    }
+
+    private boolean isInUse(String listener) {
+        try {
+            return listeners.stream().map(SourcedValue::value).anyMatch(Listener.parse(listener)::equals);
+        } catch (IllegalArgumentException unreadable) {
+            return false;
+        }
+    }
+
+    private static ConfigProblem displaced(SourcedValue<String> inFile, SourcedValue<Listener> used) {
+        return new ConfigProblem(
+                inFile.source(),
+                "The listener " + inFile.value() + " is ignored, because the environment replaces the file's listeners"
+                        + " with " + used.value() + ". To use the file's listeners, set " + used.source()
+                        + " to an empty value.");
     }
 
     private boolean asksForNoToken(ClientToken unnamed) {

@@ -4,7 +4,9 @@ import static io.ticketing.server.config.ServerSettings.BIND;
 import static io.ticketing.server.config.ServerSettings.RAFT_LISTEN;
 
 import io.ticketing.protocol.HostPort;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Determines the address that a node's raft port binds to. See "behind NAT" in {@code docs/clusters.md}. */
 final class RaftListenerReader {
@@ -12,19 +14,25 @@ final class RaftListenerReader {
 
     /**
      * Returns the bind address. If {@code socket_bind} applies to the client port, it also applies to the raft port,
-     * with two exceptions. First, a raft address on a different host than the client address means a separate network,
+     * with three exceptions. First, a raft address on a different host than the client address means a separate network,
      * and the port stays confined to that network. Second, a client port that was moved to loopback is behind a proxy,
-     * which the other nodes do not use.
+     * which the other nodes do not use. Third, nodes that all reach each other on loopback need no other address.
      *
      * @param client the address that clients use for this node
      * @param raft the address that the other nodes use for this node
+     * @param nodes all nodes of the cluster
+     * @param tunnels the addresses through which this node reaches the others, if it uses tunnels
      */
-    static HostPort read(ConfigCheck check, HostPort client, HostPort raft) {
+    static HostPort read(
+            ConfigCheck check, HostPort client, HostPort raft, List<ClusterNode> nodes, List<HostPort> tunnels) {
+        boolean areAllOnLoopback = Stream.concat(nodes.stream().map(ClusterNode::raft), tunnels.stream())
+                .allMatch(BindAddress::isLoopback);
         return check.find(RAFT_LISTEN, text -> BindAddress.read(text, raft))
                 .or(() -> check.find(BIND, host -> BindAddress.read(host, raft).withPort(raft.port()))
                         .filter(_ -> check.values().origin(ServerSettings.LISTEN) != SourcedValue.Origin.FLAG)
                         .filter(_ -> raft.host().equals(client.host()))
-                        .filter(bound -> !BindAddress.isLoopback(bound) || BindAddress.isLoopback(raft)))
+                        .filter(bound ->
+                                BindAddress.isLoopback(bound) ? BindAddress.isLoopback(raft) : !areAllOnLoopback))
                 .orElse(raft);
     }
 

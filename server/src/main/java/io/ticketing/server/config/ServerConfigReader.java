@@ -52,6 +52,7 @@ public final class ServerConfigReader {
                         path -> checkNamedTokens(new TokenDirectory(path, observerToken.orElse(ObserverToken.NONE))));
         PortsReader ports = new PortsReader(check, cluster);
         List<Listener> listeners = ports.listeners(clientToken);
+        warnings.addAll(ports.warnings());
         Optional<HostPort> observer = ports.observer(observerToken);
         Optional<HostPort> metrics = ports.metrics(observer);
         Optional<TlsFiles> tls = TlsReader.own(check);

@@ -46,6 +46,32 @@ class RaftListenerReaderTest {
         assertThat(valid.warnings()).hasSize(isWarned ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            # socket_bind | third node | tunnels        | listens on     | warnings
+            0.0.0.0       | 127.0.0.1  |                | 127.0.0.1:5425 | 0
+            ::            | localhost  |                | 127.0.0.1:5425 | 0
+            172.17.0.2    | [::1]      |                | 127.0.0.1:5425 | 0
+            0.0.0.0       | 10.0.0.3   |                | 0.0.0.0:5425   | 1
+            0.0.0.0       | 127.0.0.1  | a:70,b:70,c:70 | 0.0.0.0:5425   | 1
+            """)
+    void theRaftPortStaysOnLoopbackIfAllNodesAreReachedThere(
+            String bind, String third, @Nullable String tunnels, String expected, int warnings) {
+        environment.put("socket_bind", bind);
+        environment.put("cluster_self", "127.0.0.1:5225");
+        environment.put("cluster_peers", "127.0.0.1:5225,127.0.0.1:5226," + third + ":5227");
+        environment.put("TICKETING_RAFT_VIA", tunnels == null ? "" : tunnels);
+
+        ConfigOutcome.Valid valid =
+                (ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), environment, ServerFlags.NONE);
+
+        assertThat(valid.config().cluster().orElseThrow().raftListener()).hasToString(expected);
+        assertThat(valid.warnings()).hasSize(warnings);
+    }
+
     @Test
     void aFlagThatOverridesSocketBindForClientsDoesSoForTheRaftPortToo() {
         environment.put("socket_bind", "0.0.0.0");

@@ -87,6 +87,23 @@ class ServerConfigReaderTest {
                 .containsExactly(v03(host, port));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "socket_bind, 127.0.0.1, 0.4=127.0.0.1:5226",
+        "socket_bind, 127.0.0.1, nonsense",
+        "server_port, 5225, '0.3=127.0.0.1:5225,wait-zero=forever'"
+    })
+    void aListenerOfTheFileThatAVariableDisplacesCausesAWarning(String variable, String value, String displaced) {
+        String file = "listen:\n  - 0.3=127.0.0.1:5225\n  - " + displaced;
+
+        ConfigOutcome.Valid valid = (ConfigOutcome.Valid) read(file, Map.of(variable, value), ServerFlags.NONE);
+
+        assertThat(valid.warnings())
+                .singleElement()
+                .asString()
+                .contains(displaced + " is ignored", "set " + variable + " to an empty value");
+    }
+
     @Test
     void anEmptyVariableIsIgnored() {
         assertThat(valid(read(
