@@ -21,7 +21,7 @@ kube-apiserver --etcd-servers http://127.0.0.1:2379 --bind-address 127.0.0.1 --a
 control_plane+=($!)
 check "an API server starts" eventually kubectl get --raw /readyz || finish
 kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 \
-  --controllers statefulset,endpointslice,disruption,serviceaccount >"$work/controllers.log" 2>&1 &
+  --controllers statefulset,endpointslice,disruption,serviceaccount,persistentvolume-binder >"$work/controllers.log" 2>&1 &
 control_plane+=($!)
 
 check "the manual's commands create the namespace and the Secrets" follow_manual '### Install' 'apply\|rollout' || finish
@@ -115,5 +115,6 @@ kubectl scale statefulset ticketing --replicas 0 >/dev/null
 check "all nodes stop together" eventually happened '^exited .* 0$' 3 || finish
 kubectl wait --for delete pod -l app.kubernetes.io/name=ticketing --timeout 120s >/dev/null 2>&1
 stop $kubelet
+. "$root/.ci/containers/scheduling.sh"
 { kill -9 "${control_plane[@]}"; wait "${control_plane[@]}"; } 2>/dev/null
-rm "$work"/{api-server,controllers}.log
+rm "$work"/{api-server,controllers,scheduler}.log

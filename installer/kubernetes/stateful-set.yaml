@@ -31,10 +31,12 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      # Each pod gets its own machine if there are three. With fewer machines, the pods share them.
+      # Each pod gets its own machine. Without minDomains, a drain would move a pod to the machine of another, where it would stay.
+      # With fewer than three machines, use ../kubernetes-small.
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
+          minDomains: 3
           whenUnsatisfiable: DoNotSchedule
           nodeTaintsPolicy: Honor
           labelSelector:
