@@ -42,12 +42,17 @@ public record SecretFile(String path, String source) {
         }
     }
 
+    /** Returns the secret that a file with this content holds. */
+    static String trimmed(String content) {
+        return UNSEEN_AT_THE_ENDS.matcher(content).replaceAll("");
+    }
+
     private static String reason(Exception failure) {
         return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }
 
     private SecretLookup reading(String content, Path file) throws IOException {
-        String text = UNSEEN_AT_THE_ENDS.matcher(content).replaceAll("");
+        String text = trimmed(content);
         if (text.isEmpty()) {
             return refused(path + " is empty; put the token into it.");
         }

@@ -1,5 +1,6 @@
 package io.ticketing.secret;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,7 +25,7 @@ public sealed interface SecretLookup {
     static SecretLookup of(SecretName name, Map<String, String> environment, Optional<SecretFile> file) {
         SecretText inVariable = SecretText.of(environment.getOrDefault(name.variable(), ""));
         if (file.isEmpty()) {
-            return new Found(inVariable, Optional.empty());
+            return new Found(inVariable, paddingWarning(name, inVariable.reveal()));
         }
         return inVariable == SecretText.NONE
                 ? file.get().read()
@@ -32,6 +33,18 @@ public sealed interface SecretLookup {
                         file.get().source(),
                         "The " + name.title() + " is given twice, here and by " + name.variable()
                                 + "; keep one of them."));
+    }
+
+    /** Warns if a variable holds another token than a file with the same content would. */
+    private static Optional<SecretNote> paddingWarning(SecretName name, String value) {
+        byte[] asInFile = SecretFile.trimmed(value).getBytes(StandardCharsets.UTF_8);
+        return FinalLineBreak.isSameToken(value.getBytes(StandardCharsets.UTF_8), asInFile)
+                ? Optional.empty()
+                : Optional.of(new SecretNote(
+                        name.variable(),
+                        "The " + name.title() + " begins or ends with white space or an invisible character, which"
+                                + " counts in a variable but not in a token file; remove it on the server and on all"
+                                + " clients."));
     }
 
     /** Returns the file that the option names, or else the file that the environment names. */

@@ -50,6 +50,31 @@ class SecretLookupTest {
                 .isEqualTo("two words");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", SECRET, SECRET + "\n", SECRET + "\r\n"})
+    void aVariableKeepsItsLineBreakForServersThatCompareExactly(String value) {
+        SecretLookup.Found found = inVariable(value);
+
+        assertThat(found.secret().reveal()).isEqualTo(value);
+        assertThat(found.warning()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", SECRET + " ", SECRET + "\n\n", "\uFEFF" + SECRET})
+    void otherInvisibleCharactersAroundAVariableAreKeptWithAWarning(String value) {
+        SecretLookup.Found found = inVariable(value);
+
+        assertThat(found.secret().reveal()).isEqualTo(value);
+        assertThat(found.warning().orElseThrow().toString())
+                .contains("TICKETING_CLIENT_TOKEN", "white space")
+                .doesNotContain(SECRET);
+    }
+
+    private SecretLookup.Found inVariable(String value) {
+        return found(
+                SecretLookup.of(SecretName.CLIENT_TOKEN, Map.of("TICKETING_CLIENT_TOKEN", value), Optional.empty()));
+    }
+
     @Test
     void anOptionComesBeforeTheVariableThatNamesAFile() {
         Map<String, String> environment = Map.of("TICKETING_OBSERVER_TOKEN_FILE", "/in/variable");

@@ -1,6 +1,7 @@
 package io.ticketing.server.auth;
 
 import io.ticketing.protocol.ClientToken;
+import io.ticketing.secret.FinalLineBreak;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -35,15 +36,25 @@ public final class AcceptedTokens {
     }
 
     /**
-     * Returns the credential whose token a client has proved to know. Every token is tried, even after a match, so that
-     * the time taken does not reveal which one matched.
+     * Returns the credential whose token a client has proved to know, with any {@link FinalLineBreak}.
      *
      * @param isProved tests the client's answer against one token, in constant time
      */
     public Optional<Credential> identify(Predicate<byte[]> isProved) {
+        for (FinalLineBreak ending : FinalLineBreak.values()) {
+            Optional<Credential> found = identify(ending, isProved);
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Tries every token, even after a match, so that the time taken does not reveal which one matched. */
+    private Optional<Credential> identify(FinalLineBreak ending, Predicate<byte[]> isProved) {
         Credential found = null;
         for (Credential credential : credentials) {
-            if (isProved.test(credential.token().bytes())) {
+            if (isProved.test(ending.applyTo(credential.token().bytes()))) {
                 found = credential;
             }
         }
@@ -52,6 +63,8 @@ public final class AcceptedTokens {
 
     /** Returns whether the token is accepted, under any name or without one. */
     public boolean accepts(ClientToken token) {
-        return credentials.stream().anyMatch(credential -> credential.token().equals(token));
+        return credentials.stream()
+                .anyMatch(credential ->
+                        FinalLineBreak.isSameToken(credential.token().bytes(), token.bytes()));
     }
 }

@@ -102,6 +102,7 @@ public record TokenDirectory(Path path, ObserverToken observerToken) {
         } catch (IllegalArgumentException invalid) {
             return new Unusable(String.valueOf(invalid.getMessage()));
         }
+        warnings.addAll(TokenWarnings.of(this, byFile));
         return new Usable(byFile, warnings);
     }
 

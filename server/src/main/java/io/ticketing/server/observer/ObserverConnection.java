@@ -15,6 +15,7 @@ import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
+import io.ticketing.secret.FinalLineBreak;
 import io.ticketing.server.net.PeerErrorText;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
@@ -117,7 +118,8 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
                     "This server supports version " + PROTOCOL_VERSION + " of the observer protocol, not "
                             + Integer.toUnsignedString(hello.getProtocolVersion())
                             + ". Use a console of the same release as the server.");
-        } else if (!token.matches(hello.getObserverToken().toByteArray())) {
+        } else if (!FinalLineBreak.isSameToken(
+                token.bytes(), hello.getObserverToken().toByteArray())) {
             refuse(
                     context,
                     RefusalReason.REFUSAL_REASON_TOKEN,

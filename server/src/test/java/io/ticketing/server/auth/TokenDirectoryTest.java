@@ -78,6 +78,49 @@ class TokenDirectoryTest {
                 .doesNotContain("the-secret");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "README, see-the-secret-page-of-the-wiki, named like another kind of file",
+        "billing.env, TOKEN=the-secret-of-billing, named like another kind of file",
+        "notes.txt, Ask Ann for the-secret., several words",
+        "search, the-secret-of-observers, observer token"
+    })
+    void aFileThatIsEvidentlyNoClientTokenWorksButCausesAWarning(String file, String content, String reason)
+            throws IOException {
+        Files.writeString(directory.resolve(file), content);
+
+        TokenDirectory.Usable usable =
+                (TokenDirectory.Usable) new TokenDirectory(directory, ObserverToken.of(OBSERVER_SECRET + "\n")).read();
+
+        assertThat(usable.byFile()).containsOnlyKeys(file);
+        assertThat(usable.warnings())
+                .filteredOn(warning -> !warning.contains("chmod"))
+                .singleElement()
+                .asString()
+                .contains(directory.resolve(file).toString(), reason)
+                .doesNotContain("the-secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ann.kim, ann.lee, 1",
+        "ann, ann.newman, 1",
+        "ann, ann.next, 0",
+        "ann.lee, ann.lee.next, 0",
+        "ann.2026-12, ann.v2.txt, 0",
+        "ann.lee, bob.lee, 0"
+    })
+    void filesThatShareANameCauseAWarningUnlessTheyAreARotation(String one, String other, int warnings)
+            throws IOException {
+        Files.writeString(directory.resolve(one), "the-secret-of-the-one");
+        Files.writeString(directory.resolve(other), "the-secret-of-the-other");
+
+        assertThat(((TokenDirectory.Usable) read()).warnings())
+                .filteredOn(warning -> !warning.contains("chmod"))
+                .hasSize(warnings)
+                .allSatisfy(warning -> assertThat(warning).contains(one + ", " + other, "share the name ann"));
+    }
+
     @Test
     void theNumberOfTokensIsLimited() throws IOException {
         for (int i = 0; i < TokenDirectory.MAX_TOKENS; i++) {

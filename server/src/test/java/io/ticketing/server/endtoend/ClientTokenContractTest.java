@@ -46,6 +46,15 @@ class ClientTokenContractTest extends WireContract {
     }
 
     @Test
+    void aFinalLineBreakOnEitherSideDoesNotMatter() {
+        serveWith(TOKEN);
+        take(connected(options().withClientToken(ClientToken.of(TOKEN + "\n"))), "one");
+
+        serveWith(TOKEN + "\n");
+        take(connected(options().withClientToken(ClientToken.of(TOKEN))), "other");
+    }
+
+    @Test
     void theShortestTokenIsTakenAndAShorterOneIsNotEvenSent() {
         String shortest = "s".repeat(wire.shortestTokenBytes());
         serveWith(shortest);

@@ -36,6 +36,14 @@ class ObserverConnectionTest {
     }
 
     @Test
+    void aTokenWithAFinalLineBreakIsWelcome() {
+        Observer observer = fixture.beforeHandshake();
+        observer.hello(ObserverToken.of("look but do not touch\n"));
+
+        assertThat(observer.read()).singleElement().matches(ObserverReply::hasWelcome);
+    }
+
+    @Test
     void aWrongTokenIsRefusedWithASentenceAndTheConnectionEnds() {
         Observer observer = fixture.beforeHandshake();
         observer.hello(ObserverToken.of("guess"));

@@ -73,8 +73,9 @@ class NamedTokensInteropTest {
                 Files.writeString(tokens.resolve("search.next"), "the-new-secret-of-search");
                 await().until(() ->
                         accepts(wire04, "the-new-secret-of-billing") && accepts(wire04, "the-new-secret-of-search"));
-                python.token = "the-new-secret-of-billing";
-                rust.token = "the-new-secret-of-search";
+                // A variable that is filled from a file keeps the line break.
+                python.token = "the-new-secret-of-billing\n";
+                rust.token = "the-new-secret-of-search\n";
                 python.awaitWholeRun();
                 rust.awaitWholeRun();
 

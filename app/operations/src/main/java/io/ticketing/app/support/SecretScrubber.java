@@ -40,7 +40,7 @@ final class SecretScrubber {
         Set<String> found = new HashSet<>();
         environment.forEach((name, value) -> {
             if (isSecret(name)) {
-                found.add(value);
+                found.add(value.strip());
             }
         });
         for (SecretName name : SecretName.values()) {

@@ -51,6 +51,13 @@ class SupportBundleTest {
     }
 
     @Test
+    void aTokenIsRemovedEvenIfItsVariableEndsWithALineBreak() {
+        assertThat(SecretScrubber.of(Map.of("TICKETING_CLIENT_TOKEN", "sesame\n"))
+                        .scrub("open sesame now"))
+                .isEqualTo("open [removed] now");
+    }
+
+    @Test
     void tokensAreRemovedFromEveryEntry() throws Exception {
         Path tokenFile = Files.writeString(folder.resolve("observer-token"), OBSERVER + "\n");
         environment.put("TICKETING_CLIENT_TOKEN", CLIENT);
