@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import io.ticketing.protocol.ClientToken;
+import io.ticketing.secret.FinalLineBreak;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -41,7 +42,12 @@ final class RotationLog {
         return byFile.entrySet().stream()
                 .filter(file -> filesOfName.getOrDefault(file.getValue().name(), 0L) > 1)
                 .map(file -> file.getKey()
-                        + (inUse.contains(file.getValue().token()) ? " has connections" : " has no connection"))
+                        + (isAmong(file.getValue().token(), inUse) ? " has connections" : " has no connection"))
                 .collect(joining(", "));
+    }
+
+    /** A connection that is older than the file may have used the same token unnamed, with a final line break. */
+    private static boolean isAmong(ClientToken token, Set<ClientToken> inUse) {
+        return inUse.stream().anyMatch(used -> FinalLineBreak.isSameToken(used.bytes(), token.bytes()));
     }
 }

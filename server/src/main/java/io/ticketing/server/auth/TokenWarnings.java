@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the files of a {@link TokenDirectory} that are valid, but probably do not mean what the operator intended. */
@@ -23,6 +24,9 @@ final class TokenWarnings {
     /** Matches a part of a file's name that marks a version of a token, or the file's type, and not another client. */
     private static final Pattern VERSION_PART =
             Pattern.compile("(?i)\\.(next|new|current|old|prev|previous|bak|txt|token|v?\\d[^.]*)(?=\\.|$)");
+
+    /** The numbers of an address look like versions, but tell clients apart. */
+    private static final Pattern IP_ADDRESS = Pattern.compile("^[^.]*\\d(\\.\\d{1,3}){3}");
 
     private TokenWarnings() {}
 
@@ -62,10 +66,11 @@ final class TokenWarnings {
     }
 
     private static boolean areOfSeveralClients(List<String> files) {
-        long clients = files.stream()
-                .map(file -> VERSION_PART.matcher(file).replaceAll(""))
-                .distinct()
-                .count();
-        return clients > 1;
+        return files.stream().map(TokenWarnings::clientOf).distinct().count() > 1;
+    }
+
+    private static String clientOf(String file) {
+        Matcher address = IP_ADDRESS.matcher(file);
+        return address.find() ? address.group() : VERSION_PART.matcher(file).replaceAll("");
     }
 }

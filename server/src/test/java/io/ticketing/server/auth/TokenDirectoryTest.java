@@ -105,6 +105,9 @@ class TokenDirectoryTest {
     @CsvSource({
         "ann.kim, ann.lee, 1",
         "ann, ann.newman, 1",
+        "ann-10.0.0.1, ann-10.0.0.2, 1",
+        "10.0.0.1, 10.0.0.1.next, 0",
+        "ann2, ann2.2026.12.01, 0",
         "ann, ann.next, 0",
         "ann.lee, ann.lee.next, 0",
         "ann.2026-12, ann.v2.txt, 0",

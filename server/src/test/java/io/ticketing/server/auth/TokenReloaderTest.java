@@ -145,6 +145,15 @@ class TokenReloaderTest implements AuthenticatedConnections {
                         "client tokens in rotation: billing has no connection, billing.next has connections");
     }
 
+    @Test
+    void theLogCountsConnectionsThatUsedTheTokenUnnamedAndWithALineBreak() throws IOException {
+        inUse = Set.of(ClientToken.of(UNNAMED + "\n"));
+        write("billing.old", UNNAMED);
+        check(2);
+
+        assertThat(log.lines().getLast()).endsWith("billing has no connection, billing.old has connections");
+    }
+
     private void write(String file, String token) throws IOException {
         Files.writeString(directory.resolve(file), token);
     }
