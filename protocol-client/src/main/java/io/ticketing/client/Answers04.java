@@ -42,15 +42,6 @@ final class Answers04 {
         };
     }
 
-    /** Returns the fencing token if the answer is a grant. */
-    static Optional<Long> tokenOf(Answer answer) {
-        return switch (answer.type()) {
-            case GRANTED, SET_GRANTED -> Optional.of(ReplyType.valueIn(answer));
-            case RELEASED, SET_RELEASED, NOT_CURRENT, TIMED_OUT, BUSY, INDETERMINATE, MOVED, ERROR, LEADER_CHANGED ->
-                Optional.empty();
-        };
-    }
-
     /**
      * Returns a refusal if the node is inactive or knows no leader, in which case a retry may succeed. Returns empty
      * for any other answer.
@@ -88,9 +79,9 @@ final class Answers04 {
      * Returns the action that completes the request with this answer. The answer must be valid for the request
      * ({@link #isValidFor}), and must not be a redirect or a refusal that is retried ({@link #retryableRefusal}).
      */
-    static Runnable completion(PendingRequest pending, Answer answer) {
+    static Runnable completion(PendingRequest pending, Answer answer, Session session) {
         return switch (answer.type()) {
-            case GRANTED, SET_GRANTED -> () -> ((PendingAcquire) pending).grant(ReplyType.valueIn(answer));
+            case GRANTED, SET_GRANTED -> () -> session.deliver((PendingAcquire) pending, ReplyType.valueIn(answer));
             case TIMED_OUT -> ((PendingAcquire) pending)::completeTimedOut;
             case BUSY -> ((PendingAcquire) pending)::completeBusy;
             case RELEASED, SET_RELEASED -> ((PendingRelease) pending)::released;

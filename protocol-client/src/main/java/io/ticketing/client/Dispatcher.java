@@ -5,18 +5,24 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
 import io.ticketing.tls.TlsSetup;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether each request is sent, waits for a connection, is resent, or completes. Use it only on the client's
  * event loop.
  */
 final class Dispatcher implements SessionEvents {
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+
     /**
      * The delay before a request is resent to a node that is inactive or knows no leader. The published Python and Rust
      * clients use the same delay. See {@code docs/wire.md}.
@@ -34,6 +40,10 @@ final class Dispatcher implements SessionEvents {
      */
     private final Set<PendingRequest> pausing = new LinkedHashSet<>();
 
+    /** Completes when the connection that the client had at the start of closing has ended. */
+    private final CompletableFuture<@Nullable Void> withdrawn = new CompletableFuture<>();
+
+    private @Nullable Closing closing;
     private @Nullable Refusal rejection;
     private @Nullable Refusal lastEnd;
 
@@ -61,19 +71,74 @@ final class Dispatcher implements SessionEvents {
         return reconnector.state();
     }
 
-    void close() {
+    /** Withdraws the acquires, finishes the releases, closes all connections, and then runs {@code onClosed}. */
+    void close(Runnable onClosed) {
+        Closing begun = new Closing(runtime.loop(), () -> {
+            disconnect();
+            onClosed.run();
+        });
+        closing = begun;
+        List<PendingRequest> open = new ArrayList<>(parked);
+        open.addAll(pausing);
+        Session session = reconnector.session();
+        if (session != null) {
+            open.addAll(session.unanswered());
+        }
+        for (PendingRequest pending : open) {
+            if (pending instanceof PendingRelease) {
+                begun.waitFor(pending.future());
+            } else if (parked.remove(pending) || pausing.remove(pending)) {
+                pending.decline(closed());
+            }
+        }
+        if (session != null && session.mayGetGrant()) {
+            begun.waitFor(withdrawn);
+            session.withdraw();
+        }
+    }
+
+    private void disconnect() {
         standbys.close();
         reconnector.close();
         declineParked(closed());
         List.copyOf(pausing).forEach(this::resume);
     }
 
+    /** Returns whether it is too late to send this request. A closing client still sends releases. */
+    private boolean isClosedFor(PendingRequest pending) {
+        return reconnector.isClosed() || (closing != null && pending instanceof PendingAcquire);
+    }
+
+    /** Takes a new request. */
+    void submit(PendingRequest pending) {
+        if (closing != null) {
+            closing.waitFor(pending.future());
+        }
+        dispatch(pending);
+    }
+
+    @Override
+    public void unwantedGrant(ReleaseRequest request) {
+        PendingRelease release = new PendingRelease(request, WireTap.NONE, runtime.now(), options.releasePatience());
+        var unused = release.future.thenAccept(outcome -> {
+            if (!(outcome instanceof ReleaseOutcome.Released || outcome instanceof ReleaseOutcome.NotCurrent)) {
+                LOG.warn(
+                        "The grant of {} with the token {} came too late for its caller, and its release is not confirmed."
+                                + " The key is free at the latest when the lease ends. Outcome: {}",
+                        request.keys(),
+                        Long.toUnsignedString(request.fencingToken()),
+                        outcome);
+            }
+        });
+        submit(release);
+    }
+
     /** Sends the request, or queues it until there is a connection. */
-    void dispatch(PendingRequest pending) {
+    private void dispatch(PendingRequest pending) {
         Session session = reconnector.session();
         if (rejection != null) {
             pending.decline(rejection);
-        } else if (reconnector.isClosed()) {
+        } else if (isClosedFor(pending)) {
             pending.decline(closed());
         } else if (session == null || session.isLeaving()) {
             park(pending);
@@ -180,7 +245,7 @@ final class Dispatcher implements SessionEvents {
     /** Retries the request until its deadline, which is safe because the node did not execute it. */
     @Override
     public void notServed(PendingRequest pending, Refusal refusal) {
-        if (options.retry() && !reconnector.isClosed() && pending.deadlineNanos() - runtime.now() > 0) {
+        if (options.retry() && !isClosedFor(pending) && pending.deadlineNanos() - runtime.now() > 0) {
             pausing.add(pending);
             after(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS), pending, () -> resume(pending));
         } else {
@@ -215,6 +280,9 @@ final class Dispatcher implements SessionEvents {
         unanswered.forEach(pending -> unanswered(pending, end));
         reconnector.endFailedSearch().ifPresent(leader -> takeParked()
                 .forEach(pending -> declineAsMoved(pending, leader, leader.address())));
+        if (closing != null) {
+            withdrawn.complete(null);
+        }
     }
 
     /**
@@ -237,7 +305,7 @@ final class Dispatcher implements SessionEvents {
                 switch (end.type()) {
                     case REJECTED -> () -> pending.decline(end.refusal());
                     case REDIRECTED -> () -> redirect(pending, (SessionEnd.Redirected) end);
-                    case LOST, DECLINED -> () -> retryIf(pending.canRetry(runtime.now()), pending, end);
+                    case LOST, WITHDRAWN, DECLINED -> () -> retryIf(pending.canRetry(runtime.now()), pending, end);
                     case PASSED_OVER -> () -> retryIf(true, pending, end);
                 };
         next.run();
@@ -245,7 +313,7 @@ final class Dispatcher implements SessionEvents {
 
     private void redirect(PendingRequest pending, SessionEnd.Redirected redirected) {
         NodeName leader = redirected.leader();
-        if (options.retry() && !reconnector.isClosed() && leader.isValid()) {
+        if (options.retry() && !isClosedFor(pending) && leader.isValid()) {
             park(pending);
         } else {
             declineAsMoved(pending, leader, leader.address().or(() -> reconnector.otherAddressOf(leader)));
@@ -253,7 +321,7 @@ final class Dispatcher implements SessionEvents {
     }
 
     private void retryIf(boolean isWorthIt, PendingRequest pending, SessionEnd end) {
-        if (isWorthIt && options.retry() && !reconnector.isClosed()) {
+        if (isWorthIt && options.retry() && !isClosedFor(pending)) {
             park(pending);
         } else {
             pending.decline(end.refusal());

@@ -2,7 +2,9 @@ package io.ticketing.client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.socket.DuplexChannel;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ final class FrameWriter {
     private final Channel channel;
     private final Runnable onWrite;
     private @Nullable ByteBuf batch;
+    private boolean hasEndedOutput;
 
     FrameWriter(Channel channel, Runnable onWrite) {
         this.channel = channel;
@@ -26,6 +29,9 @@ final class FrameWriter {
     }
 
     void write(WireTap tap, Consumer<ByteBuf> encoder) {
+        if (hasEndedOutput) {
+            return;
+        }
         ByteBuf frames = batch();
         int start = frames.writerIndex();
         encoder.accept(frames);
@@ -44,6 +50,20 @@ final class FrameWriter {
             batch = channel.alloc().buffer(INITIAL_BYTES);
         }
         return batch;
+    }
+
+    /**
+     * Sends the last frames and shuts down the socket's output. Later keep-alives are dropped, because a failed write
+     * would end the input too. TLS sends no close_notify here, because in TLS 1.2 that ends both directions.
+     */
+    void endOutput() {
+        if (!hasEndedOutput) {
+            hasEndedOutput = true;
+            writeBatch();
+            var unused = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+                var unusedShutdown = ((DuplexChannel) channel).shutdownOutput();
+            });
+        }
     }
 
     /** Closes the connection. The channel gets the last frames first, because TLS sends those as it closes. */

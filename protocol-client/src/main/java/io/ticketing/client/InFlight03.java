@@ -67,12 +67,13 @@ final class InFlight03 {
         return acquires.isEmpty() && releases.isEmpty();
     }
 
-    /** Removes and returns all requests. */
-    List<PendingRequest> drain() {
+    boolean hasAcquires() {
+        return !acquires.isEmpty();
+    }
+
+    List<PendingRequest> all() {
         List<PendingRequest> all = new ArrayList<>(acquires.values());
         releases.values().forEach(all::addAll);
-        acquires.clear();
-        releases.clear();
         return all;
     }
 

@@ -5,7 +5,6 @@ import io.ticketing.net.EventLoops;
 import io.ticketing.net.Route;
 import io.ticketing.net.RoutedDialer;
 import io.ticketing.problem.Problem;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -71,8 +70,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  *     {@link ReleaseOutcome.OtherKeySet}.</td></tr>
  * <tr><td>any</td><td>Another node announces a new leader.</td><td>The client switches
  *     to that leader. The request is in doubt if the old node does not answer it within 200 ms.</td></tr>
- * <tr><td>any</td><td>The client is closed before the request was sent.</td><td>It is refused* as closed.</td></tr>
- * <tr><td>any</td><td>The client is closed after the request was sent.</td><td>The outcome is unknown.</td></tr>
+ * <tr><td>acquire</td><td>The client is closed before the request was sent.</td><td>It is refused* as closed.</td></tr>
+ * <tr><td>acquire</td><td>The client is closed after the request was sent.</td><td>The outcome is unknown, and a grant
+ *     that still arrives is released.</td></tr>
+ * <tr><td>release</td><td>The client is closed.</td><td>It goes on for up to 5 s. After that it is refused* as closed,
+ *     or the outcome is unknown if it was sent.</td></tr>
  * </table>
  */
 public final class NettyTicketingClient implements TicketingClient {
@@ -81,14 +83,17 @@ public final class NettyTicketingClient implements TicketingClient {
     private final ClientOptions options;
     private final ClientRuntime runtime;
     private final Runnable shutdown;
+    private final Runnable awaitShutdown;
     private final Dispatcher dispatcher;
     private final AtomicInteger acquiresInFlight = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private NettyTicketingClient(ClientOptions options, ClientRuntime runtime, Runnable shutdown) {
+    private NettyTicketingClient(
+            ClientOptions options, ClientRuntime runtime, Runnable shutdown, Runnable awaitShutdown) {
         this.options = options;
         this.runtime = runtime;
         this.shutdown = shutdown;
+        this.awaitShutdown = awaitShutdown;
         this.dispatcher = new Dispatcher(runtime, options);
     }
 
@@ -104,7 +109,7 @@ public final class NettyTicketingClient implements TicketingClient {
     public static NettyTicketingClient open(ClientOptions options, Route route) {
         EventLoopGroup group = EventLoops.single("ticketing-client");
         ClientRuntime runtime = new ClientRuntime(group.next(), new RoutedDialer(route)::dial, System::nanoTime);
-        NettyTicketingClient client = open(options, runtime, () -> shutDown(group, runtime));
+        NettyTicketingClient client = open(options, runtime, () -> shutDown(group), () -> awaitShutdown(group));
         client.openStandbyConnections();
         return client;
     }
@@ -114,20 +119,28 @@ public final class NettyTicketingClient implements TicketingClient {
         runtime.loop().execute(dispatcher::openStandbyConnections);
     }
 
-    /** Opens a client on the given runtime. Closing the client runs {@code shutdown}. */
-    static NettyTicketingClient open(ClientOptions options, ClientRuntime runtime, Runnable shutdown) {
-        NettyTicketingClient client = new NettyTicketingClient(options, runtime, shutdown);
+    /**
+     * Opens a client on the given runtime.
+     *
+     * @param shutdown runs on the loop when the client has closed its connections
+     * @param awaitShutdown runs on each thread that calls {@link #close}
+     */
+    static NettyTicketingClient open(
+            ClientOptions options, ClientRuntime runtime, Runnable shutdown, Runnable awaitShutdown) {
+        NettyTicketingClient client = new NettyTicketingClient(options, runtime, shutdown, awaitShutdown);
         runtime.loop().execute(client.dispatcher::connect);
         return client;
     }
 
-    /**
-     * Shuts the event loop down and waits for it, unless this is the loop's own thread, which would wait for itself.
-     */
-    private static void shutDown(EventLoopGroup group, ClientRuntime runtime) {
-        var ended = group.shutdownGracefully(0, Duration.ofSeconds(2).toMillis(), TimeUnit.MILLISECONDS);
-        if (!runtime.loop().inEventLoop()) {
-            ended.awaitUninterruptibly(3, TimeUnit.SECONDS);
+    private static void shutDown(EventLoopGroup group) {
+        var unused = group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+    }
+
+    /** Waits for the end of the event loop, unless this is the loop's own thread, which would wait for itself. */
+    private static void awaitShutdown(EventLoopGroup group) {
+        if (!group.next().inEventLoop()) {
+            group.terminationFuture()
+                    .awaitUninterruptibly(Closing.LIMIT.plusSeconds(3).toMillis());
         }
     }
 
@@ -170,7 +183,7 @@ public final class NettyTicketingClient implements TicketingClient {
 
     private void submit(PendingRequest pending) {
         try {
-            runtime.loop().execute(() -> dispatcher.dispatch(pending));
+            runtime.loop().execute(() -> dispatcher.submit(pending));
         } catch (RejectedExecutionException loopHasEnded) {
             pending.refuse(Dispatcher.closed());
         }
@@ -184,8 +197,8 @@ public final class NettyTicketingClient implements TicketingClient {
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
-            runtime.loop().execute(dispatcher::close);
-            shutdown.run();
+            runtime.loop().execute(() -> dispatcher.close(shutdown));
         }
+        awaitShutdown.run();
     }
 }

@@ -224,6 +224,11 @@ final class Reconnector implements SessionEvents {
     }
 
     @Override
+    public void unwantedGrant(ReleaseRequest release) {
+        listener.unwantedGrant(release);
+    }
+
+    @Override
     public void leaderChanged(NodeName leader) {
         namedLeader = leader;
         directory.addressOf(leader).ifPresent(rotation::prefer);
@@ -255,6 +260,7 @@ final class Reconnector implements SessionEvents {
         Runnable next =
                 switch (end.type()) {
                     case REJECTED -> () -> changeState(new ConnectionState.Rejected(target, end.refusal()));
+                    case WITHDRAWN -> () -> runtime.loop().execute(this::connect);
                     case REDIRECTED -> () -> planRedirect((SessionEnd.Redirected) end);
                     case LOST, DECLINED, PASSED_OVER -> () -> planAfterFailure(end);
                 };

@@ -27,6 +27,7 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     private final WireVersion wire;
     private final KeepAliveTimer keepAlive;
     private boolean hasServed;
+    private boolean isWithdrawing;
     private @Nullable SessionEnd end;
 
     Session(WireVersion wire, int keepAliveSeconds, Channel channel, ClientOptions options, SessionEvents events) {
@@ -68,8 +69,11 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     /** Returns whether any request is waiting for a reply on this connection. */
     abstract boolean awaitsReply();
 
-    /** Removes and returns the requests that are waiting for a reply. */
-    abstract List<PendingRequest> drain();
+    /** Returns the requests that are waiting for a reply. */
+    abstract List<PendingRequest> unanswered();
+
+    /** Returns whether an acquire is unanswered, even one whose caller no longer waits. */
+    abstract boolean mayGetGrant();
 
     /** Returns the name of the node at the other end, if the handshake has revealed it. */
     abstract Optional<NodeName> node();
@@ -86,9 +90,25 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
         return hasServed;
     }
 
-    /** Returns whether the session accepts no more requests because the client is switching to another node. */
+    /** Returns whether the session accepts no more requests, because the client is switching nodes or closing. */
     boolean isLeaving() {
-        return nodeSwitch.isLeaving();
+        return isWithdrawing || nodeSwitch.isLeaving();
+    }
+
+    /** Starts a {@link Withdrawal}. From now on, no grant reaches its caller. */
+    void withdraw() {
+        isWithdrawing = true;
+        Withdrawal.start(this);
+    }
+
+    /** Passes a grant to its caller, or has it released if the caller has given up or has closed the client. */
+    void deliver(PendingAcquire acquire, long fencingToken) {
+        if (isWithdrawing || acquire.future.isDone()) {
+            events.unwantedGrant(new ReleaseRequest(acquire.keys(), fencingToken));
+            acquire.completeUnknown(Problem.of("closed.client"));
+        } else {
+            acquire.grant(fencingToken);
+        }
     }
 
     /**
@@ -101,7 +121,7 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     }
 
     void leaveIfAllAnswered() {
-        if (isLeaving() && !awaitsReply()) {
+        if (nodeSwitch.isLeaving() && !awaitsReply()) {
             nodeSwitch.onAllAnswered();
         }
     }
@@ -127,8 +147,12 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
 
     /** Closes the connection with a TCP reset. */
     void reset(Problem why) {
+        resetWith(new SessionEnd.Lost(why));
+    }
+
+    void resetWith(SessionEnd reason) {
         channel.config().setOption(ChannelOption.SO_LINGER, 0);
-        endWith(new SessionEnd.Lost(why));
+        endWith(reason);
     }
 
     /**
@@ -166,8 +190,11 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         nodeSwitch.cancel();
-        SessionEnd reason = end == null ? new SessionEnd.Lost(Problem.of("closed.server")) : end;
-        events.ended(reason, drain());
+        events.ended(end == null ? endByServer() : end, unanswered());
+    }
+
+    private SessionEnd endByServer() {
+        return isWithdrawing ? new SessionEnd.Withdrawn() : new SessionEnd.Lost(Problem.of("closed.server"));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.ticketing.client;
 import io.netty.channel.Channel;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.wire.v03.ReplyEncoder;
@@ -36,6 +37,7 @@ final class Session03 extends Session {
     private static final int KEEP_ALIVE_SECONDS = 6;
 
     private final InFlight03 inFlight = new InFlight03();
+    private boolean hasForgottenAcquire;
     private boolean hasSkipped;
     private boolean serverSendsKeepAlives;
 
@@ -84,6 +86,7 @@ final class Session03 extends Session {
 
     @Override
     void forget(PendingRequest pending) {
+        hasForgottenAcquire |= pending instanceof PendingAcquire;
         inFlight.remove(pending);
     }
 
@@ -94,8 +97,9 @@ final class Session03 extends Session {
 
     @Override
     void sendProbe() {
-        releaseUnwatched(
+        Release probe = new Release(
                 KeepAliveTimer.PROBE.fencingToken(), KeepAliveTimer.PROBE.keys().first());
+        writer.write(WireTap.NONE, frame -> RequestEncoder.encode(probe, frame));
     }
 
     /**
@@ -147,16 +151,10 @@ final class Session03 extends Session {
     private void granted(Granted granted) {
         PendingAcquire acquire = takeAcquire(granted.owner(), granted.key(), granted);
         if (acquire == null) {
-            // Nobody is waiting for this grant any more. Without a release, the key would stay held until the lease
-            // ends.
-            releaseUnwatched(granted.fencingToken(), granted.key());
+            events.unwantedGrant(new ReleaseRequest(KeySet.of(granted.key()), granted.fencingToken()));
         } else {
-            acquire.grant(granted.fencingToken());
+            deliver(acquire, granted.fencingToken());
         }
-    }
-
-    private void releaseUnwatched(long fencingToken, Key key) {
-        writer.write(WireTap.NONE, frame -> RequestEncoder.encode(new Release(fencingToken, key), frame));
     }
 
     private void timedOut(TimedOut timedOut) {
@@ -231,7 +229,12 @@ final class Session03 extends Session {
     }
 
     @Override
-    List<PendingRequest> drain() {
-        return inFlight.drain();
+    List<PendingRequest> unanswered() {
+        return inFlight.all();
+    }
+
+    @Override
+    boolean mayGetGrant() {
+        return hasForgottenAcquire || inFlight.hasAcquires();
     }
 }

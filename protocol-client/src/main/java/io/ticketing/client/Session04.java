@@ -11,7 +11,6 @@ import io.ticketing.wire.v04.reply.LeaderChanged;
 import io.ticketing.wire.v04.reply.Moved;
 import io.ticketing.wire.v04.request.Acquire;
 import io.ticketing.wire.v04.request.Release;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -179,26 +178,18 @@ final class Session04 extends Session {
     private void served(PendingRequest pending, Answer answer) {
         nodeSwitch.stay();
         recordServed();
-        if (pending.future().isDone()) {
-            Answers04.tokenOf(answer).ifPresent(token -> releaseUnwanted((PendingAcquire) pending, token));
-        } else {
-            Answers04.completion(pending, answer).run();
-        }
-    }
-
-    /** Releases a grant that nobody is waiting for any more. Otherwise the key would stay held until the lease ends. */
-    private void releaseUnwanted(PendingAcquire acquire, long fencingToken) {
-        ReleaseRequest request = new ReleaseRequest(acquire.request.keys(), fencingToken);
-        PendingRelease release = new PendingRelease(request, WireTap.NONE, 0, Duration.ZERO);
-        release.future.cancel(false);
-        var unused = send(release);
+        Answers04.completion(pending, answer, this).run();
     }
 
     @Override
-    List<PendingRequest> drain() {
+    boolean mayGetGrant() {
+        return inFlight.values().stream().anyMatch(PendingAcquire.class::isInstance);
+    }
+
+    @Override
+    List<PendingRequest> unanswered() {
         List<PendingRequest> unanswered = new ArrayList<>(inFlight.values());
         unanswered.removeIf(pending -> pending.future().isDone());
-        inFlight.clear();
         return unanswered;
     }
 }

@@ -10,6 +10,7 @@ sealed interface SessionEnd {
      */
     enum Type {
         LOST,
+        WITHDRAWN,
         DECLINED,
         REDIRECTED,
         PASSED_OVER,
@@ -43,6 +44,24 @@ sealed interface SessionEnd {
         @Override
         public Type type() {
             return Type.LOST;
+        }
+    }
+
+    /** The client is closing, and has ended the connection with a {@link Withdrawal}. The node has not failed. */
+    record Withdrawn() implements SessionEnd {
+        @Override
+        public boolean mayHaveExecuted() {
+            return true;
+        }
+
+        @Override
+        public Refusal refusal() {
+            return Dispatcher.closed();
+        }
+
+        @Override
+        public Type type() {
+            return Type.WITHDRAWN;
         }
     }
 

@@ -17,6 +17,9 @@ interface SessionEvents {
     /** Called when the node did not execute the request and named the leader instead. */
     void moved(PendingRequest pending, SessionEnd.Redirected redirected);
 
+    /** Called for a grant that no caller receives. Without this release, its keys stay held until the lease ends. */
+    default void unwantedGrant(ReleaseRequest release) {}
+
     /** Called when the node announces a new leader. The session stays open. */
     void leaderChanged(NodeName leader);
 

@@ -39,8 +39,12 @@ public interface TicketingClient extends AutoCloseable {
     ConnectionState connection();
 
     /**
-     * Closes the connection. Requests that were not sent are refused with {@link Refusal.Reason#CLOSED}, and requests
-     * that were sent complete as unknown.
+     * Closes the client. Acquires that were not sent are refused with {@link Refusal.Reason#CLOSED}. Those that were
+     * sent complete as unknown, and a grant that still arrives is released. Releases that were requested earlier are
+     * finished. Locks whose grants have reached their callers stay held.
+     *
+     * <p>This takes a few round trips, or about five seconds if the server does not answer. The method blocks
+     * meanwhile, so the program may exit when it returns. On the client's I/O thread it returns at once.
      */
     @Override
     void close();

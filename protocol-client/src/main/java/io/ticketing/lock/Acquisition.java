@@ -42,6 +42,12 @@ final class Acquisition {
      */
     final CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>();
 
+    /**
+     * Completes when {@link #start} has returned. Until then, the starting thread may be the one that has to release
+     * an unwanted grant.
+     */
+    final CompletableFuture<@Nullable Void> started = new CompletableFuture<>();
+
     private final LockConnection connection;
     private final Key key;
     private final long waitNanos;
@@ -79,12 +85,16 @@ final class Acquisition {
      * be sent yet because the waiters for other keys use up the limit of requests in flight.
      */
     void start() {
-        if (!connection.admit(this)) {
-            refuseAsClosed();
-        } else if (waitNanos < SECOND_NANOS || connection.slots.isFilledByOtherKeys(key)) {
-            askIfFree(waitNanos == 0);
-        } else {
-            queue(waitNanos);
+        try {
+            if (!connection.admit(this)) {
+                refuseAsClosed();
+            } else if (waitNanos < SECOND_NANOS || connection.slots.isFilledByOtherKeys(key)) {
+                askIfFree(waitNanos == 0);
+            } else {
+                queue(waitNanos);
+            }
+        } finally {
+            started.complete(null);
         }
     }
 

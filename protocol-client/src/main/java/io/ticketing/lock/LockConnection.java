@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class LockConnection {
     /**
      * How long {@link Locks#close} waits for the answer to an acquire. An acquire that takes longer is queued at the
-     * server, and may stay there for minutes.
+     * server, and closing the client withdraws it. An answer is safer, because some proxies drop the last replies of a
+     * connection that is half closed.
      */
     private static final long MAX_ANSWER_NANOS = 2 * SECOND_NANOS;
 
@@ -103,11 +104,6 @@ final class LockConnection {
 
     private void sample() {
         boolean isOutage = outages.sample(client.state(), waiting.size());
-        if (client.isRetired()) {
-            // After Locks.close, a client that has lost its connection must not go on reconnecting for acquires that
-            // nobody wants.
-            scheduler.callBack(client::closeIfUnused);
-        }
         isSampling.set(false);
         if (isOutage || client.hasAcquires()) {
             sampleSoon();
@@ -121,24 +117,22 @@ final class LockConnection {
      */
     CompletableFuture<Void> drain(long graceNanos) {
         if (isClosing.compareAndSet(false, true)) {
-            waiting.forEach(Acquisition::refuseAsClosed);
-            var unused = atMost(graceNanos, endOfWork()).thenRun(() -> graceOver.complete(null));
+            List<CompletableFuture<?>> awaited = new ArrayList<>();
+            for (Acquisition acquisition : waiting) {
+                acquisition.refuseAsClosed();
+                awaited.add(acquisition.started);
+            }
+            awaited.add(atMost(graceNanos, endOfWork()));
+            var unused = allOf(awaited).thenRun(() -> graceOver.complete(null));
         }
         return graceOver.thenCompose(over -> allOf(client.releases()));
     }
 
-    @SuppressWarnings("UndefinedEquals") // Futures are compared by identity on purpose.
     private CompletableFuture<Void> endOfWork() {
-        List<CompletableFuture<?>> acquires = client.answerableAcquires();
         List<CompletableFuture<?>> awaited = new ArrayList<>();
-        awaited.add(atMost(MAX_ANSWER_NANOS, allOf(acquires)));
+        awaited.add(atMost(MAX_ANSWER_NANOS, allOf(client.answerableAcquires())));
         holders.ofOtherThreads().forEach(lock -> awaited.add(atMost(lock.monotonicNanosLeft(), lock.releaseBegun)));
-        return allOf(awaited).thenCompose(ended -> allOf(client.releases())).thenCompose(released -> {
-            // If the client has reconnected in the meantime, it has sent further acquires that can now be answered.
-            List<CompletableFuture<?>> later = new ArrayList<>(client.answerableAcquires());
-            later.removeAll(acquires);
-            return atMost(MAX_ANSWER_NANOS, allOf(later));
-        });
+        return allOf(awaited);
     }
 
     /** Returns a future that completes when the event does, or after this time at the latest. */
@@ -152,6 +146,8 @@ final class LockConnection {
     void close(long graceNanos) {
         drain(graceNanos).join();
         client.retire();
+        // A grant that arrived just before the client began to close is released over a new connection.
+        allOf(client.releases()).join();
     }
 
     private static CompletableFuture<Void> allOf(List<CompletableFuture<?>> futures) {

@@ -183,17 +183,16 @@ public final class Locks implements AutoCloseable {
      *
      * <p>The program may exit as soon as this method returns. So it first waits, for at most the grace period, until
      * the locks of other threads have been released or their leases have ended. Within that period it also waits up to
-     * two seconds for the answers to the acquires in flight, and releases their grants. Then it waits for the releases
-     * in flight. If no lock is held or requested, it returns at once.
+     * two seconds for the answers to the acquires in flight, and releases their grants. Whatever the grace period is,
+     * it then finishes the releases in flight, withdraws the remaining acquires, and releases any grant that was on its
+     * way. If no lock is held or requested, it returns at once.
      *
      * <p>It does not wait for a lock that the calling thread acquired, even if that thread has passed the lock to a
      * worker. Wait for such a worker first, or acquire its lock with {@link #acquireAsync}, whose locks belong to no
      * thread.
      *
      * <p>It never releases a lock that a caller holds, because the work under the lock may still be running. While the
-     * program runs, the holder can release the lock later, over a new connection. An acquire that is still queued at
-     * the server keeps the old connection open in the background, for at most 255 seconds, so that its grant can be
-     * released too.
+     * program runs, the holder can release the lock later, over a new connection.
      *
      * @param grace the grace period; zero or less means none. If this method is called several times, the first value
      *     applies

@@ -22,18 +22,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client of one {@link Locks} instance, with its requests in flight. This class is thread-safe.
  *
- * <p>After {@link #retire}, it sends no more acquires, and closes the client as soon as nothing is in flight. Closing
- * earlier could leave a key held until its lease ends, because the server treats a grant as delivered once it has
- * written it. A release after that opens a new client.
+ * <p>After {@link #retire}, it sends no more acquires. A release after that opens a new client, which is closed as soon
+ * as no release is in flight.
  */
 final class SharedClient {
     static final AcquireOutcome CLOSED =
             new AcquireOutcome.Refused(new Refusal(Refusal.Reason.CLOSED, Problem.of("closed.client")));
 
+    private final TicketingClient client;
     private final Supplier<TicketingClient> reopen;
     private final Set<CompletableFuture<?>> acquires = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<CompletableFuture<?>> releases = Collections.newSetFromMap(new IdentityHashMap<>());
-    private @Nullable TicketingClient client;
+    private @Nullable TicketingClient lateClient;
     private boolean isRetired;
 
     SharedClient(TicketingClient client, Supplier<TicketingClient> reopen) {
@@ -55,7 +55,7 @@ final class SharedClient {
 
     CompletableFuture<ReleaseOutcome> release(ReleaseRequest request) {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-        return beginRelease(ended).release(request).whenComplete((answer, bug) -> end(ended));
+        return beginRelease(request, ended).whenComplete((answer, bug) -> end(ended));
     }
 
     private synchronized @Nullable TicketingClient beginAcquire(CompletableFuture<?> ended) {
@@ -66,11 +66,14 @@ final class SharedClient {
         return client;
     }
 
-    private synchronized TicketingClient beginRelease(CompletableFuture<?> ended) {
-        TicketingClient open = client == null ? reopen.get() : client;
-        client = open;
+    /** Passes the release on while it holds the monitor, so that the client gets it before it is closed. */
+    private synchronized CompletableFuture<ReleaseOutcome> beginRelease(
+            ReleaseRequest request, CompletableFuture<?> ended) {
+        if (isRetired && lateClient == null) {
+            lateClient = reopen.get();
+        }
         releases.add(ended);
-        return open;
+        return (lateClient == null ? client : lateClient).release(request);
     }
 
     @SuppressWarnings("UndefinedEquals") // Both sets compare by identity.
@@ -80,11 +83,14 @@ final class SharedClient {
             releases.remove(ended);
         }
         ended.complete(null);
-        closeIfUnused();
+        TicketingClient unused = takeUnusedLateClient();
+        if (unused != null) {
+            unused.close();
+        }
     }
 
     synchronized ConnectionState state() {
-        return client == null ? new ConnectionState.Closed() : client.connection();
+        return isRetired ? new ConnectionState.Closed() : client.connection();
     }
 
     boolean isConnected() {
@@ -107,34 +113,20 @@ final class SharedClient {
         return new ArrayList<>(releases);
     }
 
-    synchronized boolean isRetired() {
-        return isRetired;
-    }
-
+    /** Closes the client, and blocks until it has withdrawn its acquires and released the grants that still came. */
     void retire() {
         synchronized (this) {
             isRetired = true;
         }
-        closeIfUnused();
+        client.close();
     }
 
-    /**
-     * Closes the client if {@link Locks} has been closed and no reply is expected any more. This method may block until
-     * the I/O thread ends, unless it is called on that thread.
-     */
-    void closeIfUnused() {
-        TicketingClient unused = takeIfUnused();
-        if (unused != null) {
-            unused.close();
-        }
-    }
-
-    private synchronized @Nullable TicketingClient takeIfUnused() {
-        if (!isRetired || !releases.isEmpty() || (hasAcquires() && isConnected())) {
+    private synchronized @Nullable TicketingClient takeUnusedLateClient() {
+        if (!releases.isEmpty()) {
             return null;
         }
-        TicketingClient taken = client;
-        client = null;
+        TicketingClient taken = lateClient;
+        lateClient = null;
         return taken;
     }
 }

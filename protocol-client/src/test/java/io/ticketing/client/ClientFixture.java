@@ -2,6 +2,7 @@ package io.ticketing.client;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.local.LocalAddress;
@@ -71,7 +72,7 @@ final class ClientFixture implements AutoCloseable {
                     failuresAtDialling.add(failures);
                     ChannelFuture connecting = new Bootstrap()
                             .group(loop)
-                            .channel(LocalChannel.class)
+                            .channelFactory((ChannelFactory<LocalChannel>) HalfClosingChannel::new)
                             .handler(conversation)
                             .connect(new LocalAddress(
                                     forwarding.apply(address, failures).toString()));
@@ -80,10 +81,18 @@ final class ClientFixture implements AutoCloseable {
                 },
                 ticker::nanoTime);
         NettyTicketingClient client = NettyTicketingClient.open(
-                options.withOnConnection(options.onConnection().andThen(this::note)), runtime, this::runDueTasks);
+                options.withOnConnection(options.onConnection().andThen(this::note)),
+                runtime,
+                () -> {},
+                this::runDueTasks);
         clients.add(client);
         runDueTasks();
         return client;
+    }
+
+    /** Returns whether the client has shut down the output of its latest connection. */
+    boolean hasEndedOutput() {
+        return ((HalfClosingChannel) lastChannel).isOutputShutdown();
     }
 
     /** Fires a pipeline event on the client's latest connection, as the real dialer can. */

@@ -61,25 +61,21 @@ class ClosingTest {
     }
 
     @Test
-    void aRequestThatIsStillQueuedKeepsTheConnectionUntilItsGrantIsReleased() {
+    void aRequestThatIsStillQueuedIsWithdrawnBeforeClosingReturns() {
         var _ = locks.acquireAsync("k", LONG, LONG);
         Future<?> closing = beginToClose();
-        time.advanceTime(ofMinutes(1));
+        time.advanceTime(GRACE);
         assertThat(closing).isDone();
-        assertThat(client.isClosed).isFalse();
-        client.grant();
-        assertThat(client.releasedTokens).containsExactly(1L);
         assertThat(client.isClosed).isTrue();
     }
 
     @Test
-    void aClosedClientDoesNotGoOnReconnectingForAnUnwantedRequest() {
+    void aGrantThatOvertakesTheClosingOfTheClientIsReleasedOverANewConnection() {
         var _ = locks.acquireAsync("k", LONG, LONG);
+        client.whileClosing = client::grant;
         var _ = beginToClose();
         time.advanceTime(GRACE);
-        client.isConnected = false;
-        time.advanceTime(ofSeconds(1));
-        assertThat(client.isClosed).isTrue();
+        assertThat(lateClient.releasedTokens).containsExactly(1L);
     }
 
     @Test
@@ -121,20 +117,16 @@ class ClosingTest {
     }
 
     @Test
-    void closingWaitsForAnAcquireThatAReconnectSendsMeanwhile() {
-        HeldLock job = lockOfAnotherThread();
-        client.meanwhile = () -> {};
-        client.isConnected = false;
-        var _ = locks.acquireAsync("unsent", LONG, LONG);
-        client.releasesAnswered = new CompletableFuture<>();
-        Future<?> closing = beginToClose();
-        var _ = job.closeAsync();
-        client.isConnected = true;
-        client.releasesAnswered.complete(true);
-        assertThat(closing).isNotDone();
-        client.grant();
-        assertThat(closing).isDone();
-        assertThat(client.releasedTokens).containsExactly(1L, 2L);
+    void closingWithoutGraceWaitsForACallerThatIsStillSendingItsAcquire() {
+        client.meanwhile = () -> {
+            Future<?> closing = connection.drain(0);
+            client.grant();
+            time.advanceTime(GRACE);
+            assertThat(closing).isNotDone();
+        };
+        var _ = locks.acquireAsync("k", LONG, LONG);
+        assertThat(connection.drain(0)).isDone();
+        assertThat(client.releasedTokens).containsExactly(1L);
     }
 
     @Test

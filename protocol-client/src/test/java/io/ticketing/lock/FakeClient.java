@@ -30,6 +30,9 @@ final class FakeClient implements TicketingClient {
     /** Releases are answered when this future completes. */
     CompletableFuture<Boolean> releasesAnswered = CompletableFuture.completedFuture(true);
 
+    /** An action that runs when the client is closed. */
+    Runnable whileClosing = () -> {};
+
     boolean isConnected = true;
     boolean isClosed;
 
@@ -74,6 +77,7 @@ final class FakeClient implements TicketingClient {
 
     @Override
     public void close() {
+        whileClosing.run();
         isClosed = true;
     }
 }

@@ -4,12 +4,20 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.ConnectionState;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.client.WireTap;
 import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
 import io.ticketing.lock.TicketingLock;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,6 +165,7 @@ class LocksOnServerTest {
         var _ = closing.acquireAsync("k", LONG, LONG);
         server.awaitWaiter();
         closing.close(Duration.ZERO);
+        server.awaitWaiters(0);
         first.close();
         assertThat(other.acquire("k", LONG, LONG).fencingToken()).isGreaterThan(first.fencingToken());
     }
@@ -181,6 +190,35 @@ class LocksOnServerTest {
         for (Future<?> turn : turns) {
             turn.get();
         }
+        assertThat(server.keyCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aReleaseJustBeforeClosingLeavesNoKeyWithTheClientsOwnWaiters(WireVersion wire) {
+        KeySet key = KeySet.of(Key.of("k"));
+        TicketingClient client = NettyTicketingClient.open(ClientOptions.to(server.address(wire)));
+        var first = (AcquireOutcome.Granted)
+                client.acquire(new AcquireRequest(key, 240, 240, 1)).join();
+        for (int owner = 2; owner <= 9; owner++) {
+            var _ = client.acquire(new AcquireRequest(key, 240, 240, owner));
+        }
+        server.awaitWaiters(8);
+        // The tap runs on the I/O thread, so the client is closed before it can read the next grant.
+        CompletableFuture<Boolean> closing = new CompletableFuture<>();
+        var _ = client.release(new ReleaseRequest(key, first.fencingToken()), new WireTap() {
+            @Override
+            public void sent(byte[] frame) {
+                client.close();
+                closing.complete(true);
+            }
+
+            @Override
+            public void received(byte[] frame) {}
+        });
+        closing.join();
+        client.close();
+
         assertThat(server.keyCount()).isZero();
     }
 
