@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import java.util.concurrent.Executor;
 import io.netty.channel.EventLoop;
 import java.util.function.LongSupplier;
 
@@ -8,8 +9,9 @@ import java.util.function.LongSupplier;
  *
  * @param loop the only thread that accesses the client's state
  * @param nanoTime a monotonic clock that agrees with the loop's timers
+ * @param fileReader runs the tasks that read files, which may block
  */
-record ClientRuntime(EventLoop loop, Dialer dialer, LongSupplier nanoTime) {
+record ClientRuntime(EventLoop loop, Dialer dialer, LongSupplier nanoTime, Executor fileReader) {
     long now() {
         return nanoTime.getAsLong();
     }

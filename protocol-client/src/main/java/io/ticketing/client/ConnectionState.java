@@ -27,8 +27,9 @@ public sealed interface ConnectionState {
     }
 
     /**
-     * The server, or a majority of the cluster's nodes, rejected the client permanently. For example, the client token
-     * is wrong, or the address is not a Ticketing server. The client does not try again.
+     * The server, or a majority of the cluster's nodes, rejected the client. For example, the client token is wrong, or
+     * the address is not a Ticketing server. Requests are refused at once. The client tries again every five seconds,
+     * and stays in this state until a server accepts it.
      */
     record Rejected(HostPort address, Refusal refusal) implements ConnectionState {}
 

@@ -4,7 +4,6 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
-import io.ticketing.tls.TlsSetup;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,16 +43,14 @@ final class Dispatcher implements SessionEvents {
     private final CompletableFuture<@Nullable Void> withdrawn = new CompletableFuture<>();
 
     private @Nullable Closing closing;
-    private @Nullable Refusal rejection;
     private @Nullable Refusal lastEnd;
 
-    Dispatcher(ClientRuntime runtime, ClientOptions options) {
+    Dispatcher(ClientRuntime runtime, ClientOptions options, CredentialSource credentials) {
         this.runtime = runtime;
         this.options = options;
-        TlsSetup tls = TlsSetup.of(options.tls());
         NodeDirectory directory = new NodeDirectory(options.addresses());
-        this.reconnector = new Reconnector(runtime, options, tls, options.addresses(), directory, this);
-        this.standbys = new StandbyConnections(runtime, options, tls, directory, reconnector::follow);
+        this.reconnector = new Reconnector(runtime, options, credentials, options.addresses(), directory, this);
+        this.standbys = new StandbyConnections(runtime, options, credentials, directory, reconnector::follow);
     }
 
     void connect() {
@@ -136,8 +133,8 @@ final class Dispatcher implements SessionEvents {
     /** Sends the request, or queues it until there is a connection. */
     private void dispatch(PendingRequest pending) {
         Session session = reconnector.session();
-        if (rejection != null) {
-            pending.decline(rejection);
+        if (connection() instanceof ConnectionState.Rejected rejected) {
+            pending.decline(rejected.refusal());
         } else if (isClosedFor(pending)) {
             pending.decline(closed());
         } else if (session == null || session.isLeaving()) {
@@ -239,6 +236,7 @@ final class Dispatcher implements SessionEvents {
 
     @Override
     public void ready(Session session, WireVersion wire) {
+        standbys.reopen();
         takeParked().forEach(pending -> send(session, pending));
     }
 
@@ -273,7 +271,6 @@ final class Dispatcher implements SessionEvents {
     public void ended(SessionEnd end, List<PendingRequest> unanswered) {
         lastEnd = refusalAfter(end);
         if (end instanceof SessionEnd.Rejected) {
-            rejection = end.refusal();
             standbys.close();
             declineParked(end.refusal());
         }

@@ -1,5 +1,7 @@
 package io.ticketing.client;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.nio.file.Path;
 import io.netty.channel.EventLoopGroup;
 import io.ticketing.net.EventLoops;
 import io.ticketing.net.Route;
@@ -49,7 +51,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  *     client knows no address of the leader.</td></tr>
  * <tr><td>any</td><td>The reply is E with auth_failed, the certificate is rejected, or the peer is not a Ticketing
  *     server.</td><td>It was not executed. If retries are on, it is sent to the next node. Once a majority of the
- *     addresses fail in this way, it is refused*, and so are all later requests.</td></tr>
+ *     addresses fail in this way, it is refused*, and so are later requests until a node accepts the
+ *     client. The client tries again every 5 s.</td></tr>
  * <tr><td>any</td><td>No reply arrives within the wait and the grace period, but other data arrived in the grace
  *     period.</td><td>The outcome is unknown, and a grant that arrives later is released. If retries are on, a release
  *     first waits a second grace period, in case the connection fell silent later.</td></tr>
@@ -89,17 +92,16 @@ public final class NettyTicketingClient implements TicketingClient {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private NettyTicketingClient(
-            ClientOptions options, ClientRuntime runtime, Runnable shutdown, Runnable awaitShutdown) {
+            ClientOptions options, Optional<Path> tokenFile, ClientRuntime runtime, Runnable shutdown, Runnable awaitShutdown) {
         this.options = options;
         this.runtime = runtime;
         this.shutdown = shutdown;
         this.awaitShutdown = awaitShutdown;
-        this.dispatcher = new Dispatcher(runtime, options);
+        this.dispatcher = new Dispatcher(runtime, options, new CredentialSource(runtime, options, tokenFile));
     }
 
     /**
-     * Opens a client and returns at once. The client connects in the background, and reconnects until it is closed or
-     * rejected.
+     * Opens a client and returns at once. The client connects in the background, and reconnects until it is closed.
      */
     public static NettyTicketingClient open(ClientOptions options) {
         return open(options, Route.DIRECT);
@@ -107,9 +109,21 @@ public final class NettyTicketingClient implements TicketingClient {
 
     /** Opens a client like {@link #open(ClientOptions)}, which makes all its connections along the route. */
     public static NettyTicketingClient open(ClientOptions options, Route route) {
+        return open(options, route, Optional.empty());
+    }
+
+    /**
+     * Opens a client like {@link #open(ClientOptions, Route)}, which takes its client token from a file and not from
+     * the options. It reads the file again whenever it reconnects.
+     */
+    public static NettyTicketingClient open(ClientOptions options, Route route, Path tokenFile) {
+        return open(options, route, Optional.of(tokenFile));
+    }
+
+    private static NettyTicketingClient open(ClientOptions options, Route route, Optional<Path> tokenFile) {
         EventLoopGroup group = EventLoops.single("ticketing-client");
-        ClientRuntime runtime = new ClientRuntime(group.next(), new RoutedDialer(route)::dial, System::nanoTime);
-        NettyTicketingClient client = open(options, runtime, () -> shutDown(group), () -> awaitShutdown(group));
+        ClientRuntime runtime = new ClientRuntime(group.next(), new RoutedDialer(route)::dial, System::nanoTime, read -> new DefaultThreadFactory("ticketing-credentials", true).newThread(read).start());
+        NettyTicketingClient client = open(options, tokenFile, runtime, () -> shutDown(group), () -> awaitShutdown(group));
         client.openStandbyConnections();
         return client;
     }
@@ -126,8 +140,8 @@ public final class NettyTicketingClient implements TicketingClient {
      * @param awaitShutdown runs on each thread that calls {@link #close}
      */
     static NettyTicketingClient open(
-            ClientOptions options, ClientRuntime runtime, Runnable shutdown, Runnable awaitShutdown) {
-        NettyTicketingClient client = new NettyTicketingClient(options, runtime, shutdown, awaitShutdown);
+            ClientOptions options, Optional<Path> tokenFile, ClientRuntime runtime, Runnable shutdown, Runnable awaitShutdown) {
+        NettyTicketingClient client = new NettyTicketingClient(options, tokenFile, runtime, shutdown, awaitShutdown);
         runtime.loop().execute(client.dispatcher::connect);
         return client;
     }

@@ -26,10 +26,12 @@ final class Reconnector implements SessionEvents {
     private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
     private static final Problem CIRCLE = Problem.of("leader.circle");
     private static final int MIN_CLUSTER_NODES = 3;
+    /** A rejection ends only when somebody changes a token or a certificate, and the server logs each one. */
+    private static final Duration REJECTED_PAUSE = Duration.ofSeconds(5);
 
     private final ClientRuntime runtime;
     private final ClientOptions options;
-    private final TlsSetup tls;
+    private final CredentialSource credentials;
     private final AddressRotation rotation;
     private final NodeDirectory directory;
     private final LeaderSearch search;
@@ -59,13 +61,13 @@ final class Reconnector implements SessionEvents {
     Reconnector(
             ClientRuntime runtime,
             ClientOptions options,
-            TlsSetup tls,
+            CredentialSource credentials,
             List<HostPort> addresses,
             NodeDirectory directory,
             SessionEvents listener) {
         this.runtime = runtime;
         this.options = options;
-        this.tls = tls;
+        this.credentials = credentials;
         this.rotation = new AddressRotation(addresses);
         this.directory = directory;
         this.search = new LeaderSearch(addresses);
@@ -116,18 +118,26 @@ final class Reconnector implements SessionEvents {
         return directory.addressOf(node).filter(address -> !address.equals(target));
     }
 
+    private boolean isRejected() {
+        return state instanceof ConnectionState.Rejected;
+    }
+
+    private void reconnect() {
+        if (!isClosed()) {
+            credentials.refresh(this::connect);
+        }
+    }
+
     void connect() {
         if (isClosed()) {
             return;
         }
         target = rotation.current();
         attempt++;
-        changeState(new ConnectionState.Connecting(target, attempt));
-        if (tls instanceof TlsSetup.Broken broken) {
-            ended(new SessionEnd.Rejected(new Refusal(Refusal.Reason.TLS, broken.problem())), List.of());
-        } else {
-            dial();
+        if (!isRejected()) {
+            changeState(new ConnectionState.Connecting(target, attempt));
         }
+        credentials.current().problem().ifPresentOrElse(refusal -> ended(new SessionEnd.Rejected(refusal), List.of()), this::dial);
     }
 
     private void dial() {
@@ -156,7 +166,7 @@ final class Reconnector implements SessionEvents {
         Session current = session;
         if (current == null) {
             if (nextTry != null && nextTry.cancel(false)) {
-                connect();
+                reconnect();
             }
         } else if (current.node().isEmpty() && address.isEmpty()) {
             leaveUnlessAnnounced(current, leader);
@@ -206,6 +216,17 @@ final class Reconnector implements SessionEvents {
 
     @Override
     public void ready(Session ready, WireVersion wire) {
+        if (isRejected()) {
+            ready.whenAccepted(options.handshakeTimeout(), () -> use(ready, wire));
+        } else {
+            use(ready, wire);
+        }
+    }
+
+    private void use(Session ready, WireVersion wire) {
+        if (isClosed()) {
+            return;
+        }
         session = ready;
         readyNanos = runtime.now();
         ready.node().ifPresent(node -> directory.record(target, node));
@@ -248,7 +269,9 @@ final class Reconnector implements SessionEvents {
     public void ended(SessionEnd ofNode, List<PendingRequest> unanswered) {
         resetIfSessionWasStable();
         SessionEnd end = tracker.record(target, ofNode);
-        if (!isClosed()) {
+        if (isRejected()) {
+            stayRejected(ofNode);
+        } else if (!isClosed()) {
             planNext(end);
         }
         session = null;
@@ -259,12 +282,33 @@ final class Reconnector implements SessionEvents {
     private void planNext(SessionEnd end) {
         Runnable next =
                 switch (end.type()) {
-                    case REJECTED -> () -> changeState(new ConnectionState.Rejected(target, end.refusal()));
-                    case WITHDRAWN -> () -> runtime.loop().execute(this::connect);
+                    case REJECTED -> () -> reject(end.refusal());
+                    case WITHDRAWN -> () -> runtime.loop().execute(this::reconnect);
                     case REDIRECTED -> () -> planRedirect((SessionEnd.Redirected) end);
                     case LOST, DECLINED, PASSED_OVER -> () -> planAfterFailure(end);
                 };
         next.run();
+    }
+
+    private void reject(Refusal refusal) {
+        backoff = Backoff.NONE;
+        redirectsInARow = 0;
+        changeState(new ConnectionState.Rejected(target, refusal));
+        retrySlowly();
+    }
+
+    /** Keeps the reason up to date without calling the listener, which would hear of the rejection without end. */
+    private void stayRejected(SessionEnd end) {
+        if (end instanceof SessionEnd.Rejected) {
+            state = new ConnectionState.Rejected(target, end.refusal());
+        }
+        retrySlowly();
+    }
+
+    private void retrySlowly() {
+        rotation.skipIp(target);
+        rotation.skip(target);
+        nextTry = runtime.loop().schedule(this::reconnect, REJECTED_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private void planAfterFailure(SessionEnd end) {
@@ -290,7 +334,7 @@ final class Reconnector implements SessionEvents {
         if (!likely.equals(Optional.of(next))) {
             searchOn(redirected.problem());
         } else if (++redirectsInARow <= options.addresses().size()) {
-            runtime.loop().execute(this::connect);
+            runtime.loop().execute(this::reconnect);
         } else {
             waitAndConnect(tracker.any().map(Refusal::problem).orElse(CIRCLE));
         }
@@ -302,7 +346,7 @@ final class Reconnector implements SessionEvents {
         backoff = Backoff.NONE;
         Duration pause = search.pause();
         if (pause.isZero()) {
-            runtime.loop().execute(this::connect);
+            runtime.loop().execute(this::reconnect);
         } else {
             connectAfter(pause, why);
         }
@@ -334,7 +378,7 @@ final class Reconnector implements SessionEvents {
 
     private void connectAfter(Duration delay, Problem why) {
         changeState(new ConnectionState.Waiting(target, why, runtime.now() + delay.toNanos()));
-        nextTry = runtime.loop().schedule(this::connect, delay.toNanos(), TimeUnit.NANOSECONDS);
+        nextTry = runtime.loop().schedule(this::reconnect, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     void close() {
@@ -388,10 +432,11 @@ final class Reconnector implements SessionEvents {
         @Override
         protected void initChannel(Channel opened) {
             channel = opened;
-            opened.pipeline().addLast(new WireDetector(), new ClientHandshake(options, timeout, Reconnector.this));
+            Credentials current = credentials.current();
+            opened.pipeline().addLast(new WireDetector(), new ClientHandshake(options.withClientToken(current.token()), timeout, Reconnector.this));
             // The TLS handler is added last, because it starts its handshake at once and the handlers above must see if
             // that handshake fails.
-            if (tls instanceof TlsSetup.Ready ready) {
+            if (current.tls() instanceof TlsSetup.Ready ready) {
                 ready.secure(opened, target);
             }
             opened.pipeline().addFirst(new ReadCounter());

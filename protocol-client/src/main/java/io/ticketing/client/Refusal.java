@@ -24,7 +24,7 @@ public record Refusal(Reason reason, String sentence) {
     public enum Reason {
         /** The client had no usable connection before the request's time ran out. A later retry may succeed. */
         NO_CONNECTION,
-        /** The client token was not accepted. A retry with the same token fails again. */
+        /** The client token was not accepted. Requests fail until the server knows the token. */
         AUTH_FAILED,
         /**
          * The TLS handshake failed, or the server's certificate is not trusted. Correct the TLS settings before you

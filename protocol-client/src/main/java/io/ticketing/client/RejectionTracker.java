@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Tracks which nodes have rejected the client. A single node may have an expired certificate or a wrong token, so the
- * rejection is final only when a majority of the nodes agree.
+ * client counts as rejected only when a majority of the nodes agree.
  */
 final class RejectionTracker {
     private final int majority;

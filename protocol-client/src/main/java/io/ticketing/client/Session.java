@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import java.time.Duration;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -47,6 +48,9 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
 
     /** Sends a release, or returns a refusal if this protocol version does not allow the request. */
     abstract Optional<Refusal> send(PendingRelease release);
+
+    /** Runs {@code next} once it is certain that the server has accepted the client token, or else ends the session. */
+    abstract void whenAccepted(Duration timeout, Runnable next);
 
     /** Handles a message from the server. */
     abstract void receive(Object message);

@@ -1,5 +1,8 @@
 package io.ticketing.client;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
+import java.time.Duration;
 import io.netty.channel.Channel;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
@@ -40,6 +43,7 @@ final class Session03 extends Session {
     private boolean hasForgottenAcquire;
     private boolean hasSkipped;
     private boolean serverSendsKeepAlives;
+    private @Nullable Runnable onAccepted;
 
     Session03(Channel channel, ClientOptions options, SessionEvents events) {
         super(WireVersion.V0_3, KEEP_ALIVE_SECONDS, channel, options, events);
@@ -111,9 +115,35 @@ final class Session03 extends Session {
         return serverSendsKeepAlives || awaitsReply();
     }
 
+    /** This wire has no message that accepts a client, so the session asks for a reply. */
+    @Override
+    void whenAccepted(Duration timeout, Runnable next) {
+        Runnable giveUp = () -> closeSilentConnection(ServerName.of(channel), timeout.toSeconds());
+        Future<?> timer = channel.eventLoop().schedule(giveUp, timeout.toNanos(), TimeUnit.NANOSECONDS);
+        var unused = channel.closeFuture().addListener(closed -> timer.cancel(false));
+        onAccepted = () -> {
+            onAccepted = null;
+            timer.cancel(false);
+            next.run();
+        };
+        sendProbe();
+    }
+
     @Override
     void receive(Object message) {
-        handling((Reply) message).run();
+        Reply reply = (Reply) message;
+        if (onAccepted != null && showsAcceptance(reply)) {
+            onAccepted.run();
+        }
+        handling(reply).run();
+    }
+
+    private static boolean showsAcceptance(Reply reply) {
+        return switch (reply.type()) {
+            case GRANTED, TIMED_OUT, BUSY, RELEASED, NOT_CURRENT, MOVED, LEADER_CHANGED -> true;
+            case ERROR -> !((ErrorReply) reply).reason().equals(ErrorReply.AUTH_FAILED);
+            case KEEP_ALIVE, SKIPPED -> false;
+        };
     }
 
     private Runnable handling(Reply reply) {

@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import java.time.Duration;
 import io.netty.channel.Channel;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
@@ -115,6 +116,11 @@ final class Session04 extends Session {
     @Override
     boolean shouldProbeWhenSilent() {
         return awaitsReply();
+    }
+
+    @Override
+    void whenAccepted(Duration timeout, Runnable next) {
+        next.run();
     }
 
     @Override

@@ -99,7 +99,7 @@ sealed interface SessionEnd {
         }
     }
 
-    /** The client was rejected permanently, so another attempt would fail too. */
+    /** The client was rejected, so an immediate attempt would fail too. */
     record Rejected(Refusal refusal) implements SessionEnd {
         @Override
         public boolean mayHaveExecuted() {

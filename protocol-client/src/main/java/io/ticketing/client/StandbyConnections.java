@@ -1,8 +1,8 @@
 package io.ticketing.client;
 
+import java.util.function.Function;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.tls.TlsSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,6 +13,9 @@ import java.util.function.Consumer;
  */
 final class StandbyConnections {
     private final List<Reconnector> reconnectors = new ArrayList<>();
+    private final List<HostPort> nodes;
+    private final Function<HostPort, Reconnector> reconnectorTo;
+    private boolean wasOpened;
 
     /**
      * Creates the connections without opening them.
@@ -23,22 +26,30 @@ final class StandbyConnections {
     StandbyConnections(
             ClientRuntime runtime,
             ClientOptions options,
-            TlsSetup tls,
+            CredentialSource credentials,
             NodeDirectory directory,
             Consumer<NodeName> changed) {
         ClientOptions quiet = options.withOnConnection(ignored -> {});
-        for (HostPort node : options.addresses()) {
-            reconnectors.add(
-                    new Reconnector(runtime, quiet, tls, List.of(node), directory, new LeaderListener(changed)));
-        }
+        this.nodes = options.addresses();
+        this.reconnectorTo = node -> new Reconnector(runtime, quiet, credentials, List.of(node), directory, new LeaderListener(changed));
     }
 
     void open() {
+        wasOpened = true;
+        nodes.stream().map(reconnectorTo).forEach(reconnectors::add);
         reconnectors.forEach(Reconnector::connect);
+    }
+
+    /** Opens the connections again if they were closed, as they are while the client is rejected. */
+    void reopen() {
+        if (wasOpened && reconnectors.isEmpty()) {
+            open();
+        }
     }
 
     void close() {
         reconnectors.forEach(Reconnector::close);
+        reconnectors.clear();
     }
 
     /**

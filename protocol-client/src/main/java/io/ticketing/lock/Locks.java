@@ -1,5 +1,8 @@
 package io.ticketing.lock;
 
+import io.ticketing.client.TicketingClient;
+import java.util.function.Function;
+import java.nio.file.Path;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.net.Route;
@@ -33,7 +36,8 @@ import java.util.concurrent.locks.Lock;
  *
  * <p>A wait continues while the service is unreachable or has no leader, and the outage is logged. If the service is
  * still unavailable when the wait ends, but after two seconds at the earliest, a {@link LockException} is thrown. It is
- * thrown at once if the server is full or if waiting cannot help, for example because the client token is wrong.
+ * thrown at once if the server is full or rejects the client, for example because the client token is wrong. A
+ * rejected client tries again every five seconds, so later calls can succeed.
  *
  * <p>A grant that is not {@linkplain LeaseEstimate#isUsable() usable}, for example after a long pause of this program,
  * never reaches the caller. The library releases it and requests the lock again.
@@ -50,7 +54,7 @@ public final class Locks implements AutoCloseable {
 
     /**
      * Connects without a client token and without TLS. It returns at once, and keeps reconnecting in the background
-     * until it is closed or rejected.
+     * until it is closed.
      *
      * @param addresses the server's {@code host:port}, or a comma-separated list of all nodes of a cluster
      * @throws IllegalArgumentException if an address is not valid
@@ -60,8 +64,7 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Connects with these options. It returns at once, and keeps reconnecting in the background until it is closed or
-     * rejected.
+     * Connects with these options. It returns at once, and keeps reconnecting in the background until it is closed.
      *
      * <p>The connection listener of the options is called in order on a separate thread, so it may acquire locks and
      * call {@link #close}. While it blocks, the last 64 changes are queued for it. Its last call may come after
@@ -73,10 +76,24 @@ public final class Locks implements AutoCloseable {
 
     /** Connects like {@link #connect(ClientOptions)}, and makes all connections along the route, such as a proxy. */
     public static Locks connect(ClientOptions options, Route route) {
+        return connectWith(options, adjusted -> NettyTicketingClient.open(adjusted, route));
+    }
+
+    /**
+     * Connects like {@link #connect(ClientOptions, Route)}, but takes the client token from a file and not from the
+     * options. The file is read again at each reconnect, so it may appear or change while the program runs.
+     *
+     * @param route {@link Route#DIRECT}, unless there is a proxy
+     * @param tokenFile a file that contains only the token; whitespace around the token is ignored
+     */
+    public static Locks connect(ClientOptions options, Route route, Path tokenFile) {
+        return connectWith(options, adjusted -> NettyTicketingClient.open(adjusted, route, tokenFile));
+    }
+
+    private static Locks connectWith(ClientOptions options, Function<ClientOptions, TicketingClient> open) {
         SharedClient client = new SharedClient(
-                NettyTicketingClient.open(
-                        options.withOnConnection(new ConnectionListenerThread(options.onConnection())), route),
-                () -> NettyTicketingClient.open(options.withOnConnection(ignored -> {}), route));
+                open.apply(options.withOnConnection(new ConnectionListenerThread(options.onConnection()))),
+                () -> open.apply(options.withOnConnection(ignored -> {})));
         return new Locks(new LockConnection(client, options.maxInFlight(), new SystemScheduler()));
     }
 

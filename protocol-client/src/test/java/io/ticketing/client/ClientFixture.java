@@ -1,5 +1,8 @@
 package io.ticketing.client;
 
+import java.util.concurrent.Executor;
+import java.util.Optional;
+import java.nio.file.Path;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
@@ -37,6 +40,11 @@ final class ClientFixture implements AutoCloseable {
      * address of the host is tried first.
      */
     final List<Integer> failuresAtDialling = new ArrayList<>();
+
+    /** The token file of the clients that are opened from now on. */
+    Optional<Path> tokenFile = Optional.empty();
+
+    Executor fileReader = Runnable::run;
 
     private Channel lastChannel;
 
@@ -79,9 +87,9 @@ final class ClientFixture implements AutoCloseable {
                     lastChannel = connecting.channel();
                     return connecting;
                 },
-                ticker::nanoTime);
+                ticker::nanoTime, read -> fileReader.execute(read));
         NettyTicketingClient client = NettyTicketingClient.open(
-                options.withOnConnection(options.onConnection().andThen(this::note)),
+                options.withOnConnection(options.onConnection().andThen(this::note)), tokenFile,
                 runtime,
                 () -> {},
                 this::runDueTasks);

@@ -178,14 +178,14 @@ class ReconnectTest {
     }
 
     @Test
-    void aRefusedTokenEndsAllRequestsAndTheClientTriesNoMore() {
+    void aRefusedTokenEndsAllRequests() {
         ScriptedServer server = fixture.serve(a);
         NettyTicketingClient client = fixture.open(ClientOptions.to(a));
         var sent = client.acquire(acquire("k", 5, 1));
         fixture.runDueTasks();
         server.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
         var later = client.acquire(acquire("k", 5, 2));
-        fixture.advanceTime(Duration.ofSeconds(20));
+        fixture.runDueTasks();
 
         for (var future : List.of(sent, later)) {
             assertThat(((AcquireOutcome.Refused) future.join()).refusal().reason())
@@ -210,7 +210,7 @@ class ReconnectTest {
     }
 
     @Test
-    void whenMostNodesRefuseTheTokenTheClientTriesNoMoreThoughAnotherIsDown() {
+    void whenMostNodesRefuseTheTokenTheClientIsRejectedThoughAnotherIsDown() {
         List<ScriptedServer> refusing = List.of(fixture.serve(a), fixture.serve(b));
         NettyTicketingClient client = fixture.open(to(a, fixture.address("down"), b));
         var acquire = client.acquire(acquire("k", 60, 1));
@@ -238,7 +238,7 @@ class ReconnectTest {
     }
 
     @Test
-    void standbyConnectionsReconnectAfterARejectionUntilTheClientGivesUp() {
+    void standbyConnectionsReconnectAfterARejectionAndRestWhileTheClientIsRejected() {
         ScriptedServer first = fixture.serve(a);
         ScriptedServer second = fixture.serve(b);
         NettyTicketingClient client = fixture.open(to(a, b));
@@ -254,6 +254,11 @@ class ReconnectTest {
         fixture.advanceTime(Duration.ofMillis(100));
         second.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
         assertThat(standby.isOpen()).isFalse();
+
+        fixture.advanceTime(Duration.ofSeconds(5));
+        assertThat(second.peer().isOpen()).isFalse();
+        first.peer().reply(new NotCurrent(-1, KeepAliveTimer.PROBE.keys().first()));
+        assertThat(second.peer().isOpen()).isTrue();
     }
 
     @Test

@@ -66,14 +66,16 @@ class Session04Test {
     }
 
     @Test
-    void aRejectionIsFinal() {
+    void aRejectionLastsUntilALaterAttemptIsAccepted() {
         server.peer().send(new byte[] {0});
         fixture.advanceTime(Duration.ofSeconds(5));
 
         assertThat(client.connection()).isInstanceOfSatisfying(ConnectionState.Rejected.class, rejected -> assertThat(
                         rejected.refusal().reason())
                 .isEqualTo(Refusal.Reason.AUTH_FAILED));
-        assertThat(server.connections()).isEqualTo(1);
+        assertThat(server.connections()).isEqualTo(2);
+        accept();
+        assertThat(client.connection()).isInstanceOf(ConnectionState.Connected.class);
     }
 
     @Test

@@ -76,7 +76,7 @@ class TlsHandshakeTest {
     }
 
     @Test
-    void aServerThatAnswersInPlainTextIsNotTriedAgain() {
+    void aServerThatAnswersInPlainTextIsTriedAgainSlowly() {
         server.peer().send("ticketing 4f1c2a9b8d7e6f50\n".getBytes(StandardCharsets.US_ASCII));
         fixture.advanceTime(Duration.ofSeconds(5));
 
@@ -84,7 +84,7 @@ class TlsHandshakeTest {
             assertThat(rejected.refusal().reason()).isEqualTo(Refusal.Reason.TLS);
             assertThat(rejected.refusal().sentence()).contains(address.toString(), "answers without TLS");
         });
-        assertThat(server.connections()).isEqualTo(1);
+        assertThat(server.connections()).isEqualTo(2);
     }
 
     @Test

@@ -19,7 +19,7 @@ class LibraryPageTest {
     /** The imports and the enclosing class that the shorter code examples in the library's manual page assume. */
     private static final String AROUND =
             """
-            import io.ticketing.client.*; import io.ticketing.lock.*; import io.ticketing.protocol.*;
+            import io.ticketing.client.*; import io.ticketing.lock.*; import io.ticketing.net.*; import io.ticketing.protocol.*;
             import io.ticketing.shedlock.*; import io.ticketing.spring.*; import io.ticketing.tls.*;
             import java.nio.file.Path; import java.time.Duration; import net.javacrumbs.shedlock.core.*;
             class Example {

@@ -102,6 +102,18 @@ final class TlsTest {
         assertGranted(wire, new ClientTls.Insecure());
     }
 
+    @Test
+    @Tag("slow")
+    void aClientThatRejectedTheCertificateConnectsOnceItsCaFileIsCorrected(@TempDir Path other) throws Exception {
+        serve(pki.issue(Pki.ofLoopback()));
+        Path trusted = new Pki(other).caFile();
+        try (NettyTicketingClient client = open(WireVersion.V0_3, new ClientTls.CaFile(trusted))) {
+            await().atMost(PATIENCE).until(() -> client.connection() instanceof ConnectionState.Rejected);
+            Files.writeString(trusted, Files.readString(pki.caFile()));
+            await().atMost(PATIENCE).until(() -> client.connection() instanceof ConnectionState.Connected);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void aClientsCloseIsAnsweredThoughItsSocketStaysOpen(String version) throws Exception {
