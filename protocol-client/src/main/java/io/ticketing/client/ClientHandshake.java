@@ -134,11 +134,12 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         String answer =
                 io.ticketing.wire.v03.Handshake.answer(options.clientToken().bytes(), nonce.get()) + "\n";
         send(context, answer.getBytes(StandardCharsets.US_ASCII));
+        boolean isOurServer = io.ticketing.wire.v03.Handshake.isOfOurServer(line.bytes());
         handOver(
                 context,
                 HandshakeLineDecoder.class,
                 new ReplyDecoder(),
-                new Session03(context.channel(), options, events));
+                new Session03(context.channel(), options, isOurServer, events));
     }
 
     private void answer04(ChannelHandlerContext context, ServerHello hello) {

@@ -1,7 +1,7 @@
 package io.ticketing.client;
 
-import java.util.concurrent.Executor;
 import io.netty.channel.EventLoop;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**

@@ -1,11 +1,11 @@
 package io.ticketing.client;
 
+import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -55,11 +55,13 @@ final class CredentialSource {
         Future<?> timer = runtime.loop().schedule(() -> over.trySuccess(true), READ_SECONDS, TimeUnit.SECONDS);
         Credentials last = current;
         var unused = CompletableFuture.supplyAsync(() -> last.readAgain(tls, tokenFile), runtime.fileReader())
-                .whenCompleteAsync((read, failure) -> {
-                    current = failure == null ? read : last;
-                    isReading = false;
-                    timer.cancel(false);
-                    over.trySuccess(true);
-                }, runtime.loop());
+                .whenCompleteAsync(
+                        (read, failure) -> {
+                            current = failure == null ? read : last;
+                            isReading = false;
+                            timer.cancel(false);
+                            over.trySuccess(true);
+                        },
+                        runtime.loop());
     }
 }

@@ -1,12 +1,12 @@
 package io.ticketing.client;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
-import java.nio.file.Path;
 import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ticketing.net.EventLoops;
 import io.ticketing.net.Route;
 import io.ticketing.net.RoutedDialer;
 import io.ticketing.problem.Problem;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -92,7 +92,11 @@ public final class NettyTicketingClient implements TicketingClient {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private NettyTicketingClient(
-            ClientOptions options, Optional<Path> tokenFile, ClientRuntime runtime, Runnable shutdown, Runnable awaitShutdown) {
+            ClientOptions options,
+            Optional<Path> tokenFile,
+            ClientRuntime runtime,
+            Runnable shutdown,
+            Runnable awaitShutdown) {
         this.options = options;
         this.runtime = runtime;
         this.shutdown = shutdown;
@@ -122,8 +126,13 @@ public final class NettyTicketingClient implements TicketingClient {
 
     private static NettyTicketingClient open(ClientOptions options, Route route, Optional<Path> tokenFile) {
         EventLoopGroup group = EventLoops.single("ticketing-client");
-        ClientRuntime runtime = new ClientRuntime(group.next(), new RoutedDialer(route)::dial, System::nanoTime, read -> new DefaultThreadFactory("ticketing-credentials", true).newThread(read).start());
-        NettyTicketingClient client = open(options, tokenFile, runtime, () -> shutDown(group), () -> awaitShutdown(group));
+        ClientRuntime runtime = new ClientRuntime(
+                group.next(), new RoutedDialer(route)::dial, System::nanoTime, read -> new DefaultThreadFactory(
+                                "ticketing-credentials", true)
+                        .newThread(read)
+                        .start());
+        NettyTicketingClient client =
+                open(options, tokenFile, runtime, () -> shutDown(group), () -> awaitShutdown(group));
         client.openStandbyConnections();
         return client;
     }
@@ -140,7 +149,11 @@ public final class NettyTicketingClient implements TicketingClient {
      * @param awaitShutdown runs on each thread that calls {@link #close}
      */
     static NettyTicketingClient open(
-            ClientOptions options, Optional<Path> tokenFile, ClientRuntime runtime, Runnable shutdown, Runnable awaitShutdown) {
+            ClientOptions options,
+            Optional<Path> tokenFile,
+            ClientRuntime runtime,
+            Runnable shutdown,
+            Runnable awaitShutdown) {
         NettyTicketingClient client = new NettyTicketingClient(options, tokenFile, runtime, shutdown, awaitShutdown);
         runtime.loop().execute(client.dispatcher::connect);
         return client;

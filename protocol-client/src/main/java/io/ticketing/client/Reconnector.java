@@ -137,7 +137,10 @@ final class Reconnector implements SessionEvents {
         if (!isRejected()) {
             changeState(new ConnectionState.Connecting(target, attempt));
         }
-        credentials.current().problem().ifPresentOrElse(refusal -> ended(new SessionEnd.Rejected(refusal), List.of()), this::dial);
+        credentials
+                .current()
+                .problem()
+                .ifPresentOrElse(refusal -> ended(new SessionEnd.Rejected(refusal), List.of()), this::dial);
     }
 
     private void dial() {
@@ -433,7 +436,10 @@ final class Reconnector implements SessionEvents {
         protected void initChannel(Channel opened) {
             channel = opened;
             Credentials current = credentials.current();
-            opened.pipeline().addLast(new WireDetector(), new ClientHandshake(options.withClientToken(current.token()), timeout, Reconnector.this));
+            opened.pipeline()
+                    .addLast(
+                            new WireDetector(),
+                            new ClientHandshake(options.withClientToken(current.token()), timeout, Reconnector.this));
             // The TLS handler is added last, because it starts its handshake at once and the handlers above must see if
             // that handshake fails.
             if (current.tls() instanceof TlsSetup.Ready ready) {

@@ -1,6 +1,5 @@
 package io.ticketing.client;
 
-import java.time.Duration;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -11,6 +10,7 @@ import io.netty.channel.ChannelOption;
 import io.ticketing.net.HostMoved;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

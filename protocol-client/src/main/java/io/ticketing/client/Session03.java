@@ -1,8 +1,5 @@
 package io.ticketing.client;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Future;
-import java.time.Duration;
 import io.netty.channel.Channel;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
@@ -23,8 +20,11 @@ import io.ticketing.wire.v03.reply.Skipped;
 import io.ticketing.wire.v03.reply.TimedOut;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,13 +40,15 @@ final class Session03 extends Session {
     private static final int KEEP_ALIVE_SECONDS = 6;
 
     private final InFlight03 inFlight = new InFlight03();
+    private final boolean isOurServer;
     private boolean hasForgottenAcquire;
     private boolean hasSkipped;
     private boolean serverSendsKeepAlives;
     private @Nullable Runnable onAccepted;
 
-    Session03(Channel channel, ClientOptions options, SessionEvents events) {
+    Session03(Channel channel, ClientOptions options, boolean isOurServer, SessionEvents events) {
         super(WireVersion.V0_3, KEEP_ALIVE_SECONDS, channel, options, events);
+        this.isOurServer = isOurServer;
     }
 
     @Override
@@ -94,9 +96,17 @@ final class Session03 extends Session {
         inFlight.remove(pending);
     }
 
+    /**
+     * Sends a lone LF only to our own server, because the wire defines it only as a reply. Another server gets a probe,
+     * and only while a request could lose its position in a queue.
+     */
     @Override
     void sendKeepAlive() {
-        writer.write(WireTap.NONE, RequestEncoder::encodeKeepAlive);
+        if (isOurServer) {
+            writer.write(WireTap.NONE, RequestEncoder::encodeKeepAlive);
+        } else if (awaitsReply()) {
+            sendProbe();
+        }
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.ticketing.client;
 
-import java.time.Duration;
 import io.netty.channel.Channel;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
@@ -12,6 +11,7 @@ import io.ticketing.wire.v04.reply.LeaderChanged;
 import io.ticketing.wire.v04.reply.Moved;
 import io.ticketing.wire.v04.request.Acquire;
 import io.ticketing.wire.v04.request.Release;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.ticketing.client;
 
-import java.util.function.Function;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Keeps an extra connection to every node of a cluster, only to learn about leader changes. A leader that is paused or
@@ -31,7 +31,8 @@ final class StandbyConnections {
             Consumer<NodeName> changed) {
         ClientOptions quiet = options.withOnConnection(ignored -> {});
         this.nodes = options.addresses();
-        this.reconnectorTo = node -> new Reconnector(runtime, quiet, credentials, List.of(node), directory, new LeaderListener(changed));
+        this.reconnectorTo = node ->
+                new Reconnector(runtime, quiet, credentials, List.of(node), directory, new LeaderListener(changed));
     }
 
     void open() {

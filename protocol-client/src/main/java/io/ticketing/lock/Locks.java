@@ -1,14 +1,13 @@
 package io.ticketing.lock;
 
-import io.ticketing.client.TicketingClient;
-import java.util.function.Function;
-import java.nio.file.Path;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.TicketingClient;
 import io.ticketing.net.Route;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +15,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
 
 /**
  * Acquires locks from one server or cluster. This class is thread-safe, and a program needs only one instance.

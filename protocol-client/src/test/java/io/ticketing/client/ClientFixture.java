@@ -1,8 +1,5 @@
 package io.ticketing.client;
 
-import java.util.concurrent.Executor;
-import java.util.Optional;
-import java.nio.file.Path;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
@@ -16,9 +13,12 @@ import io.netty.util.concurrent.Ticker;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -87,9 +87,11 @@ final class ClientFixture implements AutoCloseable {
                     lastChannel = connecting.channel();
                     return connecting;
                 },
-                ticker::nanoTime, read -> fileReader.execute(read));
+                ticker::nanoTime,
+                read -> fileReader.execute(read));
         NettyTicketingClient client = NettyTicketingClient.open(
-                options.withOnConnection(options.onConnection().andThen(this::note)), tokenFile,
+                options.withOnConnection(options.onConnection().andThen(this::note)),
+                tokenFile,
                 runtime,
                 () -> {},
                 this::runDueTasks);

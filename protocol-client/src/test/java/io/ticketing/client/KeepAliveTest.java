@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests idle connections on wire protocol 0.3. {@link Session04Test} does the same for wire protocol 0.4. */
 class KeepAliveTest {
@@ -49,6 +51,22 @@ class KeepAliveTest {
 
         assertThat(waiting).isCompletedWithValue(new AcquireOutcome.TimedOut());
         assertThat(peer.requests()).containsExactly(new Acquire(120, 30, 1, K));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TICKETING aB3dEf_g\n", "AUTH " + ScriptedServer.NONCE + "\n"})
+    void anotherServerGetsNoLoneLineFeedAndAProbeOnlyFromAWaiter(String greeting) {
+        server.greetingWith(greeting);
+        NettyTicketingClient visitor = fixture.open(ClientOptions.to(address));
+        Peer other = server.peer();
+        byte[] handshake = other.received();
+        fixture.advanceTime(Duration.ofMinutes(1));
+        assertThat(other.received()).isEqualTo(handshake);
+
+        var _ = visitor.acquire(acquire("k", 120, 1));
+        fixture.advanceTime(INTERVAL);
+        assertThat(other.requests()).containsExactly(new Acquire(120, 30, 1, K), PROBE);
+        assertThat(other.received()).asString().doesNotContain("\n\n");
     }
 
     @Test

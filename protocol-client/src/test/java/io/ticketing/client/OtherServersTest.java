@@ -46,7 +46,7 @@ class OtherServersTest {
 
     @ParameterizedTest
     @MethodSource("otherServices")
-    void anotherKindOfServerIsIdentifiedAndNotRetried(String greeting, String seen, String toTry) {
+    void anotherKindOfServerIsIdentifiedAndRetriedSlowly(String greeting, String seen, String toTry) {
         NettyTicketingClient client = fixture.open(ClientOptions.to(address));
         var acquire = client.acquire(ClientFixture.acquire("k", 5, 1));
         server.peer().send(bytes(greeting));
@@ -152,7 +152,7 @@ class OtherServersTest {
             assertThat(rejected.refusal().reason()).isEqualTo(Refusal.Reason.NOT_TICKETING);
             assertThat(rejected.refusal().sentence()).contains(address.toString(), seen, toTry);
         });
-        assertThat(server.connections()).isEqualTo(1);
+        assertThat(server.connections()).isEqualTo(2);
     }
 
     private String waitingReason() {

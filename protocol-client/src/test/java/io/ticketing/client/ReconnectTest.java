@@ -173,7 +173,7 @@ class ReconnectTest {
         ScriptedServer server = fixture.serve(a);
         fixture.open(ClientOptions.to(a).withClientToken(ClientToken.of("secret")));
 
-        assertThat(server.peer().answer()).isEqualTo(Handshake.answer(bytes("secret"), bytes("abc")));
+        assertThat(server.peer().answer()).isEqualTo(Handshake.answer(bytes("secret"), bytes(ScriptedServer.NONCE)));
         assertThat(fixture.states).last().isInstanceOf(ConnectionState.Connected.class);
     }
 

@@ -56,7 +56,8 @@ class RejectedClientTest {
         server.peers().forEach(Peer::close);
         fixture.advanceTime(PAUSE);
         assertThat(server.peer().isOpen()).isTrue();
-        assertThat(server.peer().answer()).isEqualTo(Handshake.answer(token.getBytes(UTF_8), "abc".getBytes(UTF_8)));
+        assertThat(server.peer().answer())
+                .isEqualTo(Handshake.answer(token.getBytes(UTF_8), ScriptedServer.NONCE.getBytes(UTF_8)));
     }
 
     @Test

@@ -15,7 +15,8 @@ import java.util.List;
  * gives it.
  */
 final class ScriptedServer {
-    private static final String GREETING = "TICKETING abc\n";
+    static final String NONCE = "0123456789abcdef0123456789abcdef";
+    private static final String GREETING = "TICKETING " + NONCE + "\n";
 
     private final ClientFixture fixture;
     private final Channel listener;

@@ -6,10 +6,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Parses and computes the lines of the wire protocol 0.3 handshake. It does no I/O. See {@code docs/wire.md}. */
 public final class Handshake {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+    private static final Pattern OUR_GREETING = Pattern.compile("TICKETING [0-9a-f]{32}");
 
     private Handshake() {}
 
@@ -26,6 +28,16 @@ public final class Handshake {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Returns whether the server's line, without its LF, has the exact form that all versions of our server send. Only
+     * those servers are known to accept a lone LF from a client.
+     */
+    public static boolean isOfOurServer(byte[] line) {
+        return OUR_GREETING
+                .matcher(new String(line, StandardCharsets.ISO_8859_1))
+                .matches();
     }
 
     /** Returns the client's answer without its LF: the SHA-256 hash of the token and the nonce, in base64url. */

@@ -31,7 +31,8 @@ class BothWiresTest {
     void theWire03HelloIsALineWithAFreshNonce() throws IOException {
         try (RawSocket one = server.beforeHandshake(WireVersion.V0_3);
                 RawSocket other = server.beforeHandshake(WireVersion.V0_3)) {
-            assertThat(one.readLine()).matches("TICKETING [!-~]{32}").isNotEqualTo(other.readLine());
+            // Our client recognises our server by this exact form.
+            assertThat(one.readLine()).matches("TICKETING [0-9a-f]{32}").isNotEqualTo(other.readLine());
         }
     }
 
