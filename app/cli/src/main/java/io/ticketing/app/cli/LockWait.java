@@ -7,6 +7,7 @@ import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.lock.LeaseEstimate;
 import io.ticketing.problem.Problem;
@@ -83,6 +84,7 @@ final class LockWait {
         CompletableFuture<AcquireOutcome> reply = client.acquire(request, lease).whenComplete((_, _) -> lease.stop());
         awaitReplyOrSignal(reply);
         if (!reply.isDone()) {
+            withdraw(request, reply);
             audit.recordOutcome(new RequestStatus.Unknown(interrupted()));
             return Optional.of(new ShutdownRequested(interrupted().toString()));
         }
@@ -107,6 +109,16 @@ final class LockWait {
             return Optional.empty();
         }
         return Optional.of(new Held(grant, lease));
+    }
+
+    /** Closes the client while the exit is still deferred, so that a grant at the last moment is released. */
+    private void withdraw(AcquireRequest request, CompletableFuture<AcquireOutcome> reply) {
+        var _ = reply.thenAccept(outcome -> {
+            if (outcome instanceof AcquireOutcome.Granted(long fencingToken)) {
+                var _ = client.release(new ReleaseRequest(request.keys(), fencingToken));
+            }
+        });
+        client.close();
     }
 
     private void awaitReplyOrSignal(CompletableFuture<AcquireOutcome> reply) {
