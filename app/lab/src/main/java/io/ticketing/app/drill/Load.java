@@ -158,7 +158,7 @@ final class Load implements AutoCloseable {
     /**
      * Waits until a worker has been granted a key, because a fault without load would measure nothing.
      *
-     * @throws IOException with the client's reason, on timeout or as soon as the cluster refuses the client for good
+     * @throws IOException with the client's reason, on timeout or as soon as the cluster rejects the client
      */
     void awaitFirstGrant(Duration timeout) throws IOException, InterruptedException {
         Optional<Problem> refusal;
