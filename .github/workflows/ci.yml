@@ -17,7 +17,7 @@ concurrency:
 
 jobs:
   verify:
-    name: Checks and quick tests on ${{ matrix.os }}
+    name: Demo, checks and quick tests on ${{ matrix.os }}
     strategy:
       fail-fast: false
       matrix:
@@ -34,13 +34,18 @@ jobs:
       - name: Install Xvfb and GTK
         if: runner.os == 'Linux'
         run: .mvn/bin/install-test-display
-      - name: Verify
-        if: runner.os != 'Windows'
-        run: ./mvnw -B -ntp --fail-at-end verify
-      - name: Verify without a POSIX shell
-        if: runner.os == 'Windows'
+      # These are the README's two commands. On Windows, the shell "bash" is Git Bash.
+      - name: Build and run the demo
+        shell: bash
+        run: ${{ runner.os == 'Linux' && 'xvfb-run -a' || '' }} ./ticketing demo --seconds 5
+      - name: Run the checks and quick tests
+        if: ${{ !cancelled() }}
+        shell: bash
+        run: ./test --fail-at-end
+      - name: Build without a POSIX shell
+        if: ${{ !cancelled() && runner.os == 'Windows' }}
         shell: cmd
-        run: mvnw.cmd -B -ntp --fail-at-end verify
+        run: mvnw.cmd -B -ntp -DskipTests verify
       - name: Upload the test reports
         if: failure()
         uses: actions/upload-artifact@v4
