@@ -75,19 +75,22 @@ final class AcquireCommand extends BaseCommand {
     @Override
     ExitCode run() throws InterruptedException {
         key = keyArgument.read();
+        CommandMistakes.ofAcquire(spec.commandLine().getParseResult().originalArgs(), key, command)
+                .forEach(this::warn);
         long asked = owner == null ? new OwnerSource(new SecureRandom()).next() : owner;
         CommandAudit audit = new CommandAudit(server, errors());
         CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
         // Defer shutdown before sending the request, so that a signal between the grant and the start of the command
         // cannot leave the lock held.
         try (NettyTicketingClient client = server.openClient();
-                DeferredShutdown _ = DeferredShutdown.withoutLimit(() -> toldToEnd.complete(true))) {
+                DeferredShutdown _ = DeferredShutdown.withoutLimit(() -> toldToEnd.complete(true));
+                LockWait wait = new LockWait(client, audit, errors(), toldToEnd)) {
             AcquireRequest request = new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked);
-            return switch (new LockWait(client, audit, errors(), toldToEnd).await(request)) {
-                case LockWait.Held held when command.isEmpty() -> outcomes(json).report(key, asked, held.grant());
+            return switch (wait.await(request)) {
+                case LockWait.Held held when command.isEmpty() -> printToken(wait, asked, held.grant(), toldToEnd);
                 case LockWait.Held(AcquireOutcome.Granted grant, LeaseEstimate lease) ->
                     new GuardedProgram(command, errors(), toldToEnd, lease, leaseSeconds)
-                            .run(grant.fencingToken(), () -> release(client, audit, grant.fencingToken()));
+                            .run(grant.fencingToken(), wait::tokenDelivered, () -> release(wait, grant));
                 case LockWait.NotGranted(AcquireOutcome outcome) ->
                     outcomes(json).report(key, asked, outcome);
                 case LockWait.TooLate _ ->
@@ -103,9 +106,33 @@ final class AcquireCommand extends BaseCommand {
         }
     }
 
+    /**
+     * Prints the token, or releases the key if that fails or a signal comes first. Another thread prints, because a full
+     * pipe or a stopped terminal can block for any time.
+     */
+    private ExitCode printToken(
+            LockWait wait, long asked, AcquireOutcome.Granted grant, CompletableFuture<?> toldToEnd) {
+        CompletableFuture<ExitCode> printed = CompletableFuture.supplyAsync(
+                () -> outcomes(json).report(key, asked, grant),
+                Thread.ofPlatform().daemon().name("ticketing-print")::start);
+        CompletableFuture.anyOf(printed, toldToEnd).join();
+        if (!toldToEnd.isDone() && !textOut().isClosed()) {
+            wait.tokenDelivered();
+            return printed.join();
+        }
+        String cause = toldToEnd.isDone()
+                ? "A signal arrived while the token of " + key + " was being printed."
+                : "The token of " + key + " could not be printed. Check where standard output goes.";
+        String result = wait.release(key, grant) instanceof ReleaseOutcome.Released
+                ? " The lock is released."
+                : " The release of token " + Long.toUnsignedString(grant.fencingToken())
+                        + " is not confirmed. The key is free when the lease ends.";
+        return fail(ExitCode.USAGE, cause + result);
+    }
+
     /** Releases the key. It prints nothing on success, because standard output belongs to the user's command. */
-    private ExitCode release(NettyTicketingClient client, CommandAudit audit, long token) {
-        ReleaseOutcome outcome = audit.release(client, key, token);
+    private ExitCode release(LockWait wait, AcquireOutcome.Granted grant) {
+        ReleaseOutcome outcome = wait.release(key, grant);
         return outcome instanceof ReleaseOutcome.Released
                 ? ExitCode.OK
                 : outcomes(json).report(key, outcome);

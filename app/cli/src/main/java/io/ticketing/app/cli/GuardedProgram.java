@@ -18,10 +18,10 @@ final class GuardedProgram {
     private static final int TICKS_PER_SECOND = 5;
 
     /**
-     * The exit codes after SIGHUP, SIGINT and SIGTERM. Ctrl-C can end the program before this process has received the
-     * signal.
+     * The exit codes after SIGHUP, SIGINT, SIGQUIT and SIGTERM. Ctrl-C can end the program before this process has
+     * received the signal.
      */
-    private static final Set<Integer> ENDED_BY_SIGNAL = Set.of(129, 130, 143);
+    private static final Set<Integer> ENDED_BY_SIGNAL = Set.of(129, 130, 131, 143);
 
     private final List<String> command;
     private final Printer err;
@@ -48,9 +48,13 @@ final class GuardedProgram {
         this.leaseSeconds = leaseSeconds;
     }
 
-    /** Runs the program until it exits, and then calls {@code release}. */
-    ExitCode run(long token, Supplier<ExitCode> release) throws InterruptedException {
-        ExitCode ran = shutdownRequested.isDone() ? ExitCode.OK : runUntilExit(token);
+    /**
+     * Runs the program until it exits, and then calls {@code release}.
+     *
+     * @param onStart is called once the program runs and so knows the token
+     */
+    ExitCode run(long token, Runnable onStart, Supplier<ExitCode> release) throws InterruptedException {
+        ExitCode ran = shutdownRequested.isDone() ? ExitCode.OK : runUntilExit(token, onStart);
         ExitCode after = release.get();
         if (shutdownRequested.isDone() && after == ExitCode.OK) {
             err.line("ticketing: Stopped by a signal. No process of " + command.getFirst()
@@ -66,10 +70,11 @@ final class GuardedProgram {
      * Runs the program with the fencing token in its environment, so that it can pass the token to the resources that
      * it writes to.
      */
-    private ExitCode runUntilExit(long token) throws InterruptedException {
+    private ExitCode runUntilExit(long token, Runnable onStart) throws InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("TICKETING_FENCING_TOKEN", Long.toUnsignedString(token));
         try (ProcessTree tree = ProcessTree.start(builder)) {
+            onStart.run();
             awaitProgramOrSignal(tree);
             awaitAll(tree);
             return outcome(tree.program().exitValue());
@@ -113,7 +118,7 @@ final class GuardedProgram {
         }
     }
 
-    private List<ProcessHandle> left(ProcessTree tree) {
+    private List<ProcessHandle> left(ProcessTree tree) throws InterruptedException {
         return shutdownRequested.isDone()
                         || ENDED_BY_SIGNAL.contains(tree.program().exitValue())
                 ? tree.terminate()

@@ -19,9 +19,10 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Waits in {@code ticketing acquire} for a usable grant. It releases a grant that may have become stale while the
- * process was paused, and a grant that arrives after a signal to exit.
+ * process was paused, a grant that arrives after a signal to exit, and, when it is closed, a grant whose token nobody
+ * has learned.
  */
-final class LockWait {
+final class LockWait implements AutoCloseable {
     /** How long to wait, after a signal to exit, for a grant that may already be on its way. */
     private static final long GRACE_MILLIS = 1_000;
 
@@ -44,6 +45,9 @@ final class LockWait {
     private final CommandAudit audit;
     private final Printer err;
     private final CompletableFuture<?> shutdownRequested;
+
+    /** The release of the grant that only this process knows of. */
+    private Optional<ReleaseRequest> owedRelease = Optional.empty();
 
     LockWait(TicketingClient client, CommandAudit audit, Printer err, CompletableFuture<?> shutdownRequested) {
         this.client = client;
@@ -73,6 +77,23 @@ final class LockWait {
         return result.get();
     }
 
+    /** Notes that the caller or the command has the token, and may be working under the lock from now on. */
+    void tokenDelivered() {
+        owedRelease = Optional.empty();
+    }
+
+    ReleaseOutcome release(Key key, AcquireOutcome.Granted grant) {
+        ReleaseOutcome outcome = audit.release(client, key, grant.fencingToken());
+        owedRelease = Optional.empty();
+        return outcome;
+    }
+
+    /** Releases a grant that an exception has left behind. It bypasses the audit file, which may have been the cause. */
+    @Override
+    public void close() {
+        owedRelease.ifPresent(request -> client.release(request).join());
+    }
+
     /**
      * Sends one acquire. The result is empty if the grant was released again because it may have used up most of its
      * lease before it arrived.
@@ -89,6 +110,9 @@ final class LockWait {
             return Optional.of(new ShutdownRequested(interrupted().toString()));
         }
         AcquireOutcome outcome = reply.join();
+        if (outcome instanceof AcquireOutcome.Granted granted) {
+            owedRelease = Optional.of(new ReleaseRequest(request.keys(), granted.fencingToken()));
+        }
         audit.recordOutcome(RequestStatuses.acquire(outcome));
         if (!(outcome instanceof AcquireOutcome.Granted grant)) {
             return Optional.of(new NotGranted(outcome));
@@ -105,7 +129,7 @@ final class LockWait {
             err.line("ticketing: The grant of " + key
                     + " may have used up most of its lease before it arrived, because this"
                     + " process was paused or the reply was slow. It is released unused.");
-            var _ = audit.release(client, key, grant.fencingToken());
+            var _ = release(key, grant);
             return Optional.empty();
         }
         return Optional.of(new Held(grant, lease));
@@ -135,7 +159,7 @@ final class LockWait {
      * script would go on to release the lock.
      */
     private ShutdownRequested releaseAtSignal(Key key, AcquireOutcome.Granted grant) {
-        boolean isReleased = audit.release(client, key, grant.fencingToken()) instanceof ReleaseOutcome.Released;
+        boolean isReleased = release(key, grant) instanceof ReleaseOutcome.Released;
         return new ShutdownRequested(
                 interrupted()
                         + (isReleased

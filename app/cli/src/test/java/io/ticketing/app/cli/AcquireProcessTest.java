@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -35,6 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AcquireProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String WORK = "while [ -e busy ]; do sleep 0.1; done";
+
+    /** Prints each signal that it receives, and works on. */
+    private static final String LISTENER =
+            "ulimit -c 0; for s in HUP INT QUIT TERM; do trap \"echo got $s\" $s; done; echo begun; " + WORK + "; true";
 
     private final TicketingServer server = Servers.start();
     private final String address = server.addresses().getFirst().address().toString();
@@ -67,6 +72,67 @@ class AcquireProcessTest {
         assertThat(exitOf(ticketing)).isEqualTo(143);
         assertThat(output()).contains("tidied").doesNotContain("second step").endsWith("the lock is released.\n");
         assertThat(acquire()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "INT, true, INT, 130", "HUP, true, HUP, 129", "TERM, true, TERM, 143",
+        "INT, false, TERM, 130", "HUP, false, TERM, 129", "TERM, false, TERM, 143"
+    })
+    @Tag("clusters")
+    void aSignalReachesTheCommandOnce(String sent, boolean isForGroup, String received, int code) throws Exception {
+        Process ticketing = begunInOwnGroup(LISTENER);
+
+        signal(sent, isForGroup ? -ticketing.pid() : ticketing.pid());
+        finishWhileHeld();
+
+        assertThat(exitOf(ticketing)).isEqualTo(code);
+        assertThat(receivedSignals()).containsExactly(received);
+        assertThat(acquire()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sh step; echo next, TERM, TERM", "exec setsid sh step, INT, TERM", "sh step & wait, INT, TERM"})
+    @Tag("clusters")
+    void aStepIsSignalledOnlyIfTheSignalToTheGroupMissedIt(String script, String sent, String received)
+            throws Exception {
+        Files.writeString(folder.resolve("step"), LISTENER);
+        Process ticketing = begunInOwnGroup(script);
+
+        signal(sent, -ticketing.pid());
+        finishWhileHeld();
+
+        assertThat(exitOf(ticketing)).isGreaterThan(128);
+        assertThat(receivedSignals()).containsExactly(received);
+    }
+
+    @Test
+    @Tag("clusters")
+    void sigtermStillReachesACommandThatHasSurvivedCtrlC() throws Exception {
+        Process ticketing = begunInOwnGroup(LISTENER);
+        signal("INT", -ticketing.pid());
+        awaitOutput("The lock is kept");
+        assertThat(receivedSignals()).containsExactly("INT");
+
+        ticketing.destroy();
+        awaitOutput("got TERM");
+        finishWhileHeld();
+
+        assertThat(exitOf(ticketing)).isEqualTo(130);
+        assertThat(receivedSignals()).containsExactly("INT", "TERM");
+    }
+
+    @Test
+    @Tag("clusters")
+    void sigquitIsLeftToTheCommand() throws Exception {
+        Process ticketing = begunInOwnGroup(LISTENER);
+
+        signal("QUIT", -ticketing.pid());
+        awaitOutput("got QUIT");
+        Files.delete(folder.resolve("busy"));
+
+        assertThat(exitOf(ticketing)).isZero();
+        assertThat(output()).doesNotContain("thread dump");
     }
 
     @Test
@@ -137,13 +203,13 @@ class AcquireProcessTest {
             Process ticketing = builder.start();
             try {
                 awaitWaiter();
-                signal("STOP", ticketing);
+                signal("STOP", ticketing.pid());
                 await().until(() -> Files.readString(Path.of("/proc/" + ticketing.pid() + "/status"))
                         .contains("T (stopped)"));
                 first.close();
                 HeldLock next = other.acquire("@k", PATIENCE, PATIENCE);
 
-                signal("CONT", ticketing);
+                signal("CONT", ticketing.pid());
                 awaitOutput("It is released unused.");
                 awaitWaiter();
                 assertThat(output()).endsWith("It is released unused.\n");
@@ -206,14 +272,27 @@ class AcquireProcessTest {
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("busy", "said");
     }
 
+    /** Starts the process as a terminal's shell would: as the leader of a group, and with no signal ignored. */
+    private Process begunInOwnGroup(String script) throws IOException {
+        ProcessBuilder builder = guarding(script);
+        builder.command().addAll(0, List.of("setsid", "env", "--default-signal"));
+        Process ticketing = builder.start();
+        awaitOutput("begun");
+        return ticketing;
+    }
+
+    private Stream<String> receivedSignals() throws IOException {
+        return output().lines().filter(line -> line.startsWith("got ")).map(line -> line.replace("got ", ""));
+    }
+
     private void awaitWaiter() {
         await().atMost(PATIENCE).until(() -> CompletableFuture.supplyAsync(
                         () -> server.loop().state().waiterCount() == 1, server.loop())
                 .join());
     }
 
-    private static void signal(String name, Process process) throws IOException, InterruptedException {
-        assertThat(exitOf(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start()))
+    private static void signal(String name, long pid) throws IOException, InterruptedException {
+        assertThat(exitOf(new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid).start()))
                 .isZero();
     }
 

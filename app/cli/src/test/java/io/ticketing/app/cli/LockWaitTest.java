@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.client.AcquireOutcome;
@@ -49,6 +50,16 @@ class LockWaitTest {
         assertThat(releasedTokens).containsExactly(1L);
     }
 
+    @Test
+    void anErrorAfterTheGrantReleasesIt() {
+        assertThatThrownBy(() -> acquire(1, Duration.ZERO, () -> {
+                    throw new OutOfMemoryError();
+                }))
+                .isInstanceOf(OutOfMemoryError.class);
+
+        assertThat(releasedTokens).containsExactly(1L);
+    }
+
     private LockWait.Result acquire(int leaseSeconds, Duration leftAtFirstGrant, Runnable duringWarning) {
         Printer err = new Printer(
                 new PrintWriter(Writer.nullWriter()) {
@@ -61,8 +72,13 @@ class LockWaitTest {
         Options options = new Options();
         var _ = new CommandLine(options).parseArgs();
         CommandAudit audit = new CommandAudit(options.server, new Printer(new PrintWriter(Writer.nullWriter()), false));
-        return new LockWait(new SlowClient(leftAtFirstGrant), audit, err, shutdownRequested)
-                .await(new AcquireRequest(KeySet.of(Key.of("k")), 0, leaseSeconds, 1));
+        try (LockWait wait = new LockWait(new SlowClient(leftAtFirstGrant), audit, err, shutdownRequested)) {
+            LockWait.Result result = wait.await(new AcquireRequest(KeySet.of(Key.of("k")), 0, leaseSeconds, 1));
+            if (result instanceof LockWait.Held) {
+                wait.tokenDelivered();
+            }
+            return result;
+        }
     }
 
     private void awaitFirstLeaseDownTo(Duration left) {

@@ -62,7 +62,7 @@ public final class CleanupGuard implements AutoCloseable {
         command.add(scratch.map(Path::toString).orElse(""));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        LauncherVariables.removeFrom(builder.environment());
+        LauncherVariables.undoIn(builder.environment());
         try {
             Process shell = builder.start();
             GuardedProcess.rememberSession(shell);

@@ -1,13 +1,9 @@
 package io.ticketing.app.process;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A helper program that ends, together with its children, when it is closed or when this JVM ends in any way.
@@ -28,16 +23,16 @@ public final class GuardedProcess implements AutoCloseable {
     /** The arguments are passed to this script as parameters, so the shell never interprets them. */
     private static final String GUARD =
             """
-            scratch=$1; shift
             exec 3<&0 </dev/null
             (
               trap '' TERM
               read -r _ <&3
               kill -s TERM -- -$$ || kill $$
-              [ -z "$scratch" ] || rm -rf -- "$scratch"
+              [ -z "$1" ] || rm -rf -- "$1"
               sleep 1
               kill -s KILL -- -$$
             ) >/dev/null 2>&1 &
+            shift
             exec "$@" 3<&-
             """;
 
@@ -79,19 +74,24 @@ public final class GuardedProcess implements AutoCloseable {
 
     /** Returns the prefix that makes a command run in a new process group. */
     static List<String> newGroup() {
-        return find("setsid").map(setsid -> List.of(setsid.toString())).orElse(JOB_CONTROL);
+        return Executables.find("setsid")
+                .map(setsid -> List.of(setsid.toString()))
+                .orElse(JOB_CONTROL);
     }
 
     static GuardedProcess startInGroup(
             List<String> newGroup, List<String> command, Map<String, String> variables, Optional<Path> scratch)
             throws IOException {
-        Path program = find(command.getFirst()).orElseThrow(() -> new NoSuchFileException(command.getFirst()));
+        Path program =
+                Executables.find(command.getFirst()).orElseThrow(() -> new NoSuchFileException(command.getFirst()));
         List<String> guarded = new ArrayList<>(newGroup);
-        guarded.addAll(List.of("/bin/sh", "-c", GUARD, "ticketing-guard"));
+        ProcessBuilder builder = builder(command, variables);
+        guarded.addAll(shellFor(builder.environment()));
+        guarded.addAll(List.of("-c", GUARD, "ticketing-guard"));
         guarded.add(scratch.map(Path::toString).orElse(""));
         guarded.add(program.toString());
         guarded.addAll(command.subList(1, command.size()));
-        Process process = builder(guarded, variables).start();
+        Process process = builder.command(guarded).start();
         rememberSession(process);
         return new GuardedProcess(process, () -> closeInput(process));
     }
@@ -115,29 +115,17 @@ public final class GuardedProcess implements AutoCloseable {
 
     private static ProcessBuilder builder(List<String> command, Map<String, String> variables) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        LauncherVariables.removeFrom(builder.environment());
+        LauncherVariables.undoIn(builder.environment());
         builder.environment().putAll(variables);
         return builder;
     }
 
-    private static Optional<Path> find(String program) {
-        Stream<String> candidates = program.contains("/")
-                ? Stream.of(program)
-                : Arrays.stream(System.getenv()
-                                .getOrDefault("PATH", "/usr/bin:/bin")
-                                .split(File.pathSeparator, -1))
-                        .filter(directory -> !directory.isEmpty())
-                        .map(directory -> directory + "/" + program);
-        return candidates.flatMap(GuardedProcess::executable).findFirst();
-    }
-
-    private static Stream<Path> executable(String name) {
-        try {
-            return Stream.of(Path.of(name).toAbsolutePath())
-                    .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file));
-        } catch (InvalidPathException notAPath) {
-            return Stream.empty();
-        }
+    /** Returns Bash if there is a variable with a name such as {@code a.b}, which Dash would not pass on. */
+    private static List<String> shellFor(Map<String, String> environment) {
+        boolean hasPlainNames = environment.keySet().stream().allMatch(name -> name.matches("[A-Za-z_]\\w*"));
+        return hasPlainNames || Executables.find("/bin/bash").isEmpty()
+                ? List.of("/bin/sh")
+                : List.of("/bin/bash", "--posix");
     }
 
     static void rememberSession(Process leader) {

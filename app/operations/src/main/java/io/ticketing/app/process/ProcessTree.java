@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A child program together with all processes that it starts. Only one instance may be open in a JVM at a time. This
@@ -13,25 +15,32 @@ import java.util.Set;
 public final class ProcessTree implements AutoCloseable {
     private final Process program;
     private final OrphanFinder finder;
+    private final Optional<GroupSignals> signals;
     private final Set<ProcessHandle> signalled = new HashSet<>();
 
-    ProcessTree(Process program, OrphanFinder finder) {
+    ProcessTree(Process program, OrphanFinder finder, Optional<GroupSignals> signals) {
         this.program = program;
         this.finder = finder;
+        this.signals = signals;
     }
 
     /**
-     * Starts the program, without the environment variables that the package's launcher has added.
+     * Starts the program, with the environment variables that the launcher was given.
      *
      * @throws IOException if the program cannot be started
      */
     public static ProcessTree start(ProcessBuilder builder) throws IOException {
-        LauncherVariables.removeFrom(builder.environment());
+        LauncherVariables.undoIn(builder.environment());
+        // The witness of the signals starts first, so that the finder does not take it for an orphan.
+        Optional<GroupSignals> signals = GroupSignals.watch();
         OrphanFinder finder = OrphanFinder.ofThisSystem();
         try {
-            return new ProcessTree(builder.start(), finder);
+            Process program = builder.start();
+            signals.ifPresent(GroupSignals::programStarted);
+            return new ProcessTree(program, finder, signals);
         } catch (IOException failed) {
             finder.close();
+            signals.ifPresent(GroupSignals::close);
             throw failed;
         }
     }
@@ -53,15 +62,17 @@ public final class ProcessTree implements AutoCloseable {
 
     /**
      * Sends SIGTERM once to the program and once to each orphaned descendant process. The children of a running process
-     * are not signalled, because they may be part of its orderly shutdown.
+     * are not signalled, because they may be part of its orderly shutdown. Neither is a process that has received
+     * the same signals as this JVM, for example from Ctrl-C.
      *
      * @return the processes that have not ended yet; call this method again until the list is empty
      */
-    public List<ProcessHandle> terminate() {
+    public List<ProcessHandle> terminate() throws InterruptedException {
         List<ProcessHandle> left = topmost();
+        Predicate<ProcessHandle> reached = signals.isPresent() ? signals.get().reached(program.toHandle()) : _ -> false;
         signalled.retainAll(left);
         for (ProcessHandle process : left) {
-            if (signalled.add(process)) {
+            if (!reached.test(process) && signalled.add(process)) {
                 process.destroy();
             }
         }
@@ -85,5 +96,6 @@ public final class ProcessTree implements AutoCloseable {
     @Override
     public void close() {
         finder.close();
+        signals.ifPresent(GroupSignals::close);
     }
 }

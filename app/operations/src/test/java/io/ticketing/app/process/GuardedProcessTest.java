@@ -50,6 +50,14 @@ class GuardedProcessTest {
     }
 
     @Test
+    void variablesOfAnyNameArePassedOn() throws Exception {
+        Map<String, String> variables = Map.of("a.b", "c", "scratch", "own");
+        try (GuardedProcess guarded = GuardedProcess.start(List.of("env"), variables, Optional.empty())) {
+            assertThat(guarded.process().inputReader().lines()).contains("a.b=c", "scratch=own");
+        }
+    }
+
+    @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux has subreapers.")
     void aTunnelThatRestartsIsNotMistakenForAnOrphanOfTheUsersProgram() throws Exception {
         try (ProcessTree tree = ProcessTree.start(new ProcessBuilder("sleep", "600"));

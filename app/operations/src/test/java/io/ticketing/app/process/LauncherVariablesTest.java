@@ -2,6 +2,8 @@ package io.ticketing.app.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -9,8 +11,15 @@ import org.junit.jupiter.api.Test;
 class LauncherVariablesTest {
     private static Map<String, String> childEnvironment(Map<String, String> ours) {
         Map<String, String> environment = new HashMap<>(ours);
-        LauncherVariables.removeFrom(environment);
+        LauncherVariables.undoIn(environment);
         return environment;
+    }
+
+    @Test
+    void droppedVariablesAreRestoredExceptOneThatWasCutShort() {
+        String dropped = Base64.getEncoder().encodeToString("a.b=c=\n\0d-e=\0f.g=cu".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(childEnvironment(Map.of("_TICKETING_DROPPED", dropped))).isEqualTo(Map.of("a.b", "c=\n", "d-e", ""));
     }
 
     @Test

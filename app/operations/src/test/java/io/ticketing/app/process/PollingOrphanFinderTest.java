@@ -2,6 +2,7 @@ package io.ticketing.app.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -14,7 +15,7 @@ class PollingOrphanFinderTest {
         ProcessHandle step = ProcessHandle.of(
                         Long.parseLong(script.inputReader().readLine()))
                 .orElseThrow();
-        try (ProcessTree tree = new ProcessTree(script, new PollingOrphanFinder())) {
+        try (ProcessTree tree = new ProcessTree(script, new PollingOrphanFinder(), Optional.empty())) {
             assertThat(tree.terminate()).containsExactly(script.toHandle());
             assertThat(script.waitFor()).isEqualTo(143);
 
