@@ -70,6 +70,7 @@ class ShortCommandsTest {
         shell.program("a b/ticketing", Files.readString(ROOT.resolve("ticketing")));
         shell.program("a b/.mvn/bin/find-jdk", "echo jdk");
         shell.program("a b/.mvn/bin/build-if-needed", "");
+        shell.program("a b/.mvn/bin/java-path", Files.readString(ROOT.resolve(".mvn/bin/java-path")));
         shell.program("jdk/bin/java", "echo \"$@\"");
 
         assertThat(shell.run("linked " + arguments + "; 'a b/ticketing' " + arguments)
