@@ -67,7 +67,7 @@ final class ApplicationOption extends CommandPart {
         if (typed.indexOf("--") != typed.size() - command.size() - 1) {
             throw usageError("Unexpected argument: " + command.getFirst() + ". Put an application's command after --.");
         }
-        CommandMistakes.lostDescriptors(command).forEach(this::warn);
+        CommandMistakes.ofCommand(command).forEach(this::warn);
         givenOptions()
                 .filter(option -> !OWN.contains(option) && !SHARED.contains(option))
                 .findFirst()

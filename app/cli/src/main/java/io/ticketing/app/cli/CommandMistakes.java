@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.process.Executables;
+import io.ticketing.app.process.LauncherVariables;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -19,7 +20,20 @@ final class CommandMistakes {
      * @param arguments the whole command line
      */
     static Stream<String> ofAcquire(List<String> arguments, Key key, List<String> command) {
-        return Stream.concat(missingWord(arguments, key, command), lostDescriptors(command));
+        return Stream.concat(missingWord(arguments, key, command), ofCommand(command));
+    }
+
+    /** Returns the warnings about what the command will not inherit. */
+    static Stream<String> ofCommand(List<String> command) {
+        return Stream.concat(lostDescriptors(command), lostVariables(command));
+    }
+
+    private static Stream<String> lostVariables(List<String> command) {
+        if (command.isEmpty() || !LauncherVariables.areIncomplete(System.getenv())) {
+            return Stream.empty();
+        }
+        return Stream.of(command.getFirst() + " does not get all variables with names such as a.b, because together"
+                + " they exceed the limit of 90 kB. Give the large ones names of only letters, digits and _.");
     }
 
     /** A shell removes an unquoted variable that is empty, so the next word takes its place. */
@@ -45,7 +59,7 @@ final class CommandMistakes {
     }
 
     /** Returns a warning for each argument that names a file descriptor which Java closes in a child process. */
-    static Stream<String> lostDescriptors(List<String> command) {
+    private static Stream<String> lostDescriptors(List<String> command) {
         return command.stream()
                 .filter(EXTRA_DESCRIPTOR.asMatchPredicate())
                 .map(argument -> command.getFirst() + " cannot use " + argument

@@ -53,6 +53,17 @@ class AcquireInScriptsTest extends ShellWithServer {
                 .isEqualTo("größe=\n$x\n\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({"89000, false", "91000, true"})
+    void aLargeVariableArrivesOrGetsAWarning(int size, boolean isLost) throws Exception {
+        shell.needs("dash");
+
+        String output = shell.run("env a.b=" + "x".repeat(size) + " dash ./" + acquire + " k -- printenv a.b | wc -c");
+
+        assertThat(output.contains("the limit of 90 kB")).as(output).isEqualTo(isLost);
+        assertThat(output.lines()).last().isEqualTo(String.valueOf(isLost ? 0 : size + 1));
+    }
+
     @Test
     void aProgramInPlaceOfTheKeyIsLockedWithAWarning() throws Exception {
         shell.program("job", "");

@@ -37,9 +37,13 @@ class AcquireProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String WORK = "while [ -e busy ]; do sleep 0.1; done";
 
-    /** Prints each signal that it receives, and works on. */
+    /**
+     * Prints each signal that it receives, and works on. It pauses first, because {@code acquire} passes on every signal
+     * that arrives while it is still starting the command.
+     */
     private static final String LISTENER =
-            "ulimit -c 0; for s in HUP INT QUIT TERM; do trap \"echo got $s\" $s; done; echo begun; " + WORK + "; true";
+            "ulimit -c 0; for s in HUP INT QUIT TERM; do trap \"echo got $s\" $s; done; sleep 0.5; echo begun; " + WORK
+                    + "; true";
 
     private final TicketingServer server = Servers.start();
     private final String address = server.addresses().getFirst().address().toString();
@@ -92,7 +96,12 @@ class AcquireProcessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"sh step; echo next, TERM, TERM", "exec setsid sh step, INT, TERM", "sh step & wait, INT, TERM"})
+    @CsvSource({
+        "sh step; echo next, TERM, TERM",
+        "exec setsid sh step, INT, TERM",
+        "sh step & wait, INT, TERM",
+        "env --default-signal=QUIT sh step & wait, INT, TERM"
+    })
     @Tag("clusters")
     void aStepIsSignalledOnlyIfTheSignalToTheGroupMissedIt(String script, String sent, String received)
             throws Exception {

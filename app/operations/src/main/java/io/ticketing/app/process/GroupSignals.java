@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -21,8 +22,9 @@ final class GroupSignals implements AutoCloseable {
 
     private static final Set<String> KEYBOARD_SIGNALS = Set.of("INT", "QUIT");
 
-    /** The bits of SIGINT and SIGQUIT in a signal mask of Linux. */
-    private static final int KEYBOARD_MASK = 0b110;
+    // These are bits of the last hexadecimal digit in a signal mask of Linux.
+    private static final int SIGINT_BIT = 0b010;
+    private static final int SIGQUIT_BIT = 0b100;
 
     private final ReceivedSignals received = new ReceivedSignals();
     private final QuietQuit quit = new QuietQuit();
@@ -67,17 +69,25 @@ final class GroupSignals implements AutoCloseable {
         return getpgid.number((int) process.pid()) == getpgid.number(0);
     }
 
-    /** A script makes the steps that it starts with {@code &} ignore both keyboard signals. Only Linux shows that. */
+    /**
+     * A script makes the steps that it starts with {@code &} ignore both keyboard signals, but a JVM then handles
+     * SIGQUIT anyway. A process that ignores only SIGINT is probably protecting its clean-up. Only Linux shows this.
+     */
     private static boolean ignoresKeyboard(ProcessHandle process) {
         try {
-            return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"), StandardCharsets.ISO_8859_1)
-                    .stream()
-                    .filter(line -> line.startsWith("SigIgn:"))
-                    .map(line -> Character.digit(line.charAt(line.length() - 1), 16))
-                    .anyMatch(lowestBits -> (lowestBits & KEYBOARD_MASK) == KEYBOARD_MASK);
+            List<String> status =
+                    Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"), StandardCharsets.ISO_8859_1);
+            return hasBit(status, "SigIgn:", SIGINT_BIT)
+                    && (hasBit(status, "SigIgn:", SIGQUIT_BIT) || hasBit(status, "SigCgt:", SIGQUIT_BIT));
         } catch (IOException unknown) {
             return false;
         }
+    }
+
+    private static boolean hasBit(List<String> status, String mask, int bit) {
+        return status.stream()
+                .filter(line -> line.startsWith(mask))
+                .anyMatch(line -> (Character.digit(line.charAt(line.length() - 1), 16) & bit) != 0);
     }
 
     @Override

@@ -28,9 +28,11 @@ final class SignalWitness implements AutoCloseable {
 
     /** Starts the shell, and waits until it notes signals. */
     SignalWitness() throws IOException {
-        shell = new ProcessBuilder("/bin/sh", "-c", SCRIPT, "signal-witness")
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", SCRIPT, "signal-witness")
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        // Where sh is Bash, an inherited TMOUT would end the script.
+        builder.environment().clear();
+        shell = builder.start();
         var _ = seen();
     }
 

@@ -16,6 +16,22 @@ class LauncherVariablesTest {
     }
 
     @Test
+    void aListThatWasCutShortMattersOnlyIfTheShellDropsVariables() {
+        String value = "x".repeat(90_000);
+        String saved = Base64.getEncoder().encodeToString(("a.b=" + value).getBytes(StandardCharsets.UTF_8));
+        Map<String, String> afterDash = Map.of("_TICKETING_DROPPED", saved);
+        Map<String, String> afterBash = Map.of("_TICKETING_DROPPED", saved, "a.b", value);
+
+        assertThat(LauncherVariables.areIncomplete(afterDash)).isTrue();
+        assertThat(LauncherVariables.areIncomplete(afterBash)).isFalse();
+    }
+
+    @Test
+    void aListThatIsNotBase64IsIgnored() {
+        assertThat(childEnvironment(Map.of("_TICKETING_DROPPED", "x"))).isEmpty();
+    }
+
+    @Test
     void droppedVariablesAreRestoredExceptOneThatWasCutShort() {
         String dropped = Base64.getEncoder().encodeToString("a.b=c=\n\0d-e=\0f.g=cu".getBytes(StandardCharsets.UTF_8));
 
