@@ -86,7 +86,7 @@ final class DiagnoseCommand extends BaseCommand {
         Duration age = moment.map(then -> then.age(nowMillis)).orElse(Duration.ZERO);
         Target target = server.observedTarget();
         NameLookup lookup = server.names();
-        List<Threshold> thresholds = thresholdsOf(target);
+        List<Threshold> thresholds = thresholdsOf(server.target());
         try (ServerAssessor assessor = new ServerAssessor(
                 target,
                 ObservedTable.overTcp(target),

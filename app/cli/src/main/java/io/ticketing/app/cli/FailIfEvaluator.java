@@ -49,7 +49,7 @@ final class FailIfEvaluator {
         List<Alarm> news = monitor.evaluate(now);
         news.forEach(out::print);
         started += (int) news.stream().filter(Alarm::isActive).count();
-        seenNanos = state.link().isLive() ? now.nanos() : seenNanos;
+        seenNanos = state.link().isLive() || state.nodes().awaitsLogin() ? now.nanos() : seenNanos;
         notices.report(state.nodes());
         if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, now)) {
             return Optional.of(reportUnobservable(state));

@@ -38,6 +38,9 @@ import java.util.stream.Stream;
  * while its thread calls a method that waits for updates from the server.
  */
 final class ObservedTable implements AutoCloseable {
+    /** The name by which servers know the commands. */
+    static final String PROGRAM = "ticketing command line";
+
     private static final int MAX_PENDING = 8;
     private static final long POLL_MILLIS = 50;
     private static final long QUIET_MILLIS = 10;
@@ -92,12 +95,15 @@ final class ObservedTable implements AutoCloseable {
 
     /** Returns the factory with which commands open monitoring connections to the nodes of this server or cluster. */
     static ObserveOnlyConnections.SessionOpener overTcp(Target target) {
-        return (node, subscription, signals) -> new TunnelledSession(
+        ObserveOnlyConnections.SessionOpener network = (node, subscription, signals) -> new TunnelledSession(
                 SharedTunnel.join(target.tunnel()),
-                target.observerOptions(node, "ticketing command line"),
+                target.observerOptions(node, PROGRAM),
                 subscription,
                 signals,
                 _ -> {});
+        return SavedServerLookup.rememberedNodes()
+                .map(nodes -> nodes.learningFrom(target, network))
+                .orElse(network);
     }
 
     /**

@@ -76,6 +76,11 @@ final class SavedServer {
                 : storedTokens().observer();
     }
 
+    /** Returns the stored observer token if it was read together with the client token. It never asks the user. */
+    ObserverToken observerTokenAtHand() {
+        return storedTokens == null ? ObserverToken.NONE : storedTokens.observer();
+    }
+
     private char[] ask(String question) {
         return prompt.secret(question)
                 .orElseThrow(() -> usageError.apply("The profile " + profile.name()

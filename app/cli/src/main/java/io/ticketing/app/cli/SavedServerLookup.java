@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.discovery.RememberedNodes;
 import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
@@ -99,6 +100,12 @@ final class SavedServerLookup {
                     + unreadable.getMessage()
                     + " Nothing was sent. Correct the file, move it away, or use the version that wrote it.");
         }
+    }
+
+    /** Returns the memory of the saved clusters' nodes, or empty if this user has no folder for settings. */
+    static Optional<RememberedNodes> rememberedNodes() {
+        return SettingsFile.ofCurrentUser()
+                .map(settings -> new RememberedNodes(settings, SavedServerLookup::profilesIfReadable));
     }
 
     private static Target applySavedSettings(Target saved, Target typed) {

@@ -1,8 +1,12 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.discovery.ClusterSearch;
+import io.ticketing.app.discovery.RememberedNodes;
 import io.ticketing.app.doctor.PortPairing;
+import io.ticketing.app.intent.ObserveOnlyConnections;
 import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.FoundCluster;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
@@ -15,6 +19,7 @@ import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,6 +66,7 @@ final class ServerOption extends CommandPart {
 
     private @Nullable SavedServer saved;
     private @Nullable Target named;
+    private @Nullable List<HostPort> requestAddresses;
 
     private Optional<SavedServer> saved() {
         if (saved == null && profile != null) {
@@ -120,8 +126,16 @@ final class ServerOption extends CommandPart {
         return SavedNames.of(target(), this::warn);
     }
 
+    /** Opens a client for the server, or for all nodes of a saved cluster whose other nodes are remembered. */
     NettyTicketingClient openClient() {
-        return openClient(clientOptions());
+        ClientOptions options = clientOptions();
+        if (requestAddresses == null) {
+            Optional<List<HostPort>> nodes =
+                    findCluster(this::observerTokenAtHand).map(FoundCluster::addressesToTry);
+            nodes.ifPresent(this::checkWritable);
+            requestAddresses = nodes.orElse(options.addresses());
+        }
+        return openClient(options.withAddresses(requestAddresses));
     }
 
     /** Opens a client through the server's tunnel. It blocks until the tunnel is open. */
@@ -167,6 +181,28 @@ final class ServerOption extends CommandPart {
                 .withIdentity(target.identityOr(tokens.identity()));
     }
 
+    /** Searches for a saved cluster whose nodes are remembered, unless the user has chosen the node to observe. */
+    private Optional<FoundCluster> findCluster(Supplier<ObserverToken> token) {
+        Optional<RememberedNodes> memory = SavedServerLookup.rememberedNodes();
+        if (observer != null || memory.isEmpty() || memory.get().of(target()).isEmpty()) {
+            return Optional.empty();
+        }
+        Target target = target().with(new Tokens(ClientToken.NONE, token.get()));
+        var network = ObserveOnlyConnections.SessionOpener.through(
+                tunnel.open(target.tunnel()), target, ObservedTable.PROGRAM);
+        try {
+            return ClusterSearch.find(target, memory.get(), network, notice -> warn(notice.toString()));
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private ObserverToken observerTokenAtHand() {
+        ObserverToken given = tokens.observerToken();
+        return given.isNone() ? saved().map(SavedServer::observerTokenAtHand).orElse(given) : given;
+    }
+
     /** Returns the client token. A token from the options or the environment overrides the saved one. */
     private ClientToken clientToken() {
         ClientToken given = tokens.clientToken();
@@ -179,13 +215,13 @@ final class ServerOption extends CommandPart {
     }
 
     /**
-     * Returns the server with its observer token, and blocks until its tunnel is open. Throws a usage error if the observer port and the client port belong
+     * Returns the server with its observer token, and blocks until its tunnel is open. A remembered node takes the place of saved nodes that do not answer. Throws a usage error if the observer port and the client port belong
      * to different servers.
      */
     Target observedTarget() {
         Target target = target();
         List<Endpoint> endpoints = observer == null ? target.endpoints() : List.of(observedAt(observer));
-        Target observed = new Target(
+        Target wanted = new Target(
                 target.name(),
                 endpoints,
                 new Tokens(ClientToken.NONE, observerToken()),
@@ -194,6 +230,9 @@ final class ServerOption extends CommandPart {
                 target.safeguards(),
                 target.tunnel(),
                 target.identity());
+        Target observed = findCluster(wanted.tokens()::observer)
+                .map(found -> found.toObserve(wanted))
+                .orElse(wanted);
         tunnel.openToObservers(observed.tunnel(), observed.observers());
         checkPorts(observed);
         return observed;

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.tunnel.LoginNotice;
 import io.ticketing.app.tunnel.TunnelPrompts;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -26,8 +27,10 @@ final class TerminalPrompts implements TunnelPrompts {
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Cf}&&[^\\n]]");
 
     private final Consumer<String> warnings;
+    private final Consumer<String> instructions;
 
-    TerminalPrompts(Consumer<String> warnings) {
+    TerminalPrompts(Consumer<String> warnings, Consumer<String> instructions) {
+        this.instructions = instructions;
         this.warnings = warnings;
     }
 
@@ -41,6 +44,11 @@ final class TerminalPrompts implements TunnelPrompts {
         return ask(question.contains("yes/no") ? question : question.strip() + " (yes/no)", false)
                 .filter(answer -> Set.of("yes", "y").contains(answer.strip().toLowerCase(Locale.ROOT)))
                 .isPresent();
+    }
+
+    @Override
+    public Optional<LoginNotice> openNotice() {
+        return Optional.of(lines -> lines.forEach(instructions));
     }
 
     private Optional<String> ask(String text, boolean isSecret) {

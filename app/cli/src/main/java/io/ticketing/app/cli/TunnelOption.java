@@ -107,9 +107,14 @@ final class TunnelOption extends CommandPart {
      */
     SharedTunnel open(Tunnel tunnel) {
         if (opened == null) {
-            opened = SharedTunnel.open(tunnel, new TerminalPrompts(this::warn));
+            opened = SharedTunnel.open(tunnel, new TerminalPrompts(this::warn, this::printInstruction));
         }
         return opened;
+    }
+
+    private void printInstruction(String line) {
+        spec.commandLine().getErr().println("ticketing: tunnel: " + line);
+        spec.commandLine().getErr().flush();
     }
 
     /** Opens the tunnel and waits until it leads to a client port, so that a login uses up no timeout. */

@@ -7,6 +7,7 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.ClockReading;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.app.threshold.ThresholdMonitor;
+import io.ticketing.app.tunnel.LoginWatch;
 import io.ticketing.observer.ObserverSubscription;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +115,8 @@ final class WatchCommand extends BaseCommand {
         // Subscribe only to keys with waiters, because no alarm threshold depends on the state of other keys.
         ObserverSubscription wanted = ObserverSubscription.EVERYTHING.withContendedOnly();
         try (ObserveOnlyConnections _ =
-                new ObserveOnlyConnections(store, target, wanted, ObservedTable.overTcp(target))) {
+                        new ObserveOnlyConnections(store, target, wanted, ObservedTable.overTcp(target));
+                LoginWatch _ = store.followLogins(target)) {
             Optional<ExitCode> ended = Optional.empty();
             while (ended.isEmpty()) {
                 Thread.sleep(EVALUATE_EVERY_MILLIS);

@@ -77,6 +77,16 @@ class SshTunnelTest {
     }
 
     @Test
+    void theForwardedPortsOfTheUsersConfigurationStayFree() throws Exception {
+        LocalPort own = LocalPort.free();
+        OpenTunnel tunnel = open("ssh:ops@gate", site.ssh("", "LocalForward " + own.address() + " " + FAR_PORT));
+
+        assertReaches(tunnel.clientRoute(), FAR_PORT);
+
+        assertThat(own.isListening()).isFalse();
+    }
+
+    @Test
     void anAliasWorksAndSettingsThatLeaveProcessesBehindAreOverridden() throws Exception {
         Path ssh = site.ssh(
                 "",

@@ -4,6 +4,7 @@ import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.demo.DemoSandbox;
 import io.ticketing.app.desktop.NotifySend;
+import io.ticketing.app.discovery.NodeRecall;
 import io.ticketing.app.doctor.PortGuard;
 import io.ticketing.app.doctor.PortPairing;
 import io.ticketing.app.drill.DrillResults;
@@ -79,6 +80,7 @@ final class LiveConsole implements AutoCloseable {
     private final ConnectViewModel servers;
     private final Drills drills;
     private final IntentRunner runner;
+    private final NodeRecall recall;
     private @Nullable Parts parts;
 
     /** The parts that exist once the console has a stage. */
@@ -99,6 +101,8 @@ final class LiveConsole implements AutoCloseable {
                 (target, endpoint) -> PortPairing.of(target, secrets.identity()).check(endpoint),
                 Thread.ofPlatform().name("console-ports").daemon()::start,
                 this::showProblemLater));
+        recall = new NodeRecall(store, shared.nodes(), tunnelPrompts, this::showProblemLater);
+        store.listen(recall);
         RequestGuard guard = new RequestGuard(
                 isReadOnly,
                 (server, nodes) -> shared.settings().current().profiles().safeguardsOf(server, nodes));
@@ -226,6 +230,7 @@ final class LiveConsole implements AutoCloseable {
             parts.bridge().close();
         }
         drills.close();
+        recall.close();
         runner.close();
         recorder.close();
         backfill.close();

@@ -1,6 +1,7 @@
 package io.ticketing.app.console;
 
 import io.ticketing.app.audit.AuditFile;
+import io.ticketing.app.discovery.RememberedNodes;
 import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.serverstatus.ServerCheck;
 import io.ticketing.app.serverstatus.StatusBoard;
@@ -24,6 +25,7 @@ record SharedServices(
         ConsoleSecrets secrets,
         TokenStore tokens,
         AuditFile audit,
+        RememberedNodes nodes,
         StatusBoard statuses,
         ExecutorService worker,
         ExecutorService reader,
@@ -33,13 +35,16 @@ record SharedServices(
     static SharedServices of(SettingsFile file, SettingsStore settings, ConsoleSecrets secrets) {
         TokenStore tokens = TokenStore.beside(file);
         TokenStore quiet = tokens.forBackground();
-        ServerCheck check = new ServerCheck(server -> quiet.findWithoutPrompt(server.tokens(), server.id()));
+        RememberedNodes nodes =
+                new RememberedNodes(file, () -> settings.current().profiles());
+        ServerCheck check = new ServerCheck(server -> quiet.findWithoutPrompt(server.tokens(), server.id()), nodes);
         return new SharedServices(
                 file,
                 settings,
                 secrets,
                 tokens,
                 new AuditFile(file.auditPath()),
+                nodes,
                 new StatusBoard(
                         check, Thread.ofPlatform().name("console-status").daemon()::start, InstantSource.system()),
                 new SerialExecutor("console-worker"),

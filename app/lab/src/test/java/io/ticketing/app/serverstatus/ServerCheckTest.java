@@ -5,12 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.diagnosis.Finding;
 import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.discovery.RememberedNodes;
 import io.ticketing.app.keyring.TokenStore.Lookup;
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.serverstatus.ServerStatus.NotChecked;
 import io.ticketing.app.serverstatus.ServerStatus.Obstacle;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
+import io.ticketing.app.settings.Profiles;
+import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
@@ -26,16 +29,26 @@ import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.testing.TestPorts;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ServerCheckTest {
     private static final String TOKEN = "an observer token of some length";
 
     private Lookup stored = new Lookup.Found(Tokens.NONE);
-    private final ServerCheck check = new ServerCheck(_ -> stored);
+    private ServerCheck check;
+
+    @BeforeEach
+    void createTheCheck(@TempDir Path folder) {
+        check = new ServerCheck(
+                _ -> stored,
+                new RememberedNodes(new SettingsFile(folder.resolve("console.json")), () -> Profiles.NONE));
+    }
 
     private static Target targetOf(TicketingServer server) {
         return new Target(

@@ -46,7 +46,7 @@ final class NodeAbsenceTracker {
     void update(Nodes nodes, long nowNanos) {
         int count = 0;
         for (NodeState node : nodes.all()) {
-            if (node.isLive() || node.link().isReading() || node.lacksHistory()) {
+            if (node.isLive() || node.link().isReading() || node.lacksHistory() || nodes.awaitsLogin(node)) {
                 absences.remove(node.id());
             } else {
                 absences.compute(node.id(), (_, before) -> absence(node.link(), before, nowNanos));
@@ -57,7 +57,7 @@ final class NodeAbsenceTracker {
         if (isKnown) {
             answering.at(nowNanos)[0] = count;
         }
-        withoutLeaderNanos = isKnown && nodes.link() instanceof Link.NoLeader
+        withoutLeaderNanos = isKnown && !nodes.awaitsLogin() && nodes.link() instanceof Link.NoLeader
                 ? Math.min(withoutLeaderNanos, nowNanos)
                 : Long.MAX_VALUE;
     }

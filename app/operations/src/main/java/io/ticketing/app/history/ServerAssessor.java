@@ -14,6 +14,7 @@ import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Threshold;
+import io.ticketing.app.tunnel.LoginWatch;
 import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
@@ -56,6 +57,7 @@ public final class ServerAssessor implements AutoCloseable {
     private final long beganNanos = System.nanoTime();
     private final LongSupplier questionNanos;
     private final ObserveOnlyConnections connections;
+    private final LoginWatch logins;
     private final Supplier<ReplayInsights> fresh;
     private volatile boolean isClosed;
 
@@ -92,6 +94,7 @@ public final class ServerAssessor implements AutoCloseable {
         insights = fresh.get();
         var _ = store.listen((next, changes) -> put(new Step(next, changes, System.nanoTime())));
         connections = new ObserveOnlyConnections(store, target, network);
+        logins = store.followLogins(target);
     }
 
     /**
@@ -237,6 +240,7 @@ public final class ServerAssessor implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        logins.close();
         connections.close();
         store.close();
     }

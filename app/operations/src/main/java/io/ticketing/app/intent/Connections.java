@@ -3,6 +3,7 @@ package io.ticketing.app.intent;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.LoginWatch;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
@@ -21,6 +22,7 @@ final class Connections implements AutoCloseable {
     private final Store store;
     private final Network network;
     private final Target target;
+    private final LoginWatch logins;
     private final ObserverSessions sessions = new ObserverSessions(this::observe);
     private List<HostPort> clientAddresses = List.of();
     private @Nullable TicketingClient client;
@@ -29,6 +31,7 @@ final class Connections implements AutoCloseable {
         this.store = store;
         this.network = network;
         this.target = target;
+        logins = store.followLogins(target);
     }
 
     /**
@@ -81,6 +84,7 @@ final class Connections implements AutoCloseable {
 
     @Override
     public void close() {
+        logins.close();
         sessions.close();
         if (client != null) {
             client.close();

@@ -5,6 +5,8 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.tunnel.SharedTunnel;
+import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
@@ -37,6 +39,12 @@ public final class ObserveOnlyConnections implements AutoCloseable {
     public interface SessionOpener {
         /** Opens a session with the node at this observer address. */
         ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<Signal> signals);
+
+        /** Opens real sessions under this program name. The caller closes the tunnel after the sessions. */
+        static SessionOpener through(SharedTunnel tunnel, Target target, String program) {
+            return (node, subscription, signals) -> ObserverClient.start(
+                    target.observerOptions(node, program), tunnel.observerRoute(), subscription, signals, _ -> {});
+        }
     }
 
     /** Makes the given server or cluster the current one in the store, and observes all of its keys and events. */

@@ -1,5 +1,8 @@
 package io.ticketing.app.serverstatus;
 
+import io.ticketing.app.discovery.ClusterSearch;
+import io.ticketing.app.discovery.RememberedNodes;
+import io.ticketing.app.intent.ObserveOnlyConnections;
 import io.ticketing.app.keyring.TokenStore.Lookup;
 import io.ticketing.app.serverstatus.ServerStatus.NotChecked;
 import io.ticketing.app.serverstatus.ServerStatus.Obstacle;
@@ -7,12 +10,12 @@ import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.FoundCluster;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.tunnel.SharedTunnel;
 import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.tunnel.TunnelPrompts;
-import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
@@ -31,9 +34,11 @@ public final class ServerCheck implements StatusBoard.Check {
     private static final String PROGRAM = "ticketing start page";
 
     /** The failures of {@code ssh} that the answer to a prompt could have prevented. */
-    private static final Set<String> LOGIN_CODES = Set.of("tunnel.ssh.denied", "tunnel.ssh.key.unknown");
+    private static final Set<String> LOGIN_CODES =
+            Set.of("tunnel.ssh.denied", "tunnel.ssh.key.unknown", "tunnel.ssh.unanswered", "tunnel.ssh.declined");
 
     private final Function<Profile, Lookup> stored;
+    private final RememberedNodes nodes;
     private final Map<Recipient, ObserverToken> remembered = new BoundedMap<>(Profiles.MAX, false);
 
     /** A remembered token is sent only to where the user has sent it before, and with the same protection. */
@@ -48,8 +53,9 @@ public final class ServerCheck implements StatusBoard.Check {
      *
      * @param stored looks up a server's stored tokens without a prompt, and is called by one thread at a time
      */
-    public ServerCheck(Function<Profile, Lookup> stored) {
+    public ServerCheck(Function<Profile, Lookup> stored, RememberedNodes nodes) {
         this.stored = stored;
+        this.nodes = nodes;
     }
 
     @Override
@@ -93,16 +99,18 @@ public final class ServerCheck implements StatusBoard.Check {
         return stored.apply(server);
     }
 
-    private static ServerStatus probe(Target target) throws InterruptedException {
+    private ServerStatus probe(Target target) throws InterruptedException {
         try (SharedTunnel tunnel = shareOf(target.tunnel())) {
-            return ServerProbe.probe(
-                    target,
-                    (node, subscription, signals) -> ObserverClient.start(
-                            target.observerOptions(node, PROGRAM),
-                            tunnel.observerRoute(),
-                            subscription,
-                            signals,
-                            _ -> {}));
+            var network = ObserveOnlyConnections.SessionOpener.through(tunnel, target, PROGRAM);
+            // A login that nobody finishes must fail as a tunnel, because an unreachable server is checked again.
+            Optional<Problem> noRoute = tunnel.awaitObserverRoute(target.observers());
+            ServerStatus status = noRoute.isPresent()
+                    ? new ServerStatus.Unreachable(noRoute.get())
+                    : ServerProbe.probe(target, nodes.learningFrom(target, network));
+            Optional<FoundCluster> found = status instanceof ServerStatus.Unreachable
+                    ? ClusterSearch.find(target, nodes, network, _ -> {})
+                    : Optional.empty();
+            return found.isPresent() ? ServerProbe.probe(found.get().toObserve(target), network) : status;
         }
     }
 

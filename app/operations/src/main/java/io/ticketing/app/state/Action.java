@@ -53,6 +53,12 @@ public sealed interface Action {
     /** The configured monitoring (observer) port and client port turned out to belong to different servers. */
     record PortsDiffer(Target target, Problem problem) implements Action {}
 
+    /** A login of the target's tunnel has begun or ceased to wait for the user. */
+    record LoginChanged(Target target, boolean isOpen) implements Action {}
+
+    /** A remembered node has answered in place of the target's own nodes. */
+    record ClusterFound(Target target, FoundCluster cluster) implements Action {}
+
     /** The state of the connection on which the console sends acquires and releases has changed. */
     record ClientChanged(Target target, ConnectionState connection) implements Action {}
 

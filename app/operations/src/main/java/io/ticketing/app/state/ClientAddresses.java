@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * them, or entered a single other address and the advertised hosts have proved to be reachable. Behind a tunnel or a
  * load balancer they usually are not, and may even belong to another server.
  */
-final class ClientAddresses {
+public final class ClientAddresses {
     private ClientAddresses() {}
 
     /**
@@ -37,6 +37,14 @@ final class ClientAddresses {
                 .flatMap(wire -> addresses(welcome, wire).stream()));
     }
 
+    /** Returns the client addresses in the order of the slots, once for each wire that all nodes serve. */
+    public static List<List<HostPort>> ofEachWire(Welcome welcome) {
+        return wires(welcome)
+                .map(wire -> addresses(welcome, wire))
+                .filter(list -> list.size() == welcome.getNodesCount())
+                .toList();
+    }
+
     private static Stream<NodeState> members(Nodes nodes) {
         return nodes.all().stream().filter(node -> node.isOfCluster() && !node.isRefused());
     }
@@ -44,10 +52,7 @@ final class ClientAddresses {
     private static Optional<List<HostPort>> withAdvertised(
             Target target, Nodes nodes, Welcome welcome, ConnectionState client, List<HostPort> before) {
         List<HostPort> named = target.clients();
-        List<List<HostPort>> each = wires(welcome)
-                .map(wire -> addresses(welcome, wire))
-                .filter(list -> list.size() == welcome.getNodesCount())
-                .toList();
+        List<List<HostPort>> each = ofEachWire(welcome);
         Optional<List<HostPort>> matching = each.stream()
                 .filter(list -> new HashSet<>(list).containsAll(named))
                 .findFirst();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class NodeDiscovery {
     /** More nodes than any cluster has. Further nodes in a welcome message are ignored. */
-    private static final int MAX_NODES = 9;
+    public static final int MAX_NODES = 9;
 
     private NodeDiscovery() {}
 

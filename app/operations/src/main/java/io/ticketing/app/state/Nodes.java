@@ -5,6 +5,7 @@ import io.ticketing.protocol.HostPort;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The observed server, or the observed nodes of a cluster. This record is immutable.
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param leadership the current leader and the recent leader changes
  * @param divergences the pairs of nodes whose states differ
  * @param arriving how much of the source's snapshot has arrived, while a large one is being read
+ * @param isLoginOpen whether a login of the tunnel waits for the user
  */
 public record Nodes(
         List<NodeState> all,
@@ -24,9 +26,10 @@ public record Nodes(
         int snapshotGeneration,
         ObservedLeadership leadership,
         Divergences divergences,
-        Optional<SnapshotProgress> arriving) {
+        Optional<SnapshotProgress> arriving,
+        boolean isLoginOpen) {
     public static final Nodes NONE = new Nodes(
-            List.of(), Optional.empty(), false, 0, ObservedLeadership.NONE, Divergences.NONE, Optional.empty());
+            List.of(), Optional.empty(), false, 0, ObservedLeadership.NONE, Divergences.NONE, Optional.empty(), false);
 
     /**
      * Returns the nodes that the operator entered. A single address is assumed to be a single server until the server
@@ -35,7 +38,7 @@ public record Nodes(
     public static Nodes of(Target target) {
         List<NodeState> all = target.endpoints().stream().map(NodeState::given).toList();
         Optional<HostPort> source = all.size() == 1 ? Optional.of(all.getFirst().id()) : Optional.empty();
-        return new Nodes(all, source, false, 0, ObservedLeadership.NONE, Divergences.NONE, Optional.empty());
+        return new Nodes(all, source, false, 0, ObservedLeadership.NONE, Divergences.NONE, Optional.empty(), false);
     }
 
     /** Returns whether the target is a cluster and not a single server, as far as is known. */
@@ -166,8 +169,37 @@ public record Nodes(
         return all.stream().map(NodeState::link).filter(kind::isInstance).findFirst();
     }
 
+    /** Returns whether the connection to this node waits for the user's login, and so says nothing about the node. */
+    public boolean awaitsLogin(NodeState node) {
+        return isLoginOpen && node.link() instanceof Link.Connecting connecting && !connecting.isWelcomed();
+    }
+
+    /** Returns whether the connection to any node waits for the user's login. */
+    public boolean awaitsLogin() {
+        return isLoginOpen && all.stream().anyMatch(this::awaitsLogin);
+    }
+
+    /** Returns whether any node has ever welcomed or refused this program. */
+    public boolean hasAnyAnswered() {
+        return all.stream().anyMatch(node -> node.facts().isWelcomed() || node.isRefused());
+    }
+
+    Nodes withLoginOpen(boolean isOpen) {
+        return new Nodes(all, source, isRead, snapshotGeneration, leadership, divergences, arriving, isOpen);
+    }
+
+    /** Adds a node from which the others can be discovered, unless an entered node has answered in the meantime. */
+    Nodes withFound(FoundCluster found) {
+        if (hasAnyAnswered() || node(found.node().observer()).isPresent()) {
+            return this;
+        }
+        Stream<NodeState> entered = all.stream().map(node -> node.withSlot(found.slotOf(node.endpoint())));
+        NodeState added = NodeState.discovered(found.node(), found.slotOf(found.node()));
+        return withAll(Stream.concat(entered, Stream.of(added)).toList()).withoutSource();
+    }
+
     Nodes withAll(List<NodeState> next) {
-        return new Nodes(next, source, isRead, snapshotGeneration, leadership, divergences, arriving);
+        return new Nodes(next, source, isRead, snapshotGeneration, leadership, divergences, arriving, isLoginOpen);
     }
 
     Nodes with(NodeState next) {
@@ -176,15 +208,23 @@ public record Nodes(
 
     Nodes withEarlier(List<LeaderChange> earlier) {
         return new Nodes(
-                all, source, isRead, snapshotGeneration, leadership.withEarlier(earlier), divergences, arriving);
+                all,
+                source,
+                isRead,
+                snapshotGeneration,
+                leadership.withEarlier(earlier),
+                divergences,
+                arriving,
+                isLoginOpen);
     }
 
     Nodes withArriving(SnapshotProgress next) {
-        return new Nodes(all, source, isRead, snapshotGeneration, leadership, divergences, Optional.of(next));
+        return new Nodes(
+                all, source, isRead, snapshotGeneration, leadership, divergences, Optional.of(next), isLoginOpen);
     }
 
     Nodes withDivergences(Divergences next) {
-        return new Nodes(all, source, isRead, snapshotGeneration, leadership, next, arriving);
+        return new Nodes(all, source, isRead, snapshotGeneration, leadership, next, arriving, isLoginOpen);
     }
 
     /** Returns whether the node with this monitoring address supplies the keys and events. */
@@ -198,13 +238,21 @@ public record Nodes(
      */
     Nodes read(NodeState node, boolean complete) {
         return isSource(node.id())
-                ? new Nodes(all, source, complete, snapshotGeneration, leadership, divergences, Optional.empty())
+                ? new Nodes(
+                        all,
+                        source,
+                        complete,
+                        snapshotGeneration,
+                        leadership,
+                        divergences,
+                        Optional.empty(),
+                        isLoginOpen)
                 : this;
     }
 
     /** Requests a new snapshot from the node that supplies the keys. The current keys stay visible in the meantime. */
     Nodes readAgain() {
-        return new Nodes(all, source, isRead, snapshotGeneration + 1, leadership, divergences, arriving);
+        return new Nodes(all, source, isRead, snapshotGeneration + 1, leadership, divergences, arriving, isLoginOpen);
     }
 
     /**
@@ -219,8 +267,9 @@ public record Nodes(
         Optional<HostPort> leader = leader().map(NodeState::id);
         boolean stays = leader.isEmpty() || leader.equals(source);
         return stays
-                ? new Nodes(all, source, isRead, snapshotGeneration, next, divergences, arriving)
-                : new Nodes(all, leader, false, snapshotGeneration + 1, next, divergences, Optional.empty());
+                ? new Nodes(all, source, isRead, snapshotGeneration, next, divergences, arriving, isLoginOpen)
+                : new Nodes(
+                        all, leader, false, snapshotGeneration + 1, next, divergences, Optional.empty(), isLoginOpen);
     }
 
     /**
@@ -228,6 +277,14 @@ public record Nodes(
      * leader is known.
      */
     Nodes withoutSource() {
-        return new Nodes(all, Optional.empty(), false, snapshotGeneration, leadership, divergences, Optional.empty());
+        return new Nodes(
+                all,
+                Optional.empty(),
+                false,
+                snapshotGeneration,
+                leadership,
+                divergences,
+                Optional.empty(),
+                isLoginOpen);
     }
 }

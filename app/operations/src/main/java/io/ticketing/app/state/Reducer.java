@@ -6,6 +6,7 @@ import io.ticketing.observer.proto.Welcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Computes the next state from the current state and an action. No other class changes the state. Use it only on the
@@ -48,6 +49,10 @@ final class Reducer {
                     case Action.HistoryRead read ->
                         unchanged(read.isWanted().getAsBoolean() ? withHistory(state, read) : state);
                     case Action.PortsDiffer differ -> portsDiffer(state, differ);
+                    case Action.LoginChanged login ->
+                        nodesOf(login.target(), state, nodes -> nodes.withLoginOpen(login.isOpen()));
+                    case Action.ClusterFound found ->
+                        nodesOf(found.target(), state, nodes -> nodes.withFound(found.cluster()));
                     case Action.ClientChanged changed -> clientChanged(state, changed);
                     case Action.RequestStarted started ->
                         requests(state, RequestReducer.started(state.requests(), started.entry()));
@@ -175,6 +180,11 @@ final class Reducer {
         serverId = "";
         replica.choose(Optional.empty());
         return new Step(ConsoleState.EMPTY.withRequests(RequestReducer.left(state.requests())), Changes.allGone());
+    }
+
+    private static Step nodesOf(Target target, ConsoleState state, UnaryOperator<Nodes> change) {
+        boolean isCurrent = state.target().filter(target::equals).isPresent();
+        return unchanged(isCurrent ? state.withNodes(change.apply(state.nodes())) : state);
     }
 
     private static Step requests(ConsoleState state, List<RequestEntry> next) {

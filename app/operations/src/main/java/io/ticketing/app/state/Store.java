@@ -1,5 +1,6 @@
 package io.ticketing.app.state;
 
+import io.ticketing.app.tunnel.LoginWatch;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -74,6 +75,11 @@ public final class Store implements AutoCloseable {
     /** Returns the keys that belong to {@link #state}. Use them only on the state thread. */
     public KeyMirror keys() {
         return reducer.keys();
+    }
+
+    /** Keeps the state informed of the logins of the current target's tunnel. The store must have its own thread. */
+    public LoginWatch followLogins(Target target) {
+        return LoginWatch.start(target.tunnel(), isOpen -> dispatch(new Action.LoginChanged(target, isOpen)));
     }
 
     /** Returns the newest state. Any thread may call this method. */

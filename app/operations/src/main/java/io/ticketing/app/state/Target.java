@@ -99,6 +99,10 @@ public record Target(
         return new Target(name, endpoints, tokens, tls, wire, safeguards, other, identity);
     }
 
+    Target withEndpoints(List<Endpoint> others) {
+        return new Target(name, others, tokens, tls, wire, safeguards, tunnel, identity);
+    }
+
     /** Returns a copy with another fingerprint. */
     public Target withIdentity(Optional<IdentityFingerprint> other) {
         return new Target(name, endpoints, tokens, tls, wire, safeguards, tunnel, other);

@@ -42,7 +42,7 @@ final class UnreachableNodes {
         if (lackedHistory && !missedByLeader.contains(client)) {
             sinceNanos.remove(client);
         }
-        if (node.isLive()) {
+        if (node.isLive() || nodes.awaitsLogin(node)) {
             sinceNanos.remove(client);
             return;
         }

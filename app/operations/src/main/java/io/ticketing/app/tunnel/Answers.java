@@ -3,13 +3,17 @@ package io.ticketing.app.tunnel;
 import io.ticketing.app.tunnel.Askpass.Question;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Answers the questions of all logins of one tunnel, and asks the user as seldom as possible. Passphrases and passwords
@@ -45,11 +49,13 @@ final class Answers {
         return new Dialogue();
     }
 
-    private Optional<String> ask(Question question) {
+    private Optional<String> ask(Question question, List<String> introduction) {
+        String text =
+                Stream.concat(introduction.stream(), Stream.of(question.text())).collect(Collectors.joining("\n"));
         if (question.isYesOrNo()) {
-            return prompts.confirm(question.text()) ? Optional.of("yes") : Optional.empty();
+            return prompts.confirm(text) ? Optional.of("yes") : Optional.empty();
         }
-        return prompts.secret(question.text());
+        return prompts.secret(text);
     }
 
     /** The questions of one attempt to log in. Only the thread of that attempt uses it. */
@@ -62,8 +68,11 @@ final class Answers {
 
         private Dialogue() {}
 
-        /** Returns the answer, or empty if the user declines or has declined the same question before. */
-        Optional<String> answer(Question question) throws InterruptedException {
+        /** Returns the answer, or empty if the user declines or has declined the same question before.
+         *
+         * @param introduction returns the lines to show above the question, and is called only if the user is asked
+         */
+        Optional<String> answer(Question question, Supplier<List<String>> introduction) throws InterruptedException {
             oneAtATime.lockInterruptibly();
             try {
                 String text = question.text();
@@ -75,7 +84,7 @@ final class Answers {
                 }
                 hasAskedUser |= !remembered.containsKey(text);
                 Optional<String> answer =
-                        Optional.ofNullable(remembered.get(text)).or(() -> ask(question));
+                        Optional.ofNullable(remembered.get(text)).or(() -> ask(question, introduction.get()));
                 answer.ifPresentOrElse(value -> keep(asked, value), () -> declined.add(text));
                 return answer;
             } finally {

@@ -32,11 +32,11 @@ final class Askpass {
     private static final String QUESTION = ".question";
     private static final String PROGRAM = "askpass";
 
-    /** The hint "none" marks a notice that needs no answer, such as the request to touch a security key. */
+    /** The hint "none" marks a notice that needs no answer, such as the request to touch a security key. It joins the output of {@code ssh}. */
     private static final String SCRIPT =
             """
             #!/bin/sh
-            [ "$SSH_ASKPASS_PROMPT" != none ] || exit 0
+            [ "$SSH_ASKPASS_PROMPT" != none ] || { printf '%s\\n' "$1" >&2; exit 0; }
             name=${0%/*}/$$
             mkfifo "$name" && exec 3<>"$name" || exit 1
             printf '%s\\n' "$PPID" "$SSH_ASKPASS_PROMPT" "$1" >"$name.new" && mv "$name.new" "$name.question" || exit 1

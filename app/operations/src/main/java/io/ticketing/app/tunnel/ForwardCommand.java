@@ -3,6 +3,7 @@ package io.ticketing.app.tunnel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ record ForwardCommand(String template, HostPort address) implements TunnelProgra
     }
 
     @Override
-    public List<String> command(int localPort, boolean canAsk) {
+    public List<String> command(int localPort, Optional<Path> directory) {
         return CommandTemplate.fill(template, address, localPort);
     }
 

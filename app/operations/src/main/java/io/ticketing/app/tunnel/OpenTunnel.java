@@ -25,7 +25,7 @@ public final class OpenTunnel implements AutoCloseable {
     }
 
     static OpenTunnel open(Tunnel tunnel, TunnelPrompts prompts, TunnelOptions options) {
-        Supervisors supervisors = new Supervisors(options);
+        Supervisors supervisors = new Supervisors(options, prompts);
         return switch (tunnel) {
             case Tunnel.None _ -> withOneRoute(Route.DIRECT, supervisors);
             case Tunnel.Socks socks -> withOneRoute(Route.socks(socks.proxy()), supervisors);

@@ -5,6 +5,7 @@ import io.ticketing.net.Route;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +38,7 @@ public final class SharedTunnel implements AutoCloseable {
     private record Running(
             Tunnel tunnel, TunnelPrompts prompts, TimedPrompts timed, OpenTunnel open, AtomicBoolean hasGivenUp) {
         static Running of(Tunnel tunnel, TunnelPrompts prompts) {
-            TimedPrompts timed = new TimedPrompts(prompts);
+            TimedPrompts timed = new TimedPrompts(tunnel, prompts);
             return new Running(tunnel, prompts, timed, OpenTunnel.open(tunnel, timed), new AtomicBoolean());
         }
 
@@ -76,6 +77,21 @@ public final class SharedTunnel implements AutoCloseable {
             return find(tunnel, Running::canAsk)
                     .map(SharedTunnel::share)
                     .orElseGet(() -> open(tunnel, TunnelPrompts.NONE));
+        }
+    }
+
+    /**
+     * Shares a tunnel that was opened with these prompts, even if it has given up, so that work which is
+     * repeated in the background never starts a login of its own. Returns empty if there is none.
+     */
+    public static Optional<SharedTunnel> existing(Tunnel tunnel, TunnelPrompts prompts) {
+        synchronized (SHARES) {
+            return SHARES.stream()
+                    .map(share -> share.running)
+                    .filter(running ->
+                            running.tunnel().equals(tunnel) && running.prompts().equals(prompts))
+                    .min(Comparator.comparing(running -> running.hasGivenUp().get()))
+                    .map(SharedTunnel::share);
         }
     }
 

@@ -2,6 +2,8 @@ package io.ticketing.app.tunnel;
 
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,14 +15,11 @@ final class SshLogin implements TunnelProgram {
      * port open after our process has ended. A {@code LocalForward} whose port is taken must not end the login, and the
      * messages that explain a failure must not be switched off.
      */
-    private static final List<String> OVERRIDES = List.of(
-            "ControlMaster=no",
-            "ControlPath=none",
-            "ControlPersist=no",
-            "ClearAllForwardings=no",
-            "ExitOnForwardFailure=no",
-            "LogLevel=INFO",
-            "ServerAliveCountMax=3");
+    private static final List<String> OVERRIDES =
+            List.of("ControlPersist=no", "ExitOnForwardFailure=no", "LogLevel=INFO", "ServerAliveCountMax=3");
+
+    private static final List<String> WITHOUT_CONTROL_SOCKET =
+            List.of("-oControlMaster=no", "-oControlPath=none", "-oClearAllForwardings=no");
 
     private final Tunnel.Ssh path;
     private final TunnelOptions options;
@@ -35,14 +34,18 @@ final class SshLogin implements TunnelProgram {
     }
 
     @Override
-    public List<String> command(int localPort, boolean canAsk) {
+    public List<String> command(int localPort, Optional<Path> directory) {
         List<String> command = new ArrayList<>(List.of(options.ssh(), "-N", "-D", "127.0.0.1:" + localPort));
+        command.addAll(directory
+                .flatMap(ControlSocket::in)
+                .map(ControlSocket::loginArguments)
+                .orElse(WITHOUT_CONTROL_SOCKET));
         OVERRIDES.forEach(option -> command.add("-o" + option));
         command.add("-oServerAliveInterval=" + options.keepAliveSeconds());
         if (version.isRecent()) {
             command.add(SshVersion.STAY_IN_FOREGROUND);
         }
-        if (!canAsk) {
+        if (directory.isEmpty()) {
             command.add("-oBatchMode=yes");
         }
         if (!path.jumps().isEmpty()) {
@@ -53,6 +56,14 @@ final class SshLogin implements TunnelProgram {
         destination.port().ifPresent(port -> command.addAll(List.of("-p", String.valueOf(port))));
         command.addAll(List.of("--", destination.host()));
         return command;
+    }
+
+    @Override
+    public void requestPort(int localPort, Path directory) throws IOException, InterruptedException {
+        Optional<ControlSocket> socket = ControlSocket.in(directory);
+        if (socket.isPresent()) {
+            socket.get().forwardIfLoggedIn(options.ssh(), "127.0.0.1:" + localPort);
+        }
     }
 
     @Override

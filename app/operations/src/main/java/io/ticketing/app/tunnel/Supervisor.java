@@ -24,8 +24,12 @@ final class Supervisor implements AutoCloseable {
     /** Limits the failed attempts in which the user is asked. Some servers hang up on a wrong password without a reason. */
     private static final int MAX_FAILED_LOGINS = 3;
 
+    /** Limits the attempts that time out in silence. The cause may be the network, but also an agent that waits for the user. */
+    private static final int MAX_TIMEOUTS = 10;
+
     private final TunnelProgram program;
     private final TunnelOptions options;
+    private final TunnelPrompts prompts;
 
     private CompletableFuture<TunnelProcess> current = new CompletableFuture<>();
     /** The time from which the program may be started, or empty while it runs and after a final failure. */
@@ -34,11 +38,13 @@ final class Supervisor implements AutoCloseable {
     private @Nullable Thread runner;
     private int failures;
     private int failedLogins;
+    private int timeouts;
     private boolean isClosed;
 
-    Supervisor(TunnelProgram program, TunnelOptions options) {
+    Supervisor(TunnelProgram program, TunnelOptions options, TunnelPrompts prompts) {
         this.program = program;
         this.options = options;
+        this.prompts = prompts;
         startAtNanos = OptionalLong.of(now());
     }
 
@@ -77,10 +83,14 @@ final class Supervisor implements AutoCloseable {
 
     private TunnelFailure supervise(TunnelProcess process, CompletableFuture<TunnelProcess> attempt)
             throws InterruptedException {
-        try {
-            process.awaitListening(options.startTimeout());
+        LoginInstructions instructions = new LoginInstructions(process.output(), prompts, options);
+        try (instructions) {
+            process.awaitListening(options, instructions);
         } catch (TunnelFailure failure) {
-            return process.hasAskedUser() ? countFailedLogin(failure) : failure;
+            if (process.hasAskedUser() || instructions.areUnanswered()) {
+                return countFailedLogin(failure);
+            }
+            return process.hasTimedOut() ? countTimeout(failure) : failure;
         }
         long since = now();
         attempt.complete(process);
@@ -91,13 +101,23 @@ final class Supervisor implements AutoCloseable {
 
     private synchronized TunnelFailure countFailedLogin(TunnelFailure failure) {
         failedLogins++;
-        return failure.isFinal() || failedLogins < MAX_FAILED_LOGINS
+        return finalAtLimit(failure, failedLogins, MAX_FAILED_LOGINS);
+    }
+
+    private synchronized TunnelFailure countTimeout(TunnelFailure failure) {
+        timeouts++;
+        return finalAtLimit(failure, timeouts, MAX_TIMEOUTS);
+    }
+
+    private static TunnelFailure finalAtLimit(TunnelFailure failure, int attempts, int limit) {
+        return failure.isFinal() || attempts < limit
                 ? failure
-                : TunnelFailure.permanent(AppProblem.of("tunnel.ssh.gaveup", failedLogins, failure.problem()));
+                : TunnelFailure.permanent(AppProblem.of("tunnel.ssh.gaveup", attempts, failure.problem()));
     }
 
     private synchronized void countRun(Duration length) {
         failedLogins = 0;
+        timeouts = 0;
         if (length.compareTo(STABLE) >= 0) {
             failures = 0;
         }

@@ -14,11 +14,13 @@ final class Supervisors implements AutoCloseable {
     static final int MAX_PROGRAMS = 32;
 
     private final TunnelOptions options;
+    private final TunnelPrompts prompts;
     private final Map<Object, Supervisor> byKey = new HashMap<>();
     private boolean isClosed;
 
-    Supervisors(TunnelOptions options) {
+    Supervisors(TunnelOptions options, TunnelPrompts prompts) {
         this.options = options;
+        this.prompts = prompts;
     }
 
     /**
@@ -34,7 +36,7 @@ final class Supervisors implements AutoCloseable {
             return CompletableFuture.failedFuture(TunnelFailure.permanent(AppProblem.of("tunnel.limit", MAX_PROGRAMS)));
         }
         try {
-            return byKey.computeIfAbsent(key, _ -> new Supervisor(program.get(), options))
+            return byKey.computeIfAbsent(key, _ -> new Supervisor(program.get(), options, prompts))
                     .listening();
         } catch (InvalidValue unsafe) {
             return CompletableFuture.failedFuture(TunnelFailure.permanent(unsafe.problem()));

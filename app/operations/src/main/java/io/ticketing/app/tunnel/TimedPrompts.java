@@ -1,16 +1,19 @@
 package io.ticketing.app.tunnel;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Measures how long a tunnel waits for the user's answers, so that timeouts can leave that time out. It is thread-safe. */
+/** Measures how long a tunnel waits for the user's answers, so that timeouts can leave that time out. An open notice counts as a question. It is thread-safe. */
 final class TimedPrompts implements TunnelPrompts {
+    private final Tunnel tunnel;
     private final TunnelPrompts prompts;
     private int openQuestions;
     private long openSinceNanos;
     private long answeredNanos;
 
-    TimedPrompts(TunnelPrompts prompts) {
+    TimedPrompts(Tunnel tunnel, TunnelPrompts prompts) {
+        this.tunnel = tunnel;
         this.prompts = prompts;
     }
 
@@ -24,6 +27,32 @@ final class TimedPrompts implements TunnelPrompts {
         return timed(() -> prompts.confirm(question));
     }
 
+    @Override
+    public Optional<LoginNotice> openNotice() {
+        return prompts.openNotice().map(this::timedNotice);
+    }
+
+    private LoginNotice timedNotice(LoginNotice notice) {
+        begin();
+        return new LoginNotice() {
+            @Override
+            public void add(List<String> lines) {
+                notice.add(lines);
+            }
+
+            @Override
+            public boolean isCancelled() {
+                return notice.isCancelled();
+            }
+
+            @Override
+            public void withdraw() {
+                end();
+                notice.withdraw();
+            }
+        };
+    }
+
     private <T> T timed(Supplier<T> question) {
         begin();
         try {
@@ -34,12 +63,14 @@ final class TimedPrompts implements TunnelPrompts {
     }
 
     private synchronized void begin() {
+        LoginWatch.waitBegan(tunnel);
         if (openQuestions++ == 0) {
             openSinceNanos = System.nanoTime();
         }
     }
 
     private synchronized void end() {
+        LoginWatch.waitEnded(tunnel);
         if (--openQuestions == 0) {
             answeredNanos += System.nanoTime() - openSinceNanos;
             notifyAll();

@@ -14,4 +14,14 @@ import java.util.function.LongSupplier;
 record TunnelOptions(String ssh, Duration startTimeout, int keepAliveSeconds, LongSupplier backoffNanos) {
     /** Three keep-alive intervals also limit each step of a login, so they leave time to approve one on a phone. */
     static final TunnelOptions DEFAULT = new TunnelOptions("ssh", Duration.ofSeconds(30), 10, System::nanoTime);
+
+    /** Returns how long a program may wait after any output before the user gets to see that output. */
+    Duration slowStart() {
+        return startTimeout.dividedBy(6);
+    }
+
+    /** Returns the time limit that replaces {@link #startTimeout} while the user is shown instructions. */
+    Duration loginTimeout() {
+        return startTimeout.multipliedBy(4);
+    }
 }

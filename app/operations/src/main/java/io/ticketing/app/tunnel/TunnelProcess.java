@@ -23,6 +23,7 @@ final class TunnelProcess implements AutoCloseable {
     private final Optional<Askpass> askpass;
     private final ProgramOutput output = new ProgramOutput();
     private final Optional<Answers.Dialogue> dialogue;
+    private boolean hasTimedOut;
 
     private TunnelProcess(TunnelProgram program, GuardedProcess guarded, LocalPort port, Optional<Askpass> askpass) {
         this.program = program;
@@ -52,7 +53,7 @@ final class TunnelProcess implements AutoCloseable {
         Optional<Askpass> askpass = program.answers().flatMap(_ -> Askpass.create());
         try {
             GuardedProcess guarded = GuardedProcess.start(
-                    program.command(port.number(), askpass.isPresent()),
+                    program.command(port.number(), askpass.map(Askpass::directory)),
                     askpass.map(Askpass::variables).orElse(Map.of()),
                     askpass.map(Askpass::directory));
             return new TunnelProcess(program, guarded, port, askpass);
@@ -64,8 +65,9 @@ final class TunnelProcess implements AutoCloseable {
         }
     }
 
-    /** Answers the program's questions until it listens. The timeout starts again after each answer. */
-    void awaitListening(Duration timeout) throws TunnelFailure, InterruptedException {
+    /** Answers the program's questions and shows its instructions until it listens. The timeout starts again after each answer. */
+    void awaitListening(TunnelOptions options, LoginInstructions instructions)
+            throws TunnelFailure, InterruptedException {
         long since = System.nanoTime();
         while (!port.isListening()) {
             if (guarded.process().waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -73,18 +75,46 @@ final class TunnelProcess implements AutoCloseable {
             }
             Optional<Question> question = askpass.flatMap(Askpass::poll);
             if (question.isPresent()) {
-                answer(question.get());
+                answer(question.get(), instructions);
                 since = System.nanoTime();
-            } else if (System.nanoTime() - since > timeout.toNanos()) {
-                throw TunnelFailure.temporary(program.notListening(timeout.toSeconds(), output.lines()));
+            } else {
+                instructions.showNewLines();
+                checkMayWait(System.nanoTime() - since, options, instructions);
+                requestPort();
             }
         }
         dialogue.ifPresent(Answers.Dialogue::succeeded);
     }
 
+    private void checkMayWait(long waitedNanos, TunnelOptions options, LoginInstructions instructions)
+            throws TunnelFailure {
+        if (instructions.isCancelled()) {
+            throw TunnelFailure.permanent(AppProblem.of("tunnel.login.cancelled"));
+        }
+        Duration timeout = instructions.isShown() ? options.loginTimeout() : options.startTimeout();
+        if (waitedNanos > timeout.toNanos()) {
+            hasTimedOut = true;
+            throw TunnelFailure.temporary(
+                    instructions.areUnanswered()
+                            ? ProgramOutput.quotedAfter(
+                                    AppProblem.of("tunnel.login.unfinished", timeout.toSeconds()), output.lines())
+                            : program.notListening(timeout.toSeconds(), output.lines()));
+        }
+    }
+
+    private void requestPort() throws TunnelFailure, InterruptedException {
+        try {
+            if (askpass.isPresent()) {
+                program.requestPort(port.number(), askpass.get().directory());
+            }
+        } catch (IOException failed) {
+            throw TunnelFailure.temporary(AppProblem.of("tunnel.start", Problem.from(failed)));
+        }
+    }
+
     /** If the user declines, {@code ssh} gets no reply and is ended. It would try an empty password otherwise. */
-    private void answer(Question question) throws TunnelFailure, InterruptedException {
-        Optional<String> answer = dialogue.orElseThrow().answer(question);
+    private void answer(Question question, LoginInstructions instructions) throws TunnelFailure, InterruptedException {
+        Optional<String> answer = dialogue.orElseThrow().answer(question, instructions::takeForQuestion);
         if (answer.isEmpty()) {
             throw TunnelFailure.permanent(
                     question.isYesOrNo()
@@ -107,6 +137,10 @@ final class TunnelProcess implements AutoCloseable {
 
     boolean hasAskedUser() {
         return dialogue.filter(Answers.Dialogue::hasAskedUser).isPresent();
+    }
+
+    boolean hasTimedOut() {
+        return hasTimedOut;
     }
 
     LocalPort port() {

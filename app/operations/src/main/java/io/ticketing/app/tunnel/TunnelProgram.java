@@ -1,6 +1,8 @@
 package io.ticketing.app.tunnel;
 
 import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,9 +11,12 @@ interface TunnelProgram {
     /**
      * Returns the program and its arguments.
      *
-     * @param canAsk whether the program's questions will reach the user
+     * @param directory the private directory through which the program's questions reach the user, or empty if they cannot
      */
-    List<String> command(int localPort, boolean canAsk);
+    List<String> command(int localPort, Optional<Path> directory);
+
+    /** Is called regularly until the program listens, for a program that has to be asked to open its port. */
+    default void requestPort(int localPort, Path directory) throws IOException, InterruptedException {}
 
     /** Returns what answers the program's questions, or empty if the program does not use {@code SSH_ASKPASS}. */
     Optional<Answers> answers();

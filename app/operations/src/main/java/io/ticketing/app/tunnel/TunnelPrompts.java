@@ -35,4 +35,9 @@ public interface TunnelPrompts {
      * @param question the text of {@code ssh}, which may have several lines
      */
     boolean confirm(String question);
+
+    /** Returns a new notice without waiting, or empty if nobody would see it. Several can be open at once. */
+    default Optional<LoginNotice> openNotice() {
+        return Optional.empty();
+    }
 }

@@ -17,14 +17,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the supervision with scripts in place of {@code ssh} and {@code kubectl}. */
@@ -171,6 +174,106 @@ class OpenTunnelTest {
 
         assertThat(problem(route, NODE).code()).isEqualTo("tunnel.ssh.gaveup");
         assertThat(asked).hasSize(3);
+    }
+
+    @Test
+    void aLongLinkWithoutALineEndIsShownWhileTheLoginWaitsAndCancellingIsFinal() throws Exception {
+        Onlooker user = new Onlooker();
+        prompts = user;
+        String text = "Visit https://login.example/" + "a".repeat(900);
+        Route route = command("printf '" + text + "'; exec sleep 600").clientRoute();
+
+        CompletableFuture<Hop> hop = route.hopTo(NODE).toCompletableFuture();
+        await().until(() -> user.seen.contains(text));
+        assertThat(hop).isNotDone();
+        user.cancels = true;
+
+        assertThat(problem(route, NODE).code()).isEqualTo("tunnel.login.cancelled");
+        assertThat(user.isWithdrawn).isTrue();
+        nanos.addAndGet(Duration.ofDays(1).toNanos());
+        assertThat(route.hopTo(NODE).toCompletableFuture()).isCompletedExceptionally();
+        awaitAllEnded();
+    }
+
+    @Test
+    void aQuestionComesWithTheLinesBeforeItAndTheRequestToTouchAKeyIsShown() throws Exception {
+        Onlooker user = new Onlooker();
+        prompts = user;
+        Path seen = directory.resolve("seen");
+        Path ssh = script(
+                """
+        [ "$2" = -V ] && exit
+        SSH_ASKPASS_PROMPT=none "$SSH_ASKPASS" 'Confirm user presence' >/dev/null
+        until [ -e '%s' ]; do sleep 0.05; done
+        "$SSH_ASKPASS" PIN:
+        """
+                        .formatted(seen));
+        Route route = open("ssh:bastion", ssh).clientRoute();
+
+        var _ = route.hopTo(NODE);
+        await().until(() -> !user.seen.isEmpty());
+        Files.createFile(seen);
+
+        assertThat(problem(route, NODE).code()).isEqualTo("tunnel.ssh.unanswered");
+        assertThat(user.seen).containsExactly("Confirm user presence", "Confirm user presence\nPIN:");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({
+        "echo Open your browser; exec sleep 600, 3",
+        "echo Open your browser; sleep 1.5, 3",
+        "exec sleep 600, 10"
+    })
+    void aLoginThatNobodyAnswersIsNotRepeatedWithoutEnd(String body, int limit) throws Exception {
+        prompts = new Onlooker();
+        startTimeout = Duration.ofSeconds(1);
+        Route route = command(body).clientRoute();
+
+        for (int attempt = 1; attempt <= limit + 2; attempt++) {
+            assertThat(problem(route, NODE).code().equals("tunnel.ssh.gaveup")).isEqualTo(attempt >= limit);
+            nanos.addAndGet(Duration.ofHours(1).toNanos());
+        }
+
+        assertThat(starts()).hasSize(limit);
+    }
+
+    /** Reads everything and answers nothing. */
+    private static final class Onlooker implements TunnelPrompts, LoginNotice {
+        final List<String> seen = new CopyOnWriteArrayList<>();
+        volatile boolean cancels;
+        volatile boolean isWithdrawn;
+
+        @Override
+        public Optional<String> secret(String prompt) {
+            seen.add(prompt);
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean confirm(String question) {
+            return false;
+        }
+
+        @Override
+        public Optional<LoginNotice> openNotice() {
+            return Optional.of(this);
+        }
+
+        @Override
+        public void add(List<String> lines) {
+            seen.addAll(lines);
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return cancels;
+        }
+
+        @Override
+        public void withdraw() {
+            isWithdrawn = true;
+        }
     }
 
     private OpenTunnel command(String body) throws IOException {

@@ -92,7 +92,7 @@ class SharedTunnelTest {
 
     @Test
     void theQuestionClockRunsOnlyWhileAQuestionIsOpen() throws InterruptedException {
-        TimedPrompts timed = new TimedPrompts(prompts);
+        TimedPrompts timed = new TimedPrompts(TUNNEL, prompts);
         assertThat(timed.questionNanos()).isZero();
 
         Thread.ofVirtual().start(() -> timed.confirm("Trust this key?"));

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.connect;
 
+import io.ticketing.app.tunnel.LoginNotice;
 import io.ticketing.app.tunnel.TunnelPrompts;
 import io.ticketing.app.ui.kit.ConsoleDialog;
 import io.ticketing.app.ui.kit.Labels;
@@ -11,7 +12,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
  * thread is interrupted because the tunnel has ended. Do not call it on the JavaFX thread.
  */
 public final class TunnelDialogs implements TunnelPrompts {
-    private static final double WIDTH = 520;
+    static final double WIDTH = 520;
 
     private final Texts texts = Texts.forPackageOf(TunnelDialogs.class);
     private final Supplier<@Nullable Window> owner;
     private final Executor fx;
+    private final LoginNoticeDialog notices;
 
     /**
      * Creates the prompts for a window.
@@ -36,6 +37,7 @@ public final class TunnelDialogs implements TunnelPrompts {
     public TunnelDialogs(Supplier<@Nullable Window> owner, Executor fx) {
         this.owner = owner;
         this.fx = fx;
+        notices = new LoginNoticeDialog(owner, fx);
     }
 
     @Override
@@ -46,6 +48,11 @@ public final class TunnelDialogs implements TunnelPrompts {
     @Override
     public boolean confirm(String question) {
         return ask(false, answer -> showQuestion(question, answer));
+    }
+
+    @Override
+    public Optional<LoginNotice> openNotice() {
+        return Optional.of(notices.openNotice());
     }
 
     private <T> T ask(T declined, Consumer<CompletableFuture<T>> show) {
@@ -71,7 +78,8 @@ public final class TunnelDialogs implements TunnelPrompts {
         PasswordField secret = new PasswordField();
         secret.setId("tunnel-secret");
         secret.setAccessibleText(prompt);
-        dialog.setContent(WIDTH, quoted(prompt), secret, Labels.paragraph(texts.text("ask.secret.hint"), "hint"));
+        dialog.setContent(
+                WIDTH, new LoginText(prompt), secret, Labels.paragraph(texts.text("ask.secret.hint"), "hint"));
         dialog.addCancel("tunnel-decline", texts.text("prompt.cancel"));
         dialog.addDefault(
                 "tunnel-accept", texts.text("passphrase.open"), () -> answer.complete(Optional.of(secret.getText())));
@@ -81,7 +89,7 @@ public final class TunnelDialogs implements TunnelPrompts {
 
     private void showQuestion(String question, CompletableFuture<Boolean> answer) {
         ConsoleDialog dialog = dialogFor(answer, false, texts.text("ask.question"));
-        dialog.setContent(WIDTH, quoted(question), Labels.paragraph(texts.text("ask.question.hint"), "hint"));
+        dialog.setContent(WIDTH, new LoginText(question), Labels.paragraph(texts.text("ask.question.hint"), "hint"));
         dialog.addAction("tunnel-accept", texts.text("ask.yes"), () -> answer.complete(true));
         // The dialog may appear while the user is typing, so Enter must not trust a host key.
         Button no = dialog.addCancel("tunnel-decline", texts.text("ask.no"));
@@ -95,11 +103,5 @@ public final class TunnelDialogs implements TunnelPrompts {
         dialog.onClosed(() -> answer.complete(declined));
         var _ = answer.thenRunAsync(dialog::close, fx);
         return dialog;
-    }
-
-    private static Label quoted(String ofSsh) {
-        Label label = Labels.paragraph(ofSsh.strip(), "mono");
-        label.setId("tunnel-question");
-        return label;
     }
 }

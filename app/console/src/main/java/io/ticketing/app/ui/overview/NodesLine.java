@@ -62,7 +62,7 @@ final class NodesLine extends FlowPane {
 
     private static String role(NodeState node, Nodes nodes) {
         if (!node.isReachable()) {
-            return "unseen";
+            return nodes.awaitsLogin(node) ? "login" : "unseen";
         }
         if (!nodes.isCluster() || nodes.leader().isEmpty()) {
             return "answers";

@@ -56,6 +56,7 @@ public final class LinkFormatter {
         return switch (state.link()) {
             case Link.None _ -> texts.text("none");
             case Link.Connecting _ when state.nodes().arriving().isPresent() -> texts.text("link.loading");
+            case Link.Connecting _ when state.nodes().awaitsLogin() -> texts.text("link.login");
             case Link.Connecting connecting -> texts.text("link.connecting", connecting.attempt());
             case Link.Live _ -> texts.text("link.live");
             case Link.Silent silent -> texts.text("link.silent", Formats.seconds(nowNanos - silent.lastFrameNanos()));

@@ -12,6 +12,7 @@ import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.tunnel.LoginNotice;
 import io.ticketing.app.tunnel.Tunnel;
 import io.ticketing.app.ui.connect.TunnelDialogs;
 import io.ticketing.protocol.HostPort;
@@ -24,6 +25,7 @@ import java.util.concurrent.FutureTask;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -85,6 +87,25 @@ class TunnelFormUiTest {
         robot.interact(() -> kind.getSelectionModel().select(1));
         fill("#connect-ssh-host", sshHost);
         robot.clickOn("#connect-save");
+    }
+
+    @Test
+    void theInstructionsOfAllLoginsShareOneDialogThatCancelsOnlyThoseThatStillWait() throws IOException {
+        LoginNotice finished = dialogs.openNotice().orElseThrow();
+        LoginNotice waiting = dialogs.openNotice().orElseThrow();
+        String link = "https://login.example/device?state=" + "a1".repeat(150);
+        finished.add(List.of("Touch your security key."));
+        waiting.add(List.of("Visit " + link + "."));
+        assertThat(textOf("#tunnel-question")).contains("Touch", link);
+        assertThatItFits("tunnel-notice", robot.lookup("#tunnel-notice").query());
+
+        robot.interact(robot.lookup("#tunnel-copy-link").queryButton()::fire);
+        assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).isEqualTo(link);
+        finished.withdraw();
+        robot.interact(robot.lookup("#tunnel-cancel-login").queryButton()::fire);
+
+        assertThat(waiting.isCancelled()).isTrue();
+        assertThat(finished.isCancelled()).isFalse();
     }
 
     @Test
