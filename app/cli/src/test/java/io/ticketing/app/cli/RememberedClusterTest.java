@@ -33,8 +33,9 @@ import java.util.List;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests a real cluster that is saved by one node. It is one long test, because a cluster takes seconds to start. */
 @Tag("clusters")
@@ -49,11 +50,14 @@ class RememberedClusterTest {
         save();
     }
 
-    @Test
-    void theConsoleTheStartPageAndTheCommandsReachItWhileThatNodeIsDown(@TempDir Path directory) throws Exception {
-        ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, directory);
-        Target target =
-                Target.at(new HostPort("localhost", plan.client(0).port())).named("prod");
+    @ParameterizedTest
+    @EnumSource(WireVersion.class)
+    void theConsoleTheStartPageAndTheCommandsReachItWhileThatNodeIsDown(WireVersion wire, @TempDir Path directory)
+            throws Exception {
+        ClusterPlan plan = FreePorts.planOn(wire, directory);
+        Target target = Target.at(new HostPort("localhost", plan.client(0).port()))
+                .named("prod")
+                .withIdentity(plan.clientOptions().identity());
         Profile profile = Profile.of(target, "", ProfileMarks.NONE, TokenStorage.NONE);
         save(profile);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {

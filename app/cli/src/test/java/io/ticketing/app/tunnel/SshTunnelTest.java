@@ -262,7 +262,8 @@ class SshTunnelTest {
         }
 
         await().until(() -> processes.stream().noneMatch(RemoteSite::isRunning));
-        assertThat(reason(route, FAR_PORT)).isEqualTo("tunnel.ssh.hung");
+        // The tunnel learns of the end a moment after the processes are gone.
+        await().untilAsserted(() -> assertThat(reason(route, FAR_PORT)).isEqualTo("tunnel.ssh.hung"));
         awaitRestart(route);
     }
 

@@ -20,7 +20,7 @@ final class NodesLine extends FlowPane {
     private final OverviewRoutes routes;
     private List<Entry> shown = List.of();
 
-    private record Entry(HostPort client, String label, boolean isLive) {}
+    private record Entry(HostPort client, String label, boolean isLive, boolean awaitsLogin) {}
 
     NodesLine(OverviewRoutes routes) {
         this.routes = routes;
@@ -41,7 +41,8 @@ final class NodesLine extends FlowPane {
                 .map(node -> new Entry(
                         node.endpoint().client(),
                         texts.text("node." + role(node, nodes), name(node, state)),
-                        node.isReachable()))
+                        node.isReachable(),
+                        nodes.awaitsLogin(node)))
                 .toList();
         if (!next.equals(shown)) {
             shown = next;
@@ -71,12 +72,17 @@ final class NodesLine extends FlowPane {
     }
 
     private Node link(Entry entry) {
-        Hyperlink link = new Hyperlink(
-                entry.label(),
-                entry.isLive()
-                        ? Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good")
-                        : Icons.of(MaterialDesignA.ALERT, "mark-alarm"));
+        Hyperlink link = new Hyperlink(entry.label(), icon(entry));
         link.setOnAction(_ -> routes.node().accept(entry.client()));
         return link;
+    }
+
+    private static Node icon(Entry entry) {
+        if (entry.awaitsLogin()) {
+            return Icons.of(MaterialDesignC.CIRCLE_OUTLINE);
+        }
+        return entry.isLive()
+                ? Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good")
+                : Icons.of(MaterialDesignA.ALERT, "mark-alarm");
     }
 }
