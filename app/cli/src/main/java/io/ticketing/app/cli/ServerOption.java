@@ -181,10 +181,14 @@ final class ServerOption extends CommandPart {
                 .withIdentity(target.identityOr(tokens.identity()));
     }
 
-    /** Searches for a saved cluster whose nodes are remembered, unless the user has chosen the node to observe. */
+    /**
+     * Searches for the profile's cluster if its nodes are remembered. A typed address always means that node, because a
+     * script may use it to check the node.
+     */
     private Optional<FoundCluster> findCluster(Supplier<ObserverToken> token) {
-        Optional<RememberedNodes> memory = SavedServerLookup.rememberedNodes();
-        if (observer != null || memory.isEmpty() || memory.get().of(target()).isEmpty()) {
+        Optional<RememberedNodes> memory =
+                profile != null && observer == null ? SavedServerLookup.rememberedNodes() : Optional.empty();
+        if (memory.isEmpty() || memory.get().of(target()).isEmpty()) {
             return Optional.empty();
         }
         Target target = target().with(new Tokens(ClientToken.NONE, token.get()));
@@ -215,7 +219,8 @@ final class ServerOption extends CommandPart {
     }
 
     /**
-     * Returns the server with its observer token, and blocks until its tunnel is open. A remembered node takes the place of saved nodes that do not answer. Throws a usage error if the observer port and the client port belong
+     * Returns the server with its observer token, and blocks until its tunnel is open. A remembered node takes the place
+     * of saved nodes that do not answer. Throws a usage error if the observer port and the client port belong
      * to different servers.
      */
     Target observedTarget() {

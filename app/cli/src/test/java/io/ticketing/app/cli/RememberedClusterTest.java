@@ -78,6 +78,10 @@ class RememberedClusterTest {
                             .assertExitCode(0)
                             .out())
                     .contains("job:1");
+            assertThat(new RunningCommand("keys", "--server", target.clientText())
+                            .assertExitCode(ExitCode.NO_CONNECTION.number())
+                            .err())
+                    .doesNotContain("remembered");
 
             ProfileMarks readOnly = new ProfileMarks(ProfileMarks.Colour.NONE, false, true);
             save(profile, Profile.of(Target.at(plan.client(1)), "", readOnly, TokenStorage.NONE));

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,9 +47,7 @@ public final class RememberedNodes {
     /** Returns the observer addresses, or none if the server is not saved. */
     public List<HostPort> of(Target target) {
         String entry = read().getProperty(target.id(), "");
-        return entry.isEmpty() || !savedIds().contains(target.id())
-                ? List.of()
-                : parse(Stream.of(entry.split(" ", -1)));
+        return entry.isEmpty() || !isSaved(target) ? List.of() : parse(Stream.of(entry.split(" ", -1)));
     }
 
     /** Replaces the entry with the nodes in a welcome from the target's cluster, or removes it if there are no others. */
@@ -88,19 +85,20 @@ public final class RememberedNodes {
         if (entry.equals(entries.getProperty(target.id(), ""))) {
             return;
         }
-        Set<String> saved = savedIds();
-        if (saved.contains(target.id())) {
+        if (isSaved(target)) {
             entries.setProperty(target.id(), entry);
-            entries.keySet().retainAll(saved);
+            entries.keySet().retainAll(saved().map(Target::id).collect(Collectors.toSet()));
             write(entries);
         }
     }
 
-    private Set<String> savedIds() {
-        return profiles.get().all().stream()
-                .flatMap(profile -> profile.target().stream())
-                .map(Target::id)
-                .collect(Collectors.toSet());
+    /** The id is not enough: it lacks the observer address, which {@code --observer} can point at another cluster. */
+    private boolean isSaved(Target target) {
+        return saved().anyMatch(target::isSameServerAs);
+    }
+
+    private Stream<Target> saved() {
+        return profiles.get().all().stream().flatMap(profile -> profile.target().stream());
     }
 
     private static List<HostPort> parse(Stream<String> addresses) {

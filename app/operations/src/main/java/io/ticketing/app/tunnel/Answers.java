@@ -68,7 +68,8 @@ final class Answers {
 
         private Dialogue() {}
 
-        /** Returns the answer, or empty if the user declines or has declined the same question before.
+        /**
+         * Returns the answer, or empty if the user declines or has declined the same question before.
          *
          * @param introduction returns the lines to show above the question, and is called only if the user is asked
          */

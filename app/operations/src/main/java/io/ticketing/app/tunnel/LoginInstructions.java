@@ -18,19 +18,29 @@ final class LoginInstructions implements AutoCloseable {
     private static final Pattern CALL_TO_ACT =
             Pattern.compile("(?i)https?://|\\b(presence|security key|touch|tap|browser|approve|push|code)\\b");
 
-    /** Matches progress dots, and what {@code ssh} and {@code kubectl} print when all goes well. */
-    private static final Pattern NOISE =
-            Pattern.compile("[^\\p{L}\\d]*|(Warning: Permanently added|User presence confirmed|Forwarding from).*");
+    /** Matches progress dots, and the routine messages and network errors of {@code ssh} and {@code kubectl}, some of which have links. */
+    private static final Pattern NOISE = Pattern.compile(
+            "[^\\p{L}\\d]*|(Warning: Permanently added|User presence confirmed|Forwarding from).*"
+                    + "|.*(dial tcp|couldn't get current server API|Unable to connect to the server|openssh\\.(com|org)/pq).*");
 
     private final ProgramOutput output;
     private final TunnelPrompts prompts;
     private final TunnelOptions options;
+    private final boolean showsAnyText;
+    private boolean hasCalledToAct;
     private Optional<LoginNotice> notice = Optional.empty();
     private OptionalLong printedAtNanos = OptionalLong.empty();
     private long shownPosition;
     private long askedPosition;
 
-    LoginInstructions(ProgramOutput output, TunnelPrompts prompts, TunnelOptions options) {
+    /**
+     * Follows one attempt to start a program.
+     *
+     * @param showsAnyText whether to show text that asks for nothing. Pass false for a restart: an open notice holds
+     *     back alarms, and the text may be the banner of a jump host whose destination is down.
+     */
+    LoginInstructions(ProgramOutput output, TunnelPrompts prompts, TunnelOptions options, boolean showsAnyText) {
+        this.showsAnyText = showsAnyText;
         this.output = output;
         this.prompts = prompts;
         this.options = options;
@@ -41,11 +51,12 @@ final class LoginInstructions implements AutoCloseable {
         output.endLineIfQuietFor(SETTLE);
         ProgramOutput.Excerpt excerpt = output.after(shownPosition);
         List<String> lines = withoutNoise(excerpt);
-        if (lines.isEmpty()) {
+        hasCalledToAct |= lines.stream().anyMatch(CALL_TO_ACT.asPredicate());
+        if (lines.isEmpty() || !(hasCalledToAct || showsAnyText)) {
             return;
         }
         printedAtNanos = OptionalLong.of(printedAtNanos.orElseGet(System::nanoTime));
-        boolean isUrgent = isShown() || lines.stream().anyMatch(CALL_TO_ACT.asPredicate());
+        boolean isUrgent = isShown() || hasCalledToAct;
         if (haveWaited(isUrgent ? SETTLE : options.slowStart())) {
             notice = notice.or(prompts::openNotice);
             notice.ifPresent(open -> open.add(lines));
@@ -60,6 +71,7 @@ final class LoginInstructions implements AutoCloseable {
         askedPosition = excerpt.end();
         shownPosition = excerpt.end();
         printedAtNanos = OptionalLong.empty();
+        hasCalledToAct = false;
         return withoutNoise(excerpt);
     }
 
@@ -77,9 +89,9 @@ final class LoginInstructions implements AutoCloseable {
         return notice.filter(LoginNotice::isCancelled).isPresent();
     }
 
-    /** Returns whether the program has waited so long after its output that it has probably waited for a person. */
+    /** Returns whether the program has asked the user to act, and has then waited for a long time. */
     boolean areUnanswered() {
-        return haveWaited(options.slowStart().multipliedBy(2));
+        return hasCalledToAct && haveWaited(options.slowStart().multipliedBy(2));
     }
 
     private boolean haveWaited(Duration time) {

@@ -24,9 +24,6 @@ final class Supervisor implements AutoCloseable {
     /** Limits the failed attempts in which the user is asked. Some servers hang up on a wrong password without a reason. */
     private static final int MAX_FAILED_LOGINS = 3;
 
-    /** Limits the attempts that time out in silence. The cause may be the network, but also an agent that waits for the user. */
-    private static final int MAX_TIMEOUTS = 10;
-
     private final TunnelProgram program;
     private final TunnelOptions options;
     private final TunnelPrompts prompts;
@@ -38,7 +35,6 @@ final class Supervisor implements AutoCloseable {
     private @Nullable Thread runner;
     private int failures;
     private int failedLogins;
-    private int timeouts;
     private boolean isClosed;
 
     Supervisor(TunnelProgram program, TunnelOptions options, TunnelPrompts prompts) {
@@ -61,15 +57,16 @@ final class Supervisor implements AutoCloseable {
             CompletableFuture<TunnelProcess> attempt = new CompletableFuture<>();
             current = attempt;
             startAtNanos = OptionalLong.empty();
-            runner = Thread.ofPlatform().daemon().name("tunnel").start(() -> run(attempt));
+            boolean isFirst = runner == null;
+            runner = Thread.ofPlatform().daemon().name("tunnel").start(() -> run(attempt, isFirst));
         }
         return current;
     }
 
-    private void run(CompletableFuture<TunnelProcess> attempt) {
+    private void run(CompletableFuture<TunnelProcess> attempt, boolean isFirst) {
         TunnelFailure failure;
         try (TunnelProcess process = TunnelProcess.start(program)) {
-            failure = supervise(process, attempt);
+            failure = supervise(process, attempt, isFirst);
         } catch (TunnelFailure notStarted) {
             failure = notStarted;
         } catch (InterruptedException byClose) {
@@ -81,16 +78,14 @@ final class Supervisor implements AutoCloseable {
         attempt.completeExceptionally(scheduleRestart(failure));
     }
 
-    private TunnelFailure supervise(TunnelProcess process, CompletableFuture<TunnelProcess> attempt)
+    private TunnelFailure supervise(TunnelProcess process, CompletableFuture<TunnelProcess> attempt, boolean isFirst)
             throws InterruptedException {
-        LoginInstructions instructions = new LoginInstructions(process.output(), prompts, options);
+        LoginInstructions instructions = new LoginInstructions(process.output(), prompts, options, isFirst);
         try (instructions) {
             process.awaitListening(options, instructions);
         } catch (TunnelFailure failure) {
-            if (process.hasAskedUser() || instructions.areUnanswered()) {
-                return countFailedLogin(failure);
-            }
-            return process.hasTimedOut() ? countTimeout(failure) : failure;
+            // Other failures have no limit, because the tunnel must outlast a network outage of any length.
+            return process.hasAskedUser() || instructions.areUnanswered() ? countFailedLogin(failure) : failure;
         }
         long since = now();
         attempt.complete(process);
@@ -101,23 +96,13 @@ final class Supervisor implements AutoCloseable {
 
     private synchronized TunnelFailure countFailedLogin(TunnelFailure failure) {
         failedLogins++;
-        return finalAtLimit(failure, failedLogins, MAX_FAILED_LOGINS);
-    }
-
-    private synchronized TunnelFailure countTimeout(TunnelFailure failure) {
-        timeouts++;
-        return finalAtLimit(failure, timeouts, MAX_TIMEOUTS);
-    }
-
-    private static TunnelFailure finalAtLimit(TunnelFailure failure, int attempts, int limit) {
-        return failure.isFinal() || attempts < limit
+        return failure.isFinal() || failedLogins < MAX_FAILED_LOGINS
                 ? failure
-                : TunnelFailure.permanent(AppProblem.of("tunnel.ssh.gaveup", attempts, failure.problem()));
+                : TunnelFailure.permanent(AppProblem.of("tunnel.ssh.gaveup", failedLogins, failure.problem()));
     }
 
     private synchronized void countRun(Duration length) {
         failedLogins = 0;
-        timeouts = 0;
         if (length.compareTo(STABLE) >= 0) {
             failures = 0;
         }

@@ -23,7 +23,6 @@ final class TunnelProcess implements AutoCloseable {
     private final Optional<Askpass> askpass;
     private final ProgramOutput output = new ProgramOutput();
     private final Optional<Answers.Dialogue> dialogue;
-    private boolean hasTimedOut;
 
     private TunnelProcess(TunnelProgram program, GuardedProcess guarded, LocalPort port, Optional<Askpass> askpass) {
         this.program = program;
@@ -93,7 +92,6 @@ final class TunnelProcess implements AutoCloseable {
         }
         Duration timeout = instructions.isShown() ? options.loginTimeout() : options.startTimeout();
         if (waitedNanos > timeout.toNanos()) {
-            hasTimedOut = true;
             throw TunnelFailure.temporary(
                     instructions.areUnanswered()
                             ? ProgramOutput.quotedAfter(
@@ -137,10 +135,6 @@ final class TunnelProcess implements AutoCloseable {
 
     boolean hasAskedUser() {
         return dialogue.filter(Answers.Dialogue::hasAskedUser).isPresent();
-    }
-
-    boolean hasTimedOut() {
-        return hasTimedOut;
     }
 
     LocalPort port() {

@@ -117,6 +117,15 @@ class ClusterSearchTest {
     }
 
     @Test
+    void anObserverAddressThatIsNotSavedDoesNotChangeTheMemory() {
+        Target typed = new Target("typed", client(0), new HostPort("10.9.9.9", 5325));
+
+        memory.learn(typed, withHost(welcome(0), 1, "10.9.9.8"));
+
+        assertThat(memory.of(SAVED)).containsExactly(observer(1), observer(2));
+    }
+
+    @Test
     void aDamagedFileIsReplaced() throws IOException {
         Files.writeString(folder.resolve("nodes.properties"), "a=\\uZZ");
         assertThat(memory.of(SAVED)).isEmpty();

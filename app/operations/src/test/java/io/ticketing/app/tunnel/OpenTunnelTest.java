@@ -27,7 +27,6 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the supervision with scripts in place of {@code ssh} and {@code kubectl}. */
@@ -220,12 +219,9 @@ class OpenTunnelTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({
-        "echo Open your browser; exec sleep 600, 3",
-        "echo Open your browser; sleep 1.5, 3",
-        "exec sleep 600, 10"
-    })
-    void aLoginThatNobodyAnswersIsNotRepeatedWithoutEnd(String body, int limit) throws Exception {
+    @ValueSource(strings = {"echo Open your browser; exec sleep 600", "echo Open your browser; sleep 1.5"})
+    void aLoginThatNobodyAnswersIsNotRepeatedWithoutEnd(String body) throws Exception {
+        int limit = 3;
         prompts = new Onlooker();
         startTimeout = Duration.ofSeconds(1);
         Route route = command(body).clientRoute();
@@ -236,6 +232,23 @@ class OpenTunnelTest {
         }
 
         assertThat(starts()).hasSize(limit);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Authorized users only", "Get https://k8s.example/api: dial tcp: no route to host"})
+    void anOutageIsNotTakenForALogin(String output) throws Exception {
+        Onlooker user = new Onlooker();
+        prompts = user;
+        startTimeout = Duration.ofMillis(300);
+        Route route = command("echo '" + output + "'; exec sleep 600").clientRoute();
+
+        for (int attempt = 0; attempt < 12; attempt++) {
+            assertThat(problem(route, NODE).code()).isIn("tunnel.command.silent", "tunnel.output");
+            nanos.addAndGet(Duration.ofHours(1).toNanos());
+        }
+
+        assertThat(user.seen).hasSizeLessThan(2);
     }
 
     /** Reads everything and answers nothing. */
