@@ -92,11 +92,25 @@ class VirtualClusterTest {
     }
 
     @Test
+    void anIndeterminateGrantIsTakenBackByTheNodeThatRemembersIt() {
+        cluster.apply(NodeAction.CRASH, 1);
+        cluster.apply(NodeAction.CRASH, 2);
+        run.acquire(0, "ada", 0, 30);
+        cluster.pass(12 * SECOND);
+        cluster.apply(NodeAction.RESTART, 1);
+        cluster.pass(SECOND);
+
+        assertThat(run.answersTo(run.acquire(0, "ben", 0, 30))).containsExactly(StepOutcome.GRANTED);
+    }
+
+    @Test
     void anIndeterminateGrantCanStillBeCommitted() {
         cluster.apply(NodeAction.CRASH, 1);
         cluster.apply(NodeAction.CRASH, 2);
         SentRequest inDoubt = run.acquire(0, "ada", 0, 30);
         cluster.pass(12 * SECOND);
+        cluster.apply(NodeAction.CRASH, 0);
+        cluster.apply(NodeAction.RESTART, 0);
         cluster.apply(NodeAction.RESTART, 1);
         cluster.pass(SECOND);
 
