@@ -37,13 +37,9 @@ class AcquireProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String WORK = "while [ -e busy ]; do sleep 0.1; done";
 
-    /**
-     * Prints each signal that it receives, and works on. It pauses first, because {@code acquire} passes on every signal
-     * that arrives while it is still starting the command.
-     */
+    /** Prints each signal that it receives, and works on. */
     private static final String LISTENER =
-            "ulimit -c 0; for s in HUP INT QUIT TERM; do trap \"echo got $s\" $s; done; sleep 0.5; echo begun; " + WORK
-                    + "; true";
+            "ulimit -c 0; for s in HUP INT QUIT TERM; do trap \"echo got $s\" $s; done; echo begun; " + WORK + "; true";
 
     private final TicketingServer server = Servers.start();
     private final String address = server.addresses().getFirst().address().toString();
@@ -287,7 +283,22 @@ class AcquireProcessTest {
         builder.command().addAll(0, List.of("setsid", "env", "--default-signal"));
         Process ticketing = builder.start();
         awaitOutput("begun");
+        awaitStartNoted(ticketing);
         return ticketing;
+    }
+
+    /**
+     * Waits until {@code acquire} has noted that its command runs, because it passes on every earlier signal. Its signal
+     * witness has then written its second answer.
+     */
+    private static void awaitStartNoted(Process ticketing) {
+        ProcessHandle witness = ticketing
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").endsWith("signal-witness"))
+                .findFirst()
+                .orElseThrow();
+        Path counters = Path.of("/proc/" + witness.pid() + "/io");
+        await().until(() -> Files.readAllLines(counters).contains("syscw: 2"));
     }
 
     private Stream<String> receivedSignals() throws IOException {
