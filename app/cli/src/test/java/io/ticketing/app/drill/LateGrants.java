@@ -48,11 +48,15 @@ final class LateGrants {
         }
         return history.operations().stream()
                 .filter(grant -> grant.outcome() instanceof Outcome.Granted(long token)
-                        && grant.request() instanceof Request.Acquire acquire
-                        && firstReleases.get(token) instanceof Operation release
-                        && release.outcome() instanceof Outcome.NotCurrent
-                        && release.returnNanos() - grant.returnNanos() < acquire.leaseNanos() / 4)
+                        && provesLate(firstReleases.get(token), grant))
                 .sorted(Comparator.comparingLong(Operation::returnNanos))
                 .toList();
+    }
+
+    private static boolean provesLate(Operation release, Operation grant) {
+        return release != null
+                && release.outcome() instanceof Outcome.NotCurrent
+                && grant.request() instanceof Request.Acquire acquire
+                && release.returnNanos() - grant.returnNanos() < acquire.leaseNanos() / 4;
     }
 }
