@@ -37,7 +37,7 @@ public record FrontEndContext(
 
     /**
      * Closes a connection after an exception. I/O errors such as resets are routine and are not logged. Running out of
-     * memory stops the server, and any other exception is logged as a bug.
+     * memory or failing to load a class stops the server, and any other exception is logged as a bug.
      */
     void closeAfter(Throwable cause, Channel channel) {
         if (cause instanceof IOException && channel instanceof DuplexChannel socket && socket.isOutputShutdown()) {
@@ -46,6 +46,8 @@ public record FrontEndContext(
         }
         if (cause instanceof OutOfMemoryError exhausted) {
             loop.ranOutOfMemory(exhausted);
+        } else if (cause instanceof LinkageError missing) {
+            loop.cannotLoad(missing);
         } else if (!(cause instanceof IOException)) {
             LOG.error("{}: connection closed after an unexpected failure", Ports.remoteOf(channel), cause);
         }

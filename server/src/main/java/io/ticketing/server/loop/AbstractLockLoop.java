@@ -100,13 +100,25 @@ public abstract class AbstractLockLoop implements LockSource {
         }
     }
 
+    /**
+     * Reports that the loop thread could not load a class. Java never tries that again, so the loop {@linkplain #stop
+     * stops}. Any thread may call this.
+     */
+    public final void cannotLoad(LinkageError error) {
+        String sentence = "The server cannot load a part of its program (" + error
+                + "). It may have run out of file handles, or its files were changed. Start it again.";
+        if (broken.complete(sentence)) {
+            execute(this::stop);
+        }
+    }
+
     /** Frees the reserved heap. Any thread may call this. */
     public final void dropReserve() {
         reserve = null;
     }
 
     /**
-     * Returns whether the loop has run out of memory. After that, none of its results may be sent to clients or
+     * Returns whether the loop has failed for good. After that, none of its results may be sent to clients or
      * listeners.
      */
     protected final boolean isBroken() {
@@ -114,7 +126,7 @@ public abstract class AbstractLockLoop implements LockSource {
     }
 
     /**
-     * Returns a future that completes with a message for the user if the loop runs out of memory. Any thread may call
+     * Returns a future that completes with a message for the user if the loop fails for good. Any thread may call
      * this.
      */
     public final CompletionStage<String> broken() {
@@ -147,6 +159,8 @@ public abstract class AbstractLockLoop implements LockSource {
                 task.run();
             } catch (OutOfMemoryError exhausted) {
                 ranOutOfMemory(exhausted);
+            } catch (LinkageError missing) {
+                cannotLoad(missing);
             }
         }
     }

@@ -64,6 +64,16 @@ class InMemoryLockLoopTest {
     }
 
     @Test
+    void aClassThatCannotBeLoadedFailsTheServer() {
+        loop.execute(() -> {
+            throw new NoClassDefFoundError("Missing");
+        });
+        thread.runTasks();
+
+        assertThat(loop.broken().toCompletableFuture().getNow("")).contains("Missing", "Start it again.");
+    }
+
+    @Test
     void runningOutOfMemoryAtLeaseExpiryFailsTheServer() {
         acquire(firstConnection, 1, 0, 2);
         loop.flush();
