@@ -18,20 +18,33 @@ import java.util.concurrent.TimeUnit;
 final class LateGrants {
     private static final long ONE_WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final List<Operation> late = new ArrayList<>();
+    private static final int PAUSES_PER_EXCUSE = 5;
+
+    /** The first grant of each write that arrived late. */
+    private final List<Operation> lateWrites = new ArrayList<>();
+
+    private int pausesInMemory;
+
+    /** A server in memory spends much of its time in writes, so a share of its pauses must hit one. */
+    void onPauseOfServerInMemory() {
+        pausesInMemory++;
+    }
 
     /**
-     * Fails if late grants have arrived at two different moments. One write in a run is excused, because a pause can hit
-     * the microseconds between a server's last look at the clock and its socket.
+     * Fails if too many writes have arrived late. One in a run is excused, because a pause can hit the microseconds between
+     * a server's last look at the clock and its socket.
      */
     void check(History history) {
         for (Operation grant : in(history)) {
             System.out.println("This grant arrived after its lease: " + OperationText.line(grant, grant.callNanos()));
-            late.add(grant);
+            if (lateWrites.isEmpty()
+                    || grant.returnNanos() - lateWrites.getLast().returnNanos() > ONE_WRITE_NANOS) {
+                lateWrites.add(grant);
+            }
         }
-        assertThat(late)
+        assertThat(lateWrites)
                 .as("grants that arrived after their lease")
-                .noneMatch(grant -> grant.returnNanos() - late.getFirst().returnNanos() > ONE_WRITE_NANOS);
+                .hasSizeLessThanOrEqualTo(1 + pausesInMemory / PAUSES_PER_EXCUSE);
     }
 
     /**

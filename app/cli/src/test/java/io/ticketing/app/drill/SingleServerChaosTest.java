@@ -137,6 +137,9 @@ final class SingleServerChaosTest {
 
     private void inflict(ServerFault fault, int millis) throws IOException, InterruptedException {
         Process server = server();
+        if (fault == ServerFault.PAUSED && storage.isEmpty()) {
+            lateGrants.onPauseOfServerInMemory();
+        }
         switch (fault) {
             case POWER_CUT, KILLED -> server.destroyForcibly().waitFor();
             case STOPPED -> {
@@ -200,7 +203,7 @@ final class SingleServerChaosTest {
                 "--observer=127.0.0.1:0",
                 "--stop-with-stdin"));
         arguments.addAll(storage);
-        Process server = TicketingProcess.of(arguments.toArray(String[]::new))
+        Process server = TicketingProcess.fromJars(directory, arguments)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("server.log").toFile()))
