@@ -88,10 +88,14 @@ final class LockWait implements AutoCloseable {
         return outcome;
     }
 
-    /** Releases a grant that an exception has left behind. It bypasses the audit file, which may have been the cause. */
+    /**
+     * Releases a grant that an exception has left behind, without the audit file, which may have been the cause. It then
+     * closes the client, which withdraws any unanswered acquire while the exit is still deferred.
+     */
     @Override
     public void close() {
         owedRelease.ifPresent(request -> client.release(request).join());
+        client.close();
     }
 
     /**

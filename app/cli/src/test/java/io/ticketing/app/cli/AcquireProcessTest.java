@@ -113,6 +113,21 @@ class AcquireProcessTest {
 
     @Test
     @Tag("clusters")
+    void aCleanUpThatIgnoresFurtherInterruptsIsLeftAlone() throws Exception {
+        Files.writeString(
+                folder.resolve("step"),
+                "trap 'trap \"\" INT QUIT; sleep 1; echo tidied; exit' INT; echo begun; " + WORK);
+        Process ticketing = begunInOwnGroup("env --default-signal sh step &");
+        awaitOutput("The lock is kept");
+
+        signal("INT", -ticketing.pid());
+
+        assertThat(exitOf(ticketing)).isEqualTo(130);
+        assertThat(output()).contains("tidied");
+    }
+
+    @Test
+    @Tag("clusters")
     void sigtermStillReachesACommandThatHasSurvivedCtrlC() throws Exception {
         Process ticketing = begunInOwnGroup(LISTENER);
         signal("INT", -ticketing.pid());

@@ -7,10 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Knows which processes of a child program have received this JVM's signals themselves, because they share its process
@@ -31,6 +33,7 @@ final class GroupSignals implements AutoCloseable {
     private final ForeignLibrary.Function getpgid =
             ForeignLibrary.standard().returningNumber("getpgid", ValueLayout.JAVA_INT);
     private final SignalWitness witness;
+    private final Set<ProcessHandle> listeners = new HashSet<>();
     private boolean hasMissedSignal;
 
     private GroupSignals(SignalWitness witness) {
@@ -49,6 +52,18 @@ final class GroupSignals implements AutoCloseable {
         hasMissedSignal = !witness.seen().isEmpty();
     }
 
+    /**
+     * Notes which of these processes and their descendants would receive Ctrl-C now. Afterwards it is too late to tell,
+     * because a clean-up may begin by ignoring further signals.
+     */
+    void noteListeners(List<ProcessHandle> topmost) {
+        listeners.removeIf(process -> !process.isAlive());
+        topmost.stream()
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .filter(process -> !listeners.contains(process) && !ignoresKeyboard(process))
+                .forEach(listeners::add);
+    }
+
     /** Returns a test for whether the signals so far have reached the program or one of its orphans. */
     Predicate<ProcessHandle> reached(ProcessHandle program) throws InterruptedException {
         Set<String> own = received.names();
@@ -61,8 +76,11 @@ final class GroupSignals implements AutoCloseable {
             return _ -> false;
         }
         boolean isFromKeyboard = KEYBOARD_SIGNALS.containsAll(shared);
-        return process ->
-                isInThisGroup(process) && (process.equals(program) || !isFromKeyboard || !ignoresKeyboard(process));
+        return process -> isInThisGroup(process)
+                && (process.equals(program)
+                        || !isFromKeyboard
+                        || listeners.contains(process)
+                        || !ignoresKeyboard(process));
     }
 
     private boolean isInThisGroup(ProcessHandle process) {

@@ -55,7 +55,9 @@ public final class ProcessTree implements AutoCloseable {
      * have ended. Call this method about once a second.
      */
     public List<ProcessHandle> running() {
-        return topmost().stream()
+        List<ProcessHandle> topmost = topmost();
+        signals.ifPresent(group -> group.noteListeners(topmost));
+        return topmost.stream()
                 .filter(process -> process.equals(program.toHandle()) || !finder.mayBeDaemon(process))
                 .toList();
     }
