@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * The server uses {@code --port=PORT} if that port is free, and {@code --story=STORY} selects what those clients do.
  * <li>{@code --settings=FILE} selects another settings file.
  * <li>{@code --read-only=true} makes the console read-only.
- * <li>{@code --seconds=COUNT} closes the window after that time.
+ * <li>{@code --seconds=COUNT} ends the program after that time.
  * </ul>
  */
 public final class ConsoleApp extends Application {
@@ -123,6 +123,7 @@ public final class ConsoleApp extends Application {
             showFirst(first);
             first.connectAsAsked(named());
         }
+        scheduleExit(stage);
     }
 
     private void setUp(LiveConsole console, Stage stage) {
@@ -159,7 +160,6 @@ public final class ConsoleApp extends Application {
     private void showFirst(LiveConsole console) {
         console.show();
         settingsProblem.ifPresent(console::showProblem);
-        scheduleClose(console.parts().stage());
     }
 
     /**
@@ -177,12 +177,16 @@ public final class ConsoleApp extends Application {
         parts.recordings().open(file);
     }
 
-    private void scheduleClose(Stage stage) {
+    private void scheduleExit(Stage stage) {
         String seconds = named().get("seconds");
         if (seconds != null) {
             long millis = Math.round(1_000 * Double.parseDouble(seconds));
             CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, FxBridge::later)
-                    .execute(stage::close);
+                    .execute(() -> {
+                        stage.close();
+                        // A recording has a window of its own, which may not even be open yet.
+                        FxBridge.exit();
+                    });
         }
     }
 

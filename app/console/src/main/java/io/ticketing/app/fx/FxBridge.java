@@ -86,4 +86,9 @@ public final class FxBridge implements AutoCloseable {
         subscription.close();
         views.clear();
     }
+
+    /** Closes all windows and stops the application. */
+    public static void exit() {
+        Platform.exit();
+    }
 }
