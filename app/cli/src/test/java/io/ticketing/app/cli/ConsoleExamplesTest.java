@@ -28,10 +28,15 @@ class ConsoleExamplesTest extends ExampleFixture {
     @MethodSource("examples")
     void eachExampleOpensAWindowOnItsTarget(Example example) throws Exception {
         shell.needs("xwininfo");
-        try (ExampleNodes nodes = new ExampleNodes(directory)) {
+        try (ExampleNodes nodes = new ExampleNodes(directory);
+                ExampleTunnels _ =
+                        new ExampleTunnels(shell, nodes.plan.addresses().toList())) {
             example.arguments().stream().map(nodes::localized).forEach(arguments::add);
             Target target = new Target("prod-eu", nodes.plan.client(0), nodes.plan.observer(0));
             writeRecordings(target);
+            if (arguments.contains("--client-token-file")) {
+                nodes.requireTokens(writeToken("--client-token-file"), writeToken("--observer-token-file"));
+            }
             if (line().contains(target.name())) {
                 saveProfile(target);
             }
@@ -56,6 +61,15 @@ class ConsoleExamplesTest extends ExampleFixture {
                 console.waitFor();
             }
         }
+    }
+
+    private String writeToken(String flag) throws IOException {
+        String token = "the-token-of" + flag;
+        replace(
+                flag,
+                Files.writeString(Files.createTempFile(directory, "token", ""), token)
+                        .toString());
+        return token;
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.FreePorts;
+import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -35,22 +37,27 @@ final class ExampleNodes implements AutoCloseable {
     final ClusterPlan plan;
     private final Map<Integer, TicketingServer> running = new HashMap<>();
 
+    private UnaryOperator<ServerConfig> secure = UnaryOperator.identity();
+
     ExampleNodes(Path directory) {
         plan = FreePorts.planOn(WireVersion.V0_3, directory);
     }
 
     /** Replaces the manual's addresses in the text with those of these nodes. An unknown address fails the test. */
     String localized(String text) {
-        return Pattern.compile("[\\w.]+:\\d{4}\\b")
+        return Pattern.compile("[\\w.-]+:\\d{4}\\b")
                 .matcher(text.replace("=0.0.0.0", "=127.0.0.1"))
                 .replaceAll(address -> local(address.group()).toString());
     }
 
     private HostPort local(String address) {
         return switch (address) {
-            case "127.0.0.1:5225", "10.0.0.1:5225", "db7:5225" -> plan.client(0);
-            case "127.0.0.1:5226", "10.0.0.2:5225", "db8:5225" -> plan.client(1);
-            case "127.0.0.1:5227", "10.0.0.3:5225", "db9:5225" -> plan.client(2);
+            case "127.0.0.1:5225", "10.0.0.1:5225", "db7:5225", "ticketing-0.ticketing.locks.svc:5225" ->
+                plan.client(0);
+            case "127.0.0.1:5226", "10.0.0.2:5225", "db8:5225", "ticketing-1.ticketing.locks.svc:5225" ->
+                plan.client(1);
+            case "127.0.0.1:5227", "10.0.0.3:5225", "db9:5225", "ticketing-2.ticketing.locks.svc:5225" ->
+                plan.client(2);
             case "127.0.0.1:5325", "db7:5325" -> plan.observer(0);
             case "10.0.0.9:5425" -> plan.raft(2);
             default -> throw new AssertionError("Say here which node stands for " + address + ".");
@@ -89,8 +96,13 @@ final class ExampleNodes implements AutoCloseable {
                                 false)));
     }
 
+    /** Makes the nodes that start from now on require these tokens. */
+    void requireTokens(String client, String observer) {
+        secure = config -> config.withClientToken(ClientToken.of(client)).withObserverToken(ObserverToken.of(observer));
+    }
+
     void start(int slot, ServerConfig config) {
-        running.put(slot, ExampleFixture.start(config));
+        running.put(slot, ExampleFixture.start(secure.apply(config)));
     }
 
     /** Waits until every running node knows a leader. A new cluster has none until all three nodes have started. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -76,8 +77,13 @@ class ExamplesTest extends ExampleFixture {
     void examplesThatConnectToAServerSucceed(Example example) throws Exception {
         arguments.addAll(example.arguments());
         replace("--tls-ca", "cert.pem");
-        try (TicketingServer server =
-                start(arguments.contains("--tls-ca") ? ServerConfig.sandbox().withTls(tls) : ServerConfig.sandbox())) {
+        try (TicketingServer server = start(
+                        arguments.contains("--tls-ca") ? ServerConfig.sandbox().withTls(tls) : ServerConfig.sandbox());
+                ExampleTunnels tunnels = new ExampleTunnels(
+                        shell,
+                        List.of(targetOf(server).client(), targetOf(server).observer()))) {
+            replace("--socks", tunnels.proxy().toString());
+            Collections.replaceAll(arguments, "-s", "--server");
             Target target = targetOf(server);
             if (example.command().equals("diagnose") && arguments.getLast().endsWith(".rec")) {
                 writeRecordings(target);
@@ -109,7 +115,8 @@ class ExamplesTest extends ExampleFixture {
 
     private void aimAt(Target target) {
         if (arguments.getFirst().equals("doctor")) {
-            arguments.set(1, target.clientText());
+            arguments.subList(1, Math.min(2, arguments.size())).clear();
+            arguments.add(1, target.clientText());
         } else if (arguments.contains("--profile")) {
             saveProfile(target);
         } else {
