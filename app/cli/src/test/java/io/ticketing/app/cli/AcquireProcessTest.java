@@ -304,7 +304,7 @@ class AcquireProcessTest {
 
     /**
      * Waits until {@code acquire} has noted that its command runs, because it passes on every earlier signal. Its signal
-     * witness has then written its second answer.
+     * witness has then written three times: once as Java's spawn helper, and then two answers.
      */
     private static void awaitStartNoted(Process ticketing) {
         ProcessHandle witness = ticketing
@@ -313,7 +313,7 @@ class AcquireProcessTest {
                 .findFirst()
                 .orElseThrow();
         Path counters = Path.of("/proc/" + witness.pid() + "/io");
-        await().until(() -> Files.readAllLines(counters).contains("syscw: 2"));
+        await().until(() -> Files.readAllLines(counters).contains("syscw: 3"));
     }
 
     private Stream<String> receivedSignals() throws IOException {
