@@ -19,7 +19,8 @@
     <module>integrations/tests</module>
     <module>integrations/netty41</module>
     <module>app/operations</module>
-    <module>app/lab</module>
+    <module>app/drills</module>
+    <module>app/learn</module>
     <module>app/console</module>
     <module>app/cli</module>
     <module>benchmarks</module>
@@ -98,12 +99,23 @@
       </dependency>
       <dependency>
         <groupId>io.ticketing</groupId>
-        <artifactId>ticketing-lab</artifactId>
+        <artifactId>ticketing-drills</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ticketing</groupId>
-        <artifactId>ticketing-lab</artifactId>
+        <artifactId>ticketing-learn</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ticketing</groupId>
+        <artifactId>ticketing-drills</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.ticketing</groupId>
+        <artifactId>ticketing-learn</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

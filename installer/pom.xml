@@ -122,7 +122,7 @@
                   <arguments>
                     <argument>-cp</argument>
                     <classpath/>
-                    <argument>io.ticketing.app.rehearsal.ClassFileUpgrader</argument>
+                    <argument>io.ticketing.app.boot.rehearsal.ClassFileUpgrader</argument>
                     <argument>${project.build.directory}/jars</argument>
                   </arguments>
                 </configuration>

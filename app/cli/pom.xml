@@ -20,7 +20,11 @@
     </dependency>
     <dependency>
       <groupId>io.ticketing</groupId>
-      <artifactId>ticketing-lab</artifactId>
+      <artifactId>ticketing-drills</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ticketing</groupId>
+      <artifactId>ticketing-learn</artifactId>
     </dependency>
     <dependency>
       <groupId>io.ticketing</groupId>
@@ -42,7 +46,13 @@
     </dependency>
     <dependency>
       <groupId>io.ticketing</groupId>
-      <artifactId>ticketing-lab</artifactId>
+      <artifactId>ticketing-drills</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ticketing</groupId>
+      <artifactId>ticketing-learn</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -20,7 +20,11 @@
     </dependency>
     <dependency>
       <groupId>io.ticketing</groupId>
-      <artifactId>ticketing-lab</artifactId>
+      <artifactId>ticketing-drills</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ticketing</groupId>
+      <artifactId>ticketing-learn</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjfx</groupId>
@@ -55,7 +59,13 @@
     </dependency>
     <dependency>
       <groupId>io.ticketing</groupId>
-      <artifactId>ticketing-lab</artifactId>
+      <artifactId>ticketing-drills</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ticketing</groupId>
+      <artifactId>ticketing-learn</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

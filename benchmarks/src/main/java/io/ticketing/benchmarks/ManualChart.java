@@ -1,8 +1,8 @@
 package io.ticketing.benchmarks;
 
-import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.Svg;
-import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.operations.output.drawing.Drawing;
+import io.ticketing.app.operations.output.drawing.Svg;
+import io.ticketing.app.operations.output.drawing.ThemeColour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.ticketing.installer;
 
-import io.ticketing.app.rehearsal.CommandsRehearsal;
-import io.ticketing.app.rehearsal.Rehearsal;
+import io.ticketing.app.boot.rehearsal.CommandsRehearsal;
+import io.ticketing.app.boot.rehearsal.Rehearsal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

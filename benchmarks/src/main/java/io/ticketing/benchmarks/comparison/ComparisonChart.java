@@ -1,8 +1,8 @@
 package io.ticketing.benchmarks.comparison;
 
-import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.DrawingBuilder;
-import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.operations.output.drawing.Drawing;
+import io.ticketing.app.operations.output.drawing.DrawingBuilder;
+import io.ticketing.app.operations.output.drawing.ThemeColour;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,8 +1,8 @@
 package io.ticketing.benchmarks.comparison;
 
-import io.ticketing.app.localcluster.ClusterPlan;
-import io.ticketing.app.localcluster.LocalCluster;
-import io.ticketing.app.localcluster.NodeEvents;
+import io.ticketing.app.drills.cluster.ClusterPlan;
+import io.ticketing.app.drills.cluster.LocalCluster;
+import io.ticketing.app.drills.cluster.NodeEvents;
 import io.ticketing.benchmarks.ServerProcesses;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;

@@ -1,8 +1,8 @@
 package io.ticketing.benchmarks.console;
 
-import io.ticketing.app.intent.Sandbox;
-import io.ticketing.app.sandbox.EmbeddedSandbox;
-import io.ticketing.app.state.Target;
+import io.ticketing.app.operations.action.Sandbox;
+import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;

@@ -1,9 +1,9 @@
 package io.ticketing.benchmarks.console;
 
-import io.ticketing.app.diagnosis.Diagnosis;
-import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.InsightSource;
-import io.ticketing.app.insight.pattern.PatternSummary;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import java.util.Locale;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

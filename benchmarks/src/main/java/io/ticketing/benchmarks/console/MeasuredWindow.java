@@ -1,7 +1,7 @@
 package io.ticketing.benchmarks.console;
 
 import io.ticketing.app.boot.Main;
-import io.ticketing.app.ui.shell.ConsoleWindow;
+import io.ticketing.app.console.shell.ConsoleWindow;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

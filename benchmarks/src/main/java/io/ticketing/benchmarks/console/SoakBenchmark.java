@@ -2,9 +2,9 @@ package io.ticketing.benchmarks.console;
 
 import io.ticketing.app.console.ConsoleLauncher;
 import io.ticketing.app.console.ConsoleSecrets;
-import io.ticketing.app.fx.FxBridge;
-import io.ticketing.app.state.Tokens;
-import io.ticketing.app.ui.shell.ConsoleWindow;
+import io.ticketing.app.console.fx.FxBridge;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.console.shell.ConsoleWindow;
 import io.ticketing.benchmarks.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.ticketing.benchmarks.restart;
 
-import io.ticketing.app.localcluster.ClusterPlan;
-import io.ticketing.app.localcluster.LeaderWatch;
-import io.ticketing.app.localcluster.LocalCluster;
-import io.ticketing.app.localcluster.LocalNode;
-import io.ticketing.app.localcluster.NodeEvents;
+import io.ticketing.app.drills.cluster.ClusterPlan;
+import io.ticketing.app.drills.cluster.LeaderWatch;
+import io.ticketing.app.drills.cluster.LocalCluster;
+import io.ticketing.app.drills.cluster.LocalNode;
+import io.ticketing.app.drills.cluster.NodeEvents;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;

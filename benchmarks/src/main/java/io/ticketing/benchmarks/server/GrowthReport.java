@@ -1,9 +1,9 @@
 package io.ticketing.benchmarks.server;
 
-import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.DrawingBuilder;
-import io.ticketing.app.drawing.DrawingElement;
-import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.operations.output.drawing.Drawing;
+import io.ticketing.app.operations.output.drawing.DrawingBuilder;
+import io.ticketing.app.operations.output.drawing.DrawingElement;
+import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.benchmarks.ManualChart;
 import java.io.IOException;
 import java.nio.file.Files;

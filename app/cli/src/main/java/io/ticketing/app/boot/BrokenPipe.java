@@ -1,6 +1,6 @@
 package io.ticketing.app.boot;
 
-import io.ticketing.app.foreign.ForeignLibrary;
+import io.ticketing.app.operations.platform.foreign.ForeignLibrary;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;

@@ -1,9 +1,9 @@
 package io.ticketing.app.boot;
 
 import io.ticketing.app.cli.CommandLines;
-import io.ticketing.app.cli.EscapingWriter;
-import io.ticketing.app.cli.ExitCode;
-import io.ticketing.app.cli.StandardStreams;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.terminal.EscapingWriter;
+import io.ticketing.app.cli.base.terminal.StandardStreams;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;

@@ -10,8 +10,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
-import io.ticketing.app.cli.StandardStreams;
-import io.ticketing.app.log.LogSetup;
+import io.ticketing.app.cli.base.terminal.StandardStreams;
+import io.ticketing.app.operations.platform.log.LogSetup;
 
 /**
  * Configures the initial logging: warnings and errors go to standard error. Logback loads this class as a service,

@@ -1,6 +1,6 @@
 package io.ticketing.app.boot;
 
-import io.ticketing.app.cli.ExitCode;
+import io.ticketing.app.cli.base.ExitCode;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

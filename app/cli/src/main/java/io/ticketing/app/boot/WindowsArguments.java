@@ -3,7 +3,7 @@ package io.ticketing.app.boot;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import io.ticketing.app.foreign.ForeignLibrary;
+import io.ticketing.app.operations.platform.foreign.ForeignLibrary;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.Charset;

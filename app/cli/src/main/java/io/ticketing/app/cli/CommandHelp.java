@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.cli.base.terminal.StandardStreams;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;

@@ -1,8 +1,10 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.drill.Fault;
-import io.ticketing.app.threshold.Threshold;
-import io.ticketing.app.threshold.ThresholdParser;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.arguments.PathArgument;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.alarms.ThresholdParser;
 import io.ticketing.protocol.WireVersion;
 import java.io.PrintWriter;
 import java.nio.file.InvalidPathException;

@@ -1,5 +1,25 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.cli.base.CommandGroup;
+import io.ticketing.app.cli.drills.ClusterCommand;
+import io.ticketing.app.cli.drills.DrillCommand;
+import io.ticketing.app.cli.drills.HistoryCommand;
+import io.ticketing.app.cli.inspect.ConsoleCommand;
+import io.ticketing.app.cli.inspect.DemoCommand;
+import io.ticketing.app.cli.inspect.DiagnoseCommand;
+import io.ticketing.app.cli.inspect.KeysCommand;
+import io.ticketing.app.cli.inspect.RecordCommand;
+import io.ticketing.app.cli.inspect.ReplayCommand;
+import io.ticketing.app.cli.inspect.WatchCommand;
+import io.ticketing.app.cli.learn.ScenarioCommand;
+import io.ticketing.app.cli.locks.AcquireCommand;
+import io.ticketing.app.cli.locks.ForceReleaseCommand;
+import io.ticketing.app.cli.locks.ReleaseCommand;
+import io.ticketing.app.cli.servers.MembersCommand;
+import io.ticketing.app.cli.servers.RelayCommand;
+import io.ticketing.app.cli.servers.ServeCommand;
+import io.ticketing.app.cli.support.DoctorCommand;
+import io.ticketing.app.cli.support.SupportBundleCommand;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
@@ -8,7 +28,7 @@ import picocli.CommandLine.Option;
 /**
  * The top-level command, which lists all others.
  *
- * <p>To add a command, write a subclass of {@link BaseCommand} and add it to {@link #COMMANDS}. Its {@code @Command}
+ * <p>To add a command, write a subclass of {@code BaseCommand} and add it to {@link #COMMANDS}. Its {@code @Command}
  * annotation holds the name, the description and, in {@code footer}, the examples. Its {@code run()} method prints with
  * {@code textOut().line} and reports usage errors with {@code throw usageError(message)}. The help, the man page and
  * the shell completions are generated from the annotations.

@@ -1,4 +1,4 @@
-/** The command line, with one class for each command. See {@code docs/command-line.md}. */
+/** The top-level command, which parses a command line and lists the groups of commands. */
 @NullMarked
 package io.ticketing.app.cli;
 

@@ -3,7 +3,9 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.sandbox.Servers;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.testing.RunningCommand;
+import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;

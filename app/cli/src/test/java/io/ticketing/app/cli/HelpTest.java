@@ -3,6 +3,9 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.testing.RunningCommand;
+import io.ticketing.app.system.manual.Example;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
- * Checks the help and the manual against the real commands. It only parses the examples; {@link ExamplesTest} runs
+ * Checks the help and the manual against the real commands. It only parses the examples; {@code ExamplesTest} runs
  * them.
  */
 class HelpTest {
@@ -78,7 +81,7 @@ class HelpTest {
     }
 
     @ParameterizedTest
-    @MethodSource("io.ticketing.app.cli.Example#pages")
+    @MethodSource("io.ticketing.app.system.manual.Example#pages")
     void theManualNamesOnlyFlagsThatExist(Path page) throws IOException {
         assertThat(unknownFlags(Files.readString(page))).isSubsetOf(flagsOfScripts());
     }
@@ -103,7 +106,7 @@ class HelpTest {
     }
 
     @ParameterizedTest
-    @MethodSource("io.ticketing.app.cli.Example#commands")
+    @MethodSource("io.ticketing.app.system.manual.Example#commands")
     void helpIsTheSameAsWhenAllCommandsAreRead(CommandLine command) {
         assertThat(help(command.getCommandSpec().qualifiedName()))
                 .isEqualTo(command.getUsageMessage(CommandHelp.colours()));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ticketing.app.cli.testing.RunningCommand;
+import io.ticketing.app.cli.testing.ShellWithServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -2,7 +2,8 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.rehearsal.CommandsRehearsal;
+import io.ticketing.app.boot.rehearsal.CommandsRehearsal;
+import io.ticketing.app.cli.testing.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ticketing.app.cli.base.arguments.DurationArgument;
+import io.ticketing.app.cli.base.connection.ClientAddressList;
 import io.ticketing.file.UserFolders;
 import java.nio.file.Path;
 import java.util.stream.Stream;

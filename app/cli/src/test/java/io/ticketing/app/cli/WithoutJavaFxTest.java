@@ -3,10 +3,11 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.boot.Main;
-import io.ticketing.app.demo.DemoSandbox;
-import io.ticketing.app.demo.Story;
-import io.ticketing.app.intent.Sandbox;
-import io.ticketing.app.state.Target;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.drills.demo.DemoSandbox;
+import io.ticketing.app.drills.demo.Story;
+import io.ticketing.app.operations.action.Sandbox;
+import io.ticketing.app.operations.connection.Target;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,15 +1,15 @@
 package io.ticketing.app.console;
 
-import io.ticketing.app.doctor.CheckResult;
-import io.ticketing.app.doctor.Doctor;
-import io.ticketing.app.doctor.DoctorRequest;
-import io.ticketing.app.doctor.PortPairing;
-import io.ticketing.app.intent.RequestGuard;
-import io.ticketing.app.state.Endpoint;
-import io.ticketing.app.state.Target;
-import io.ticketing.app.tunnel.SharedTunnel;
-import io.ticketing.app.tunnel.TunnelPrompts;
-import io.ticketing.app.ui.connect.ConnectionTester;
+import io.ticketing.app.console.pages.connect.ConnectionTester;
+import io.ticketing.app.operations.action.RequestGuard;
+import io.ticketing.app.operations.connection.Endpoint;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
+import io.ticketing.app.operations.support.doctor.CheckResult;
+import io.ticketing.app.operations.support.doctor.Doctor;
+import io.ticketing.app.operations.support.doctor.DoctorRequest;
+import io.ticketing.app.operations.support.doctor.PortPairing;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;

@@ -1,13 +1,13 @@
 package io.ticketing.app.console;
 
-import io.ticketing.app.state.Changes;
-import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.state.Link;
-import io.ticketing.app.state.NodeState;
-import io.ticketing.app.state.Outage;
-import io.ticketing.app.state.OutageLog;
-import io.ticketing.app.state.Store;
-import io.ticketing.app.state.Target;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Outage;
+import io.ticketing.app.operations.state.OutageLog;
+import io.ticketing.app.operations.state.Store;
 import io.ticketing.client.ConnectionState;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.ticketing.app.console;
 
-import io.ticketing.app.demo.DemoSandbox;
-import io.ticketing.app.demo.Story;
-import io.ticketing.app.fx.FxBridge;
-import io.ticketing.app.settings.Profile;
-import io.ticketing.app.settings.ProfileLink;
-import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.SettingsStore;
-import io.ticketing.app.state.SerialExecutor;
-import io.ticketing.app.ui.kit.Languages;
+import io.ticketing.app.console.fx.FxBridge;
+import io.ticketing.app.console.kit.Languages;
+import io.ticketing.app.drills.demo.DemoSandbox;
+import io.ticketing.app.drills.demo.Story;
+import io.ticketing.app.operations.platform.SerialExecutor;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.SettingsFile;
+import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.problem.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.ticketing.app.console;
 
 import ch.qos.logback.classic.Level;
-import io.ticketing.app.log.JavaFxLogBridge;
-import io.ticketing.app.log.LogFile;
+import io.ticketing.app.operations.platform.log.JavaFxLogBridge;
+import io.ticketing.app.operations.platform.log.LogFile;
 import io.ticketing.file.UserFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;

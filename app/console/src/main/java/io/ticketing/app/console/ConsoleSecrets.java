@@ -1,6 +1,6 @@
 package io.ticketing.app.console;
 
-import io.ticketing.app.state.Tokens;
+import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.ticketing.app.console;
 
-import io.ticketing.app.fx.Ticker;
-import io.ticketing.app.ui.shell.ConsoleWindow;
-import io.ticketing.app.ui.shell.WindowBounds;
+import io.ticketing.app.console.fx.Ticker;
+import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.console.shell.WindowBounds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

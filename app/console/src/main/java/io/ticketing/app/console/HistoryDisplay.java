@@ -1,16 +1,16 @@
 package io.ticketing.app.console;
 
-import io.ticketing.app.fx.Frame;
-import io.ticketing.app.fx.FxBridge;
-import io.ticketing.app.fx.SteppedBridge;
-import io.ticketing.app.fx.Ticker;
-import io.ticketing.app.history.HistoryReplay;
-import io.ticketing.app.replay.Replay;
-import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.state.Target;
-import io.ticketing.app.ui.recordings.ComparisonViewModel;
-import io.ticketing.app.ui.recordings.HistoryViewModel;
-import io.ticketing.app.ui.shell.ConsoleWindow;
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.fx.FxBridge;
+import io.ticketing.app.console.fx.SteppedBridge;
+import io.ticketing.app.console.fx.Ticker;
+import io.ticketing.app.console.pages.recordings.ComparisonViewModel;
+import io.ticketing.app.console.pages.recordings.HistoryViewModel;
+import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.recording.history.HistoryReplay;
+import io.ticketing.app.operations.recording.replay.Replay;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.protocol.Key;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.ticketing.app.console;
 
-import io.ticketing.app.audit.AuditFile;
-import io.ticketing.app.discovery.RememberedNodes;
-import io.ticketing.app.keyring.TokenStore;
-import io.ticketing.app.serverstatus.ServerCheck;
-import io.ticketing.app.serverstatus.StatusBoard;
-import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.SettingsStore;
-import io.ticketing.app.state.SerialExecutor;
+import io.ticketing.app.operations.action.audit.AuditFile;
+import io.ticketing.app.operations.analysis.serverstatus.ServerCheck;
+import io.ticketing.app.operations.analysis.serverstatus.StatusBoard;
+import io.ticketing.app.operations.platform.SerialExecutor;
+import io.ticketing.app.operations.settings.SettingsFile;
+import io.ticketing.app.operations.settings.SettingsStore;
+import io.ticketing.app.operations.settings.discovery.RememberedNodes;
+import io.ticketing.app.operations.settings.keyring.TokenStore;
 import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 

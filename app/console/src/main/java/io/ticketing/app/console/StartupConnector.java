@@ -1,16 +1,16 @@
 package io.ticketing.app.console;
 
-import io.ticketing.app.intent.Intent;
-import io.ticketing.app.settings.ConnectForm;
-import io.ticketing.app.settings.LinkTarget;
-import io.ticketing.app.settings.Profile;
-import io.ticketing.app.settings.ProfileLink;
-import io.ticketing.app.settings.Profiles;
-import io.ticketing.app.state.Target;
-import io.ticketing.app.state.Tokens;
-import io.ticketing.app.tunnel.Tunnel;
-import io.ticketing.app.ui.connect.ConnectViewModel;
-import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.console.pages.connect.ConnectViewModel;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.settings.ConnectForm;
+import io.ticketing.app.operations.settings.LinkTarget;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.Profiles;
 import io.ticketing.problem.Problem;
 import java.util.Map;
 import java.util.function.BiConsumer;

@@ -2,11 +2,11 @@ package io.ticketing.app.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.doctor.CheckStatus;
-import io.ticketing.app.intent.RequestGuard;
-import io.ticketing.app.sandbox.Servers;
-import io.ticketing.app.state.Safeguards;
-import io.ticketing.app.state.Target;
+import io.ticketing.app.operations.action.RequestGuard;
+import io.ticketing.app.operations.connection.Safeguards;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.support.doctor.CheckStatus;
+import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;

@@ -3,10 +3,10 @@ package io.ticketing.app.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import io.ticketing.app.log.LogFile;
-import io.ticketing.app.state.Action;
-import io.ticketing.app.state.Steps;
-import io.ticketing.app.state.Target;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.log.LogFile;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Steps;
 import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;

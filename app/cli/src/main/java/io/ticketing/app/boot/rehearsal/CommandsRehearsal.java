@@ -1,0 +1,101 @@
+package io.ticketing.app.boot.rehearsal;
+
+import io.ticketing.app.boot.Main;
+import io.ticketing.app.cli.CommandLines;
+import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
+import io.ticketing.app.operations.action.Sandbox;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileMarks;
+import io.ticketing.app.operations.settings.Profiles;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.SettingsFile;
+import io.ticketing.app.operations.settings.TokenStorage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The training run for the JVM's AOT cache of the short-lived commands, such as {@code acquire}. It runs them against
+ * an embedded server. Java loads all classes of a cache at every start, so these commands start faster with their own
+ * cache than with that of the full {@link Rehearsal}. They write an audit file, so run this class with a separate home
+ * directory.
+ */
+public final class CommandsRehearsal {
+    private CommandsRehearsal() {}
+
+    /** Exits with code 0, or with 1 if a command failed. */
+    public static void main(String[] arguments) throws IOException {
+        run();
+        Main.main(new String[] {"--version"});
+    }
+
+    /**
+     * Runs each short-lived command at least once.
+     *
+     * @throws IOException with the error output of a command that failed
+     */
+    static void run() throws IOException {
+        output("--help");
+        for (String command : CommandLines.describe().getSubcommands().keySet()) {
+            output("help", command);
+        }
+        try (Sandbox sandbox = new EmbeddedSandbox(_ -> () -> {})) {
+            switch (sandbox.start(false)) {
+                case Sandbox.Start.Failed failed ->
+                    throw new IOException(failed.problem().toString());
+                case Sandbox.Start.Running(Target server) -> {
+                    readSaved(server);
+                    use("--server=" + server.client(), "--observer=" + server.observer());
+                }
+            }
+        }
+    }
+
+    private static void use(String server, String observer) throws IOException {
+        // The keys are free, but without --wait a busy machine would have only two seconds to connect.
+        String wait = "--wait=60";
+        String token = output("acquire", server, wait, "--lease", "600", "first");
+        output("acquire", server, wait, "--json", "--lease", "600", "second");
+        output("keys", server, observer);
+        output("keys", server, observer, "--json");
+        output("release", server, "first", token);
+        String next = output("acquire", server, wait, "--lease", "600", "first");
+        output("force-release", server, observer, "first", "--yes", "--token", next, "--reason", "rehearsal");
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        output("acquire", server, wait, "third", "--", java.toString(), "--version");
+    }
+
+    /** Loads the classes that read saved servers, which commands need on machines where the console has been used. */
+    private static void readSaved(Target server) throws IOException {
+        Path folder = Files.createTempDirectory("ticketing-rehearsal");
+        SettingsFile file = new SettingsFile(folder.resolve("console.json"));
+        Profile profile =
+                Profile.of(server, "", ProfileMarks.NONE, TokenStorage.NONE).usedAt(Instant.EPOCH);
+        file.save(Settings.DEFAULT.with(new Profiles(List.of(profile))));
+        var _ = file.load();
+        var _ = file.profiles().settingsFor(server.clients(), server.tunnel()).flatMap(Profile::target);
+        try (Stream<Path> written = Files.list(folder)) {
+            for (Path each : written.toList()) {
+                Files.delete(each);
+            }
+        }
+        Files.delete(folder);
+    }
+
+    private static String output(String... arguments) throws IOException {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int code = CommandLines.run(new PrintWriter(out), new PrintWriter(err), arguments);
+        if (code != 0) {
+            throw new IOException(
+                    "ticketing " + String.join(" ", arguments) + " exited with code " + code + ": " + err);
+        }
+        return out.toString().strip();
+    }
+}

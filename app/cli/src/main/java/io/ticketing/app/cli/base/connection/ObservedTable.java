@@ -1,0 +1,285 @@
+package io.ticketing.app.cli.base.connection;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.TunnelledSession;
+import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.ReplicaState;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Follows the keys and events of a server, or of a cluster's current leader, in the same way as the console. While no
+ * leader can be observed, the keys come from a follower. This class is not thread-safe, and its state advances only
+ * while its thread calls a method that waits for updates from the server.
+ */
+public final class ObservedTable implements AutoCloseable {
+    /** The name by which servers know the commands. */
+    static final String PROGRAM = "ticketing command line";
+
+    private static final int MAX_PENDING = 8;
+    private static final long POLL_MILLIS = 50;
+    private static final long QUIET_MILLIS = 10;
+    private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Multiplies the timeout while the server is still sending its table, which may have a million keys. */
+    private static final int SNAPSHOT_TIMEOUT_FACTOR = 8;
+
+    /** How long to wait for a leader before using a follower's keys. It is longer than an election takes. */
+    private static final long LEADER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final BlockingQueue<Pending> pending = new LinkedBlockingQueue<>(MAX_PENDING);
+    private final Map<HostPort, KeyMirror> keysByNode = new HashMap<>();
+    private final LongSupplier nanoTime;
+    private final Tunnel tunnel;
+    private final Store store;
+    private final ObserveOnlyConnections watching;
+    private Map<Key, ReportedKey> keys = Map.of();
+    private String problem = "";
+    private volatile boolean closed;
+
+    /**
+     * An update from a node that waits to be passed from the connection's thread to the command's thread, which applies
+     * it.
+     */
+    private record Pending(HostPort node, Signal signal, Consumer<Signal> store) {}
+
+    /** A batch of events with the name of the node that sent it. The name is empty for a single server. */
+    public record EventsOfNode(Signal.Events batch, String node) {}
+
+    /** Starts to observe this server or cluster. */
+    public ObservedTable(
+            Target target,
+            ObserverSubscription subscription,
+            ObserveOnlyConnections.SessionOpener network,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        tunnel = target.tunnel();
+        store = Store.onCallingThread(nanoTime);
+        watching = new ObserveOnlyConnections(
+                store,
+                target,
+                subscription,
+                (node, wanted, signals) ->
+                        network.observe(node, wanted, signal -> put(new Pending(node, signal, signals))));
+    }
+
+    /** Starts to observe this server or cluster over TCP, with its tunnel, TLS settings and observer token. */
+    public static ObservedTable at(Target target, ObserverSubscription subscription) {
+        return new ObservedTable(target, subscription, overTcp(target), System::nanoTime);
+    }
+
+    /** Returns the factory with which commands open monitoring connections to the nodes of this server or cluster. */
+    public static ObserveOnlyConnections.SessionOpener overTcp(Target target) {
+        ObserveOnlyConnections.SessionOpener network = (node, subscription, signals) -> new TunnelledSession(
+                SharedTunnel.join(target.tunnel()),
+                target.observerOptions(node, PROGRAM),
+                subscription,
+                signals,
+                _ -> {});
+        return SavedServerLookup.rememberedNodes()
+                .map(nodes -> nodes.learningFrom(target, network))
+                .orElse(network);
+    }
+
+    /**
+     * Queues an update, and blocks while the queue is full. A slow reader therefore slows down the server's sending;
+     * the server then coalesces updates and counts the events that it drops.
+     */
+    private void put(Pending signal) {
+        try {
+            boolean taken = false;
+            while (!taken && !closed) {
+                taken = pending.offer(signal, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Changes which keys and events the server is asked to send. */
+    public void subscribe(ObserverSubscription subscription) {
+        watching.subscribe(subscription);
+    }
+
+    public Nodes nodes() {
+        return store.state().nodes();
+    }
+
+    /** Returns all client addresses that the server is known by, for looking up its saved safeguards. */
+    public List<HostPort> knownClientAddresses() {
+        return store.state().knownClientAddresses();
+    }
+
+    /** Returns the addresses to which requests are sent. */
+    public List<HostPort> clientAddresses() {
+        return store.state().clientAddresses();
+    }
+
+    /** Returns why the keys are not the current keys of the server or leader, or an empty string if they are. */
+    public String problem() {
+        return follower()
+                        .filter(_ -> isFromFollower())
+                        .map(node -> "These keys come from the follower " + node.name()
+                                + ", which may be behind and does not know the waiters. ")
+                        .orElse("")
+                + problem;
+    }
+
+    /** Returns whether the keys come from a follower. A follower does not know the waiters. All ports of a relay report the same keys, so none of them counts as a follower. */
+    public boolean isFromFollower() {
+        return follower().isPresent() && !nodes().isRelay();
+    }
+
+    private Optional<NodeState> follower() {
+        return store.state().replica().map(ReplicaState::node).flatMap(nodes()::node);
+    }
+
+    /**
+     * Waits for the current keys. If they do not arrive in time, the result is empty and {@link #problem} has the
+     * reason.
+     */
+    public Optional<List<ReportedKey>> snapshot(long seconds) throws InterruptedException {
+        await(seconds, () -> currentKeys().isPresent());
+        await(
+                SNAPSHOT_TIMEOUT_FACTOR * seconds,
+                () -> currentKeys().isPresent() || !nodes().link().isReading());
+        if (currentKeys().isEmpty() && problem.isEmpty()) {
+            problem = nodes().link().isReading()
+                    ? "The server answers, but it has not sent all its keys within "
+                            + (1 + SNAPSHOT_TIMEOUT_FACTOR) * seconds + " s. Try again when it is less busy."
+                    : "The server did not answer within " + seconds + " s.";
+        }
+        return currentKeys().map(_ -> keys());
+    }
+
+    /** Waits until the key meets the condition or the time is up, and returns its last known state. */
+    public Optional<ReportedKey> key(Key key, long seconds, Predicate<Optional<ReportedKey>> condition)
+            throws InterruptedException {
+        await(seconds, () -> condition.test(Optional.ofNullable(keys.get(key))));
+        return Optional.ofNullable(keys.get(key));
+    }
+
+    private void await(long seconds, BooleanSupplier condition) throws InterruptedException {
+        long end = timeoutClockNanos() + TimeUnit.SECONDS.toNanos(seconds);
+        while (!condition.getAsBoolean() && !isUnreachable() && timeoutClockNanos() - end < 0) {
+            var _ = next(POLL_MILLIS);
+        }
+    }
+
+    /** Reads a clock that stands still while the tunnel waits for the user, as at the login to a discovered node. */
+    private long timeoutClockNanos() {
+        return nanoTime.getAsLong() - SharedTunnel.questionNanos(tunnel);
+    }
+
+    private boolean isUnreachable() {
+        return nodes().link() instanceof Link.Lost || nodes().link() instanceof Link.Refused;
+    }
+
+    /** Processes the next update from the server if one arrives in time, and returns its events if it has any. */
+    public Optional<EventsOfNode> next(long millis) throws InterruptedException {
+        Pending next = pending.poll(millis, TimeUnit.MILLISECONDS);
+        return next == null ? Optional.empty() : take(next);
+    }
+
+    /**
+     * Processes all queued updates from the server. It returns after a tenth of a second even if more keep arriving.
+     */
+    public void catchUp() throws InterruptedException {
+        long end = nanoTime.getAsLong() + CATCH_UP_NANOS;
+        while (nanoTime.getAsLong() - end < 0) {
+            Pending next = pending.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS);
+            if (next == null) {
+                return;
+            }
+            var _ = take(next);
+        }
+    }
+
+    private Optional<EventsOfNode> take(Pending next) {
+        next.store().accept(next.signal());
+        problem = nodes().link().isLive() ? "" : LinkProblem.of(nodes()).orElse(problem);
+        chooseFollower();
+        noteKeys(next.node(), next.signal());
+        return next.signal() instanceof Signal.Events batch
+                ? nodes().node(next.node())
+                        .filter(node -> !node.isRefused())
+                        .map(node -> new EventsOfNode(batch, node.isOfCluster() ? node.name() : ""))
+                : Optional.empty();
+    }
+
+    private void chooseFollower() {
+        boolean isNeeded = nodes().link() instanceof Link.NoLeader none
+                && !problem.isEmpty()
+                && (nodes().isRelay() || nanoTime.getAsLong() - none.sinceNanos() >= LEADER_TIMEOUT_NANOS);
+        Optional<NodeState> chosen =
+                isNeeded ? follower().filter(NodeState::isLive).or(this::furthestFollower) : Optional.empty();
+        if (!chosen.equals(follower())) {
+            store.dispatch(new Action.ReplicaChosen(chosen.map(NodeState::id)));
+        }
+    }
+
+    private Optional<NodeState> furthestFollower() {
+        return nodes().all().stream()
+                .filter(node -> node.isLive() && (node.isRelay() || appliedIndex(node) > 0))
+                .max(Comparator.comparingLong(ObservedTable::appliedIndex));
+    }
+
+    private static long appliedIndex(NodeState node) {
+        return node.facts().figures().getAppliedIndex();
+    }
+
+    private void noteKeys(HostPort node, Signal signal) {
+        keysByNode.computeIfAbsent(node, _ -> new KeyMirror()).apply(Changes.of(signal));
+        if (signal instanceof Signal.Lost) {
+            keysByNode.remove(node);
+        }
+        keysByNode
+                .keySet()
+                .retainAll(Stream.concat(nodes().source().stream(), follower().map(NodeState::id).stream())
+                        .toList());
+        keys = currentKeys().orElse(keys);
+    }
+
+    private Optional<Map<Key, ReportedKey>> currentKeys() {
+        Optional<HostPort> node =
+                nodes().link().isLive() ? nodes().source() : follower().map(NodeState::id);
+        return node.map(keysByNode::get).filter(KeyMirror::isRead).map(KeyMirror::all);
+    }
+
+    /** Returns the last known keys. */
+    public List<ReportedKey> keys() {
+        return List.copyOf(keys.values());
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        watching.close();
+        store.close();
+    }
+}

@@ -1,0 +1,118 @@
+package io.ticketing.app.cli.base.connection;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.Profiles;
+import io.ticketing.app.operations.settings.SettingsFile;
+import io.ticketing.app.operations.settings.discovery.RememberedNodes;
+import io.ticketing.app.operations.settings.keyring.TokenStore;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.tls.ClientTls;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Looks up the console's saved settings for a server that a command names by its address. */
+public final class SavedServerLookup {
+    private SavedServerLookup() {}
+
+    /**
+     * Returns the addresses that the user typed, with the saved TLS settings, protocol version and production or
+     * read-only restrictions, if the console has saved this server.
+     *
+     * @param typed the server as the options describe it; its TLS options override the saved ones
+     * @param named all client addresses that were given; {@code typed} may contain only some of them
+     */
+    public static Target withSavedSettings(Target typed, List<HostPort> named) {
+        Profiles profiles = profilesIfReadable();
+        Target known = profiles.settingsFor(named, typed.tunnel())
+                .flatMap(Profile::target)
+                .map(saved -> applySavedSettings(saved, typed))
+                .orElse(typed);
+        return known.with(known.safeguards().and(profiles.safeguardsOf(known, named)));
+    }
+
+    /**
+     * Returns the server that is saved under this name.
+     *
+     * @param wrong creates the exception to throw if there is none
+     */
+    public static SavedServer named(String name, Function<String, RuntimeException> wrong) {
+        SettingsFile settings = SettingsFile.ofCurrentUser()
+                .orElseThrow(() ->
+                        wrong.apply("Saved servers cannot be found, because this user has no home folder. Set HOME."));
+        Profiles profiles = profiles(settings, wrong);
+        Profile profile = profiles.named(name)
+                .map(profiles::withAllMarks)
+                .orElseThrow(() ->
+                        wrong.apply("The console has saved no server with the name \"" + name + "\" on this machine."));
+        return new SavedServer(profile, TokenStore.beside(settings), SavedServer.Prompt::atTerminal, wrong);
+    }
+
+    /**
+     * Returns the saved servers, or none if the settings file is unreadable. That is safe for commands that only
+     * observe a server.
+     */
+    static Profiles profilesIfReadable() {
+        Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
+        try {
+            return settings.isPresent() ? settings.get().profiles() : Profiles.NONE;
+        } catch (IOException _) {
+            return Profiles.NONE;
+        }
+    }
+
+    /**
+     * Returns false if the settings file is unreadable. It is then unknown whether the user has marked a server as
+     * read-only or production.
+     */
+    static boolean areMarksKnown() {
+        Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
+        try {
+            if (settings.isPresent()) {
+                var _ = settings.get().profiles();
+            }
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /**
+     * Throws if the settings file is unreadable, because it is then unknown whether the user has marked the server as
+     * read-only or production. Call this method before sending a request.
+     */
+    public static void requireReadableMarks(Function<String, RuntimeException> wrong) {
+        SettingsFile.ofCurrentUser().ifPresent(settings -> profiles(settings, wrong));
+    }
+
+    /**
+     * Returns the saved servers.
+     *
+     * @param wrong creates the exception to throw if the settings file is unreadable
+     */
+    private static Profiles profiles(SettingsFile settings, Function<String, RuntimeException> wrong) {
+        try {
+            return settings.profiles();
+        } catch (IOException unreadable) {
+            throw wrong.apply("The saved servers and their marks cannot be read from " + settings.path() + ". "
+                    + unreadable.getMessage()
+                    + " Nothing was sent. Correct the file, move it away, or use the version that wrote it.");
+        }
+    }
+
+    /** Returns the memory of the saved clusters' nodes, or empty if this user has no folder for settings. */
+    static Optional<RememberedNodes> rememberedNodes() {
+        return SettingsFile.ofCurrentUser()
+                .map(settings -> new RememberedNodes(settings, SavedServerLookup::profilesIfReadable));
+    }
+
+    private static Target applySavedSettings(Target saved, Target typed) {
+        return typed.observedAs(saved)
+                .with(typed.tls() instanceof ClientTls.Off ? saved.tls() : typed.tls())
+                .with(saved.wire())
+                .withIdentity(saved.identity())
+                .with(saved.safeguards());
+    }
+}

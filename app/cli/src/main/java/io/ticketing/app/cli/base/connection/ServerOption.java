@@ -1,0 +1,274 @@
+package io.ticketing.app.cli.base.connection;
+
+import io.ticketing.app.cli.base.CommandPart;
+import io.ticketing.app.cli.base.TokenOption;
+import io.ticketing.app.cli.base.TunnelOption;
+import io.ticketing.app.operations.connection.Endpoint;
+import io.ticketing.app.operations.connection.Safeguards;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.settings.discovery.ClusterSearch;
+import io.ticketing.app.operations.settings.discovery.RememberedNodes;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.FoundCluster;
+import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.app.operations.support.doctor.PortPairing;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.ClientToken;
+import io.ticketing.protocol.HostPort;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that select the server for a command, as a picocli mixin. */
+public final class ServerOption extends CommandPart {
+    /**
+     * The options that cannot be combined with {@code --profile}, so that a hurried user cannot weaken the profile's
+     * settings.
+     */
+    private static final List<String> EXCLUDED_BY_PROFILE = List.of("--server", "--tls", "--tls-ca", "--tls-insecure");
+
+    @Option(
+            names = {"-s", "--server"},
+            paramLabel = "HOST:PORT[,...]",
+            defaultValue = "127.0.0.1:5225",
+            converter = ClientAddressList.class,
+            description = "The client address of the server, or the addresses of all nodes of a cluster"
+                    + " (default: ${DEFAULT-VALUE}).")
+    private List<HostPort> servers = List.of(HostPort.DEFAULT);
+
+    @Option(
+            names = {"-o", "--observer"},
+            paramLabel = "HOST:PORT",
+            description = "The observer address of the server. For a cluster, give that of any node; the others are"
+                    + " discovered (default: each client port + 100).")
+    private @Nullable String observer;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "Instead of --server, use the server saved under this name in the console, with its tunnel,"
+                    + " TLS settings and tokens.")
+    private @Nullable String profile;
+
+    @Mixin
+    private TokenOption tokens = new TokenOption();
+
+    @Mixin
+    private TlsOption tls = new TlsOption();
+
+    @Mixin
+    private TunnelOption tunnel = new TunnelOption();
+
+    private @Nullable SavedServer saved;
+    private @Nullable Target named;
+    private @Nullable List<HostPort> requestAddresses;
+
+    private Optional<SavedServer> saved() {
+        if (saved == null && profile != null) {
+            EXCLUDED_BY_PROFILE.stream()
+                    .filter(this::isGiven)
+                    .findFirst()
+                    .or(tunnel::anyGiven)
+                    .ifPresent(option -> {
+                        throw usageError("Give --profile or " + option + ", not both.");
+                    });
+            saved = SavedServerLookup.named(profile, this::usageError);
+        }
+        return Optional.ofNullable(saved);
+    }
+
+    /** Returns the name of one of the tunnel's options that is on the command line. */
+    public Optional<String> tunnelOption() {
+        return tunnel.anyGiven();
+    }
+
+    /** Returns the server's addresses and settings, without its authentication tokens. */
+    public Target target() {
+        return saved().map(SavedServer::target).orElseGet(this::named);
+    }
+
+    private Target named() {
+        if (named == null) {
+            Target typed = typed();
+            Target known = SavedServerLookup.withSavedSettings(typed, servers);
+            named = observer == null ? known : known.observedAs(typed);
+        }
+        return named;
+    }
+
+    private Target typed() {
+        List<Endpoint> endpoints = observer == null
+                ? ClientAddressList.byConvention(servers, spec.commandLine())
+                : List.of(observedAt(observer));
+        return new Target(servers.getFirst().toString(), endpoints, Tokens.NONE, tls.tls()).with(tunnel.tunnel());
+    }
+
+    /** Returns the first client address. */
+    HostPort client() {
+        return saved().map(server -> server.target().client()).orElseGet(() -> servers.getFirst());
+    }
+
+    private Endpoint observedAt(String typed) {
+        try {
+            return new Endpoint(client(), AddressText.observer(typed, client()));
+        } catch (IllegalArgumentException bad) {
+            throw usageError("--observer: " + bad.getMessage());
+        }
+    }
+
+    /** Reads from disk the saved table that maps this server's keys and clients to application and host names. */
+    public NameLookup names() {
+        return SavedNames.of(target(), this::warn);
+    }
+
+    /** Opens a client for the server, or for all nodes of a saved cluster whose other nodes are remembered. */
+    public NettyTicketingClient openClient() {
+        ClientOptions options = clientOptions();
+        if (requestAddresses == null) {
+            Optional<List<HostPort>> nodes =
+                    findCluster(this::observerTokenAtHand).map(FoundCluster::addressesToTry);
+            nodes.ifPresent(this::checkWritable);
+            requestAddresses = nodes.orElse(options.addresses());
+        }
+        return openClient(options.withAddresses(requestAddresses));
+    }
+
+    /** Opens a client through the server's tunnel. It blocks until the tunnel is open. */
+    public NettyTicketingClient openClient(ClientOptions options) {
+        return NettyTicketingClient.open(
+                options,
+                tunnel.openToClients(target().tunnel(), options.addresses()).clientRoute());
+    }
+
+    /**
+     * Returns the server without authentication tokens. It counts as production or read-only if it, or any of these
+     * nodes of its cluster, is saved as such.
+     */
+    public Target markedTarget(List<HostPort> nodes) {
+        return target().with(safeguardsOf(nodes));
+    }
+
+    /** Throws a usage error if the server or one of these nodes is marked as read-only. */
+    public void checkWritable(List<HostPort> nodes) {
+        checkWritable(safeguardsOf(nodes));
+    }
+
+    private Safeguards safeguardsOf(List<HostPort> nodes) {
+        return target().safeguards().and(SavedServerLookup.profilesIfReadable().safeguardsOf(target(), nodes));
+    }
+
+    private void checkWritable(Safeguards safeguards) {
+        if (safeguards.readOnly()) {
+            throw usageError(target().clientText()
+                    + " is marked as read-only, so nothing was sent. In the console, remove the mark from"
+                    + " every saved server that includes one of its nodes.");
+        }
+    }
+
+    /** Returns the options for sending requests. Throws a usage error if the server is marked as read-only. */
+    public ClientOptions clientOptions() {
+        SavedServerLookup.requireReadableMarks(this::usageError);
+        Target target = target();
+        checkWritable(target.safeguards());
+        return target.clientOptions()
+                .withAddresses(saved().isPresent() ? target.clients() : servers)
+                .withClientToken(clientToken())
+                .withIdentity(target.identityOr(tokens.identity()));
+    }
+
+    /**
+     * Searches for the profile's cluster if its nodes are remembered. A typed address always means that node, because a
+     * script may use it to check the node.
+     */
+    private Optional<FoundCluster> findCluster(Supplier<ObserverToken> token) {
+        Optional<RememberedNodes> memory =
+                profile != null && observer == null ? SavedServerLookup.rememberedNodes() : Optional.empty();
+        if (memory.isEmpty() || memory.get().of(target()).isEmpty()) {
+            return Optional.empty();
+        }
+        Target target = target().with(new Tokens(ClientToken.NONE, token.get()));
+        var network = ObserveOnlyConnections.SessionOpener.through(
+                tunnel.open(target.tunnel()), target, ObservedTable.PROGRAM);
+        try {
+            return ClusterSearch.find(target, memory.get(), network, notice -> warn(notice.toString()));
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private ObserverToken observerTokenAtHand() {
+        ObserverToken given = tokens.observerToken();
+        return given.isNone() ? saved().map(SavedServer::observerTokenAtHand).orElse(given) : given;
+    }
+
+    /** Returns the client token. A token from the options or the environment overrides the saved one. */
+    private ClientToken clientToken() {
+        ClientToken given = tokens.clientToken();
+        return given.isNone() ? saved().map(SavedServer::clientToken).orElse(given) : given;
+    }
+
+    private ObserverToken observerToken() {
+        ObserverToken given = tokens.observerToken();
+        return given.isNone() ? saved().map(SavedServer::observerToken).orElse(given) : given;
+    }
+
+    /**
+     * Returns the server with its observer token, and blocks until its tunnel is open. A remembered node takes the place
+     * of saved nodes that do not answer. Throws a usage error if the observer port and the client port belong
+     * to different servers.
+     */
+    public Target observedTarget() {
+        Target target = target();
+        List<Endpoint> endpoints = observer == null ? target.endpoints() : List.of(observedAt(observer));
+        Target wanted = new Target(
+                target.name(),
+                endpoints,
+                new Tokens(ClientToken.NONE, observerToken()),
+                target.tls(),
+                target.wire(),
+                target.safeguards(),
+                target.tunnel(),
+                target.identity());
+        Target observed = findCluster(wanted.tokens()::observer)
+                .map(found -> found.toObserve(wanted))
+                .orElse(wanted);
+        tunnel.openToObservers(observed.tunnel(), observed.observers());
+        checkPorts(observed);
+        return observed;
+    }
+
+    /**
+     * Checks that both ports belong to one server. With {@code --observer} alone the client port is unused and the
+     * check is skipped, unless the command {@link UsesBothPorts}.
+     */
+    private void checkPorts(Target observed) {
+        boolean isObserverAlone = observer != null && profile == null && !isGiven("--server");
+        if (isObserverAlone && !(spec.commandLine().getCommand() instanceof UsesBothPorts)) {
+            return;
+        }
+        Optional<Problem> mismatch = PortCheck.mismatch(
+                observed,
+                () -> PortPairing.of(
+                        observed.with(new Tokens(
+                                tokens.clientToken(), observed.tokens().observer())),
+                        tokens.identity()),
+                nodes -> SavedServerLookup.areMarksKnown()
+                        && !safeguardsOf(nodes).readOnly(),
+                this::warn);
+        if (mismatch.isPresent()) {
+            throw usageError(mismatch.get().toString());
+        }
+    }
+
+    /** Marks a command that sends requests to the server that it observes. */
+    public interface UsesBothPorts {}
+}

@@ -1,0 +1,69 @@
+package io.ticketing.app.cli.base.terminal;
+
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.columns.EventColumns;
+import io.ticketing.app.operations.columns.KeyColumns;
+import io.ticketing.app.operations.columns.PatternColumns;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.CsvWriter;
+import io.ticketing.app.operations.output.export.RowSource;
+import io.ticketing.app.operations.output.export.Sheet;
+import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.NamedFields;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Prints rows as CSV, with the header before the first row. Times are in this machine's time zone. */
+public final class CsvPrinter {
+    private final CsvWriter csv = new CsvWriter(ZoneId.systemDefault());
+    private final PrintWriter out;
+    private final NameLookup lookup;
+    private boolean hasHeader;
+
+    public CsvPrinter(PrintWriter out, NameLookup lookup) {
+        this.lookup = lookup;
+        this.out = out;
+    }
+
+    public void keys(List<ReportedKey> keys, ClockMapping now) {
+        print(KeyColumns.ALL.sheet(keys, now));
+    }
+
+    public void patterns(List<PatternSummary> patterns, ClockMapping now) {
+        print(PatternColumns.ALL.sheet(patterns, now));
+    }
+
+    /** Prints the events that pass the filter, after a row with the number of missed events if there are any. */
+    public void events(Signal.Events batch, Predicate<ReportedEvent> passes, String node) {
+        List<EventLine> lines = new ArrayList<>();
+        if (batch.missed() > 0) {
+            long next = batch.events().isEmpty() ? 0 : batch.events().getFirst().wallMillis();
+            lines.add(new EventLine.Gap(batch.missed(), next));
+        }
+        batch.events().stream().filter(passes).forEach(event -> lines.add(new EventLine.OfEvent(event, node)));
+        print(EventColumns.LIVE.sheet(RowSource.of(lines)));
+    }
+
+    private void print(Sheet<?> plain) {
+        Sheet<?> sheet = NamedFields.addTo(plain, lookup);
+        if (!hasHeader) {
+            hasHeader = true;
+            out.print(csv.header(sheet));
+        }
+        try {
+            csv.writeRows(sheet, out);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        out.flush();
+    }
+}

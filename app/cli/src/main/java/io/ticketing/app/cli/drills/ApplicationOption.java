@@ -1,0 +1,123 @@
+package io.ticketing.app.cli.drills;
+
+import io.ticketing.app.cli.base.CommandMistakes;
+import io.ticketing.app.cli.base.CommandPart;
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.drills.application.ApplicationDrill;
+import io.ticketing.app.drills.plans.FaultPlan;
+import io.ticketing.app.drills.plans.PlanReader;
+import io.ticketing.app.operations.platform.yaml.YamlProblem;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options of {@code ticketing drill} for testing the user's application, as a picocli mixin. */
+final class ApplicationOption extends CommandPart {
+    private static final Set<String> OWN = Set.of("--plan", "--check", "--seed");
+    private static final Set<String> SHARED =
+            Set.of("--nodes", "--wire", "--port", "--data-dir", "--report", "--json", "--junit");
+
+    /** A new seed has at most six digits, so that it is easy to type again. */
+    private static final long SEEDS = 1_000_000;
+
+    @Option(
+            names = "--plan",
+            paramLabel = "FILE",
+            description = "The YAML file with the faults to play while COMMAND runs (default: a built-in plan).")
+    private @Nullable Path planFile;
+
+    @Option(
+            names = "--check",
+            paramLabel = "COMMAND",
+            description = "A shell command that runs after the application has stopped, and exits with code 0 if the"
+                    + " application's data is correct.")
+    private @Nullable String check;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "NUMBER",
+            description =
+                    "Repeat the plan's random choices of an earlier run (default: the plan's seed, or a new one).")
+    private @Nullable Long seed;
+
+    @Parameters(
+            paramLabel = "COMMAND",
+            description = "Your application, given after --. It gets the nodes' addresses in TICKETING_SERVERS, and is"
+                    + " tested instead of the drill's own workers.")
+    private List<String> command = new ArrayList<>();
+
+    boolean hasCommand() {
+        return !command.isEmpty();
+    }
+
+    /** Throws a usage error if an option does not apply to the kind of drill that was asked for. */
+    void checkOptions() {
+        if (!hasCommand()) {
+            givenOptions().filter(OWN::contains).findFirst().ifPresent(option -> {
+                throw usageError(option + " needs an application to test. Add its command after --.");
+            });
+            return;
+        }
+        List<String> typed = spec.commandLine().getParseResult().originalArgs();
+        if (typed.indexOf("--") != typed.size() - command.size() - 1) {
+            throw usageError("Unexpected argument: " + command.getFirst() + ". Put an application's command after --.");
+        }
+        CommandMistakes.ofCommand(command).forEach(this::warn);
+        givenOptions()
+                .filter(option -> !OWN.contains(option) && !SHARED.contains(option))
+                .findFirst()
+                .ifPresent(option -> {
+                    throw usageError(option + " does not apply to a drill with an application, which starts its own"
+                            + " cluster and takes its faults from --plan. Remove " + option + ".");
+                });
+        if (check != null && check.isBlank()) {
+            throw usageError("--check is empty, so it would always pass. Give a command, or remove --check.");
+        }
+    }
+
+    private Stream<String> givenOptions() {
+        return spec.commandLine().getParseResult().matchedOptions().stream().map(OptionSpec::longestName);
+    }
+
+    /** Reads the plan, and lets the options override its cluster and its seed. */
+    ApplicationDrill.Request request(LocalClusterOption local) {
+        FaultPlan read = planFile == null ? PlanReader.builtIn() : read(planFile);
+        FaultPlan plan = new FaultPlan(
+                local.nodesOr(read.nodes()),
+                local.wireOr(read.wire()),
+                read.electionTimeout(),
+                read.seed(),
+                read.faults());
+        return new ApplicationDrill.Request(
+                planFile == null ? "built-in" : planFile.toString(),
+                plan,
+                seed == null
+                        ? plan.seed()
+                                .orElseGet(() -> ThreadLocalRandom.current().nextLong(SEEDS))
+                        : seed,
+                command,
+                Optional.ofNullable(check));
+    }
+
+    private FaultPlan read(Path file) {
+        if (isGiven("--nodes")) {
+            throw usageError("--nodes cannot be combined with --plan. Set \"nodes\" in " + file + " instead.");
+        }
+        return switch (PlanReader.read(file)) {
+            case PlanReader.Valid(FaultPlan plan) -> plan;
+            case PlanReader.Unreadable(List<YamlProblem> problems) -> {
+                Printer errors = new Printer(spec.commandLine().getErr(), false);
+                problems.forEach(problem -> errors.line(problem.toString()));
+                throw usageError("The plan " + file + " cannot be used. Correct the problems above.");
+            }
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package io.ticketing.app.cli.drills;
+
+import io.ticketing.app.cli.base.CommandPart;
+import io.ticketing.app.cli.base.TokenOption;
+import io.ticketing.app.cli.base.TunnelOption;
+import io.ticketing.app.cli.base.connection.ClientAddressList;
+import io.ticketing.app.cli.base.connection.SavedServerLookup;
+import io.ticketing.app.cli.base.connection.TlsOption;
+import io.ticketing.app.drills.cluster.LeadershipTransfers;
+import io.ticketing.app.operations.connection.Endpoint;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of {@code ticketing drill} for a cluster that is already running. */
+final class AttachOption extends CommandPart {
+    @Option(
+            names = "--attach",
+            paramLabel = "HOST:PORT,...",
+            converter = ClientAddressList.class,
+            description =
+                    "Use a running cluster instead of starting one. Give the client addresses of all its nodes. The"
+                            + " drill only adds load on keys that start with \"drill-\", and you cause the fault by"
+                            + " hand. With --fault transfer, the drill transfers leadership after asking you.")
+    private List<HostPort> clients = new ArrayList<>();
+
+    @Option(
+            names = "--raft",
+            paramLabel = "HOST:PORT,...",
+            description =
+                    "The Raft addresses of the nodes, for --attach with --fault transfer (default: each client port"
+                            + " + 200).")
+    private @Nullable String raft;
+
+    @Mixin
+    private TlsOption tls = new TlsOption();
+
+    @Mixin
+    private TunnelOption tunnel = new TunnelOption();
+
+    /** Throws a usage error if a tunnel is given for a cluster that the drill starts itself. */
+    void checkTunnelOptions() {
+        tunnel.anyGiven().filter(_ -> !isGiven()).ifPresent(option -> {
+            throw usageError(option + " needs --attach.");
+        });
+    }
+
+    SharedTunnel openTunnel() {
+        return tunnel.openToClients(tunnel.tunnel(), clients);
+    }
+
+    boolean isGiven() {
+        return !clients.isEmpty();
+    }
+
+    /**
+     * Returns the cluster's addresses with the settings that the console has saved for it: TLS, and whether it is
+     * marked as production or read-only.
+     */
+    Target target() {
+        List<Endpoint> nodes = ClientAddressList.byConvention(clients, spec.commandLine());
+        return SavedServerLookup.withSavedSettings(
+                new Target("", nodes, Tokens.NONE, tls.tls()).with(tunnel.tunnel()), clients);
+    }
+
+    ClientOptions clients(Target target, TokenOption tokens) {
+        return target.clientOptions()
+                .withClientToken(tokens.clientToken())
+                .withIdentity(target.identityOr(tokens.identity()));
+    }
+
+    LeadershipTransfers transfers(ServerFlags certificate) {
+        if (tunnel.anyGiven().isPresent()) {
+            throw usageError(AppProblem.of("drill.tunnel").toString());
+        }
+        return LeadershipTransfers.forAddresses(clients, certificate.with(ServerSettings.RAFT, raft));
+    }
+}

@@ -1,0 +1,156 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.TokenOption;
+import io.ticketing.app.cli.base.TunnelOption;
+import io.ticketing.app.cli.base.connection.ClientAddressList;
+import io.ticketing.app.console.ConsoleLauncher;
+import io.ticketing.app.console.ConsoleSecrets;
+import io.ticketing.app.operations.platform.log.LogFile;
+import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.file.PathText;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code ticketing console}. */
+@CommandLine.Command(
+        name = "console",
+        description = "Open the desktop console.",
+        footer = {
+            "  ticketing console",
+            "  ticketing console --profile prod-eu",
+            "  ticketing console --server db7:5225",
+            "  ticketing console 'ticketing://db7:5225?name=orders&tls=system'",
+            "  ticketing console --server db7:5225,db8:5225,db9:5225",
+            "  ticketing console --server db7:5225 --ssh ops@bastion",
+            "  ticketing console monday.rec"
+        })
+public final class ConsoleCommand extends BaseCommand {
+    @Option(
+            names = {"-s", "--server"},
+            paramLabel = "HOST:PORT[,...]",
+            converter = ClientAddressList.class,
+            description = "Connect to the server at this client address on start. For a cluster, give any one node, or"
+                    + " all nodes.")
+    private List<HostPort> servers = List.of();
+
+    @Option(
+            names = {"-o", "--observer"},
+            paramLabel = "HOST:PORT[,...]",
+            description = "The observer address of each server in --server (default: its client port + 100).")
+    private List<String> typedObservers = List.of();
+
+    @Option(names = "--read-only", description = "Only observe. The console sends no acquire and no release.")
+    private boolean readOnly;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "Connect to the saved server with this name on start.")
+    private @Nullable String profile;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "LINK|FILE",
+            description =
+                    "A ticketing:// link to a server or a saved profile, or a recording to open without a server.")
+    private @Nullable String opened;
+
+    @Mixin
+    private LogLevelOption logLevel = new LogLevelOption();
+
+    @Mixin
+    private TokenOption tokens = new TokenOption();
+
+    @Mixin
+    private TunnelOption tunnel = new TunnelOption();
+
+    @Override
+    protected ExitCode run() {
+        Optional<String> tunnelOption = tunnel.anyGiven();
+        if (tunnelOption.isPresent() && (profile != null || opened != null)) {
+            return fail(
+                    ExitCode.USAGE,
+                    "Use " + tunnelOption.get() + " with --server, not with --profile, a link or a recording.");
+        }
+        if (tunnelOption.isPresent() && servers.isEmpty()) {
+            servers = List.of(HostPort.DEFAULT);
+        }
+        List<HostPort> observers = observers();
+        if (profile != null && (opened != null || !servers.isEmpty())) {
+            return fail(ExitCode.USAGE, "Use only one of --profile, --server, a link and a recording.");
+        }
+        List<String> arguments = new ArrayList<>();
+        if (profile != null) {
+            arguments.add("--profile=" + profile);
+        }
+        if (opened != null && !servers.isEmpty()) {
+            return fail(ExitCode.USAGE, "Use only one of --server, a link and a recording.");
+        }
+        if (opened != null && isFile(opened)) {
+            arguments.add("--recording=" + PathText.read(opened).toAbsolutePath());
+        } else if (opened != null) {
+            if (ProfileLink.parse(opened) instanceof ProfileLink.Parsed.Bad bad) {
+                return fail(ExitCode.USAGE, bad.problem().toString());
+            }
+            arguments.add("--link=" + opened);
+        }
+        if (!servers.isEmpty()) {
+            arguments.add("--client=" + commaSeparated(servers));
+        }
+        if (!observers.isEmpty()) {
+            arguments.add("--observer=" + commaSeparated(observers));
+        }
+        if (tunnelOption.isPresent()) {
+            arguments.add("--tunnel=" + tunnel.tunnel().text());
+        }
+        if (readOnly) {
+            arguments.add("--read-only=true");
+        }
+        if (!ConsoleLauncher.hasToolkit()) {
+            return fail(
+                    ExitCode.USAGE,
+                    "The console needs JavaFX, which is not on the class path. Add its jars, or use \"ticketing"
+                            + " watch\" for a live table in the terminal.");
+        }
+        LogFile.directory().ifPresent(folder -> LogFile.open(folder, logLevel.level()));
+        ConsoleSecrets secrets = tokens.consoleSecrets();
+        if (!ConsoleLauncher.hasDisplay() || !ConsoleLauncher.launch(arguments, secrets)) {
+            return fail(
+                    ExitCode.USAGE,
+                    "The console cannot open, because there is no display. Use \"ticketing watch\" for a live table"
+                            + " in the terminal.");
+        }
+        return ExitCode.OK;
+    }
+
+    private List<HostPort> observers() {
+        try {
+            return typedObservers.isEmpty()
+                    ? List.of()
+                    : AddressText.observers(String.join(",", typedObservers), servers);
+        } catch (IllegalArgumentException bad) {
+            throw usageError("--observer: " + bad.getMessage());
+        }
+    }
+
+    /** Treats any text without a URL scheme as a file. If the file does not exist, the console reports that. */
+    private static boolean isFile(String text) {
+        return !text.contains("://");
+    }
+
+    private static String commaSeparated(List<HostPort> addresses) {
+        return addresses.stream().map(HostPort::toString).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,160 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.arguments.SecondsOption;
+import io.ticketing.app.cli.base.connection.ObservedTable;
+import io.ticketing.app.cli.base.terminal.StandardStreams;
+import io.ticketing.app.console.ConsoleLauncher;
+import io.ticketing.app.drills.demo.DemoRecording;
+import io.ticketing.app.drills.demo.DemoSandbox;
+import io.ticketing.app.drills.demo.Story;
+import io.ticketing.app.operations.action.Sandbox;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Implements {@code ticketing demo}. */
+@CommandLine.Command(
+        name = "demo",
+        description = {
+            "Start a server with simulated clients and open the console on it.",
+            "A single server begins with an hour of history from those clients.",
+            "Without a display, the demo shows a live table in the terminal.",
+            "",
+            "Stories:",
+            "  everyday         A shop during a sale, with one hot key (the default).",
+            "  payments         A hanging holder, a dead one and a deadlock at once.",
+            "  hanging-holder   A worker hangs with a lock, and twelve others wait.",
+            "  hot-key          Twenty workers queue for one key.",
+            "  lease-overrun    Every third run of a job outlasts its lease.",
+            "  dead-holder      A worker crashes with 200 keys that others want.",
+            "  orphaned-grant   A grant's reply is lost, and its client retries.",
+            "  starvation       Three workers try without waiting and never win.",
+            "  leak             A program takes 15 keys a second and releases none.",
+            "  deadlock         Two transfers wait for each other's account.",
+            "  capacity         More threads want a key than its queue can hold.",
+            "  restart          The server restarts and forgets its locks.",
+            "  no-leader        Two of a local cluster's three nodes are killed.",
+            "  node-down        One of a local cluster's three nodes is killed.",
+            "  replicas-differ  One node's state differs (a generated recording).",
+            "  unreachable      The console's tunnel to the server closes.",
+            "  threshold        Keys expire on purpose and exceed a default threshold.",
+            ""
+        },
+        footer = {"  ticketing demo", "  ticketing demo --seconds 30", "  ticketing demo --story payments"})
+public final class DemoCommand extends BaseCommand {
+    private static final int HIGHEST_PORT = 65_535 - HostPort.OBSERVER_PORT_OFFSET;
+
+    @Mixin
+    private FilterOption filter = new FilterOption();
+
+    @Mixin
+    private SecondsOption endAfter = new SecondsOption();
+
+    @Option(names = "--terminal", description = "Show a live table in the terminal instead of opening the console.")
+    private boolean terminal;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description =
+                    "The client port for wire 0.3, on loopback. Wire 0.4 uses the next port, and observers use this"
+                            + " port + 100. Free ports are chosen if these are in use, or for 0 (default:"
+                            + " ${DEFAULT-VALUE}).")
+    private int port = HostPort.DEFAULT_CLIENT_PORT;
+
+    @Option(
+            names = "--story",
+            paramLabel = "NAME",
+            converter = StoryName.class,
+            description = "The story to play, from the list above (default: everyday).")
+    private Story story = Story.EVERYDAY;
+
+    static final class StoryName implements CommandLine.ITypeConverter<Story> {
+        @Override
+        public Story convert(String text) {
+            return Story.byLabel(text)
+                    .orElseThrow(() -> new CommandLine.TypeConversionException("There is no story \"" + text
+                            + "\". Choose one of "
+                            + Arrays.stream(Story.values()).map(Story::label).collect(Collectors.joining(", ")) + "."));
+        }
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        if (port < 0 || port > HIGHEST_PORT) {
+            throw usageError("--port must be from 0 to " + HIGHEST_PORT + ", not " + port + ".");
+        }
+        return story.isRecorded() ? showRecording() : play();
+    }
+
+    private ExitCode showRecording() {
+        Path file;
+        try {
+            file = DemoRecording.copyToTemporaryFile();
+        } catch (IOException cannot) {
+            return fail(
+                    ExitCode.USAGE,
+                    "The story's recording cannot be written to a temporary file: " + cannot.getMessage());
+        }
+        errors().line("ticketing: Correctly working nodes never have different states, so this story is a"
+                + " recording of a simulated cluster. In the console, play it and open the Overview. Or try:"
+                + " ticketing diagnose "
+                + file);
+        var _ = isShownInConsole(List.of("--recording=" + file));
+        return ExitCode.OK;
+    }
+
+    private ExitCode play() throws InterruptedException {
+        if (isShownInConsole(List.of("--sandbox=load", "--port=" + port, "--story=" + story))) {
+            return ExitCode.OK;
+        }
+        if (!terminal) {
+            String missing = ConsoleLauncher.hasToolkit() ? "display" : "JavaFX";
+            errors().line("ticketing: No " + missing + " is available, so the demo is shown in the terminal.");
+        }
+        try (Sandbox sandbox = new DemoSandbox(story, port, errors()::line)) {
+            return switch (sandbox.start(true)) {
+                case Sandbox.Start.Failed failed ->
+                    fail(ExitCode.USAGE, failed.problem().toString());
+                case Sandbox.Start.Running running -> watch(running.target());
+            };
+        }
+    }
+
+    private boolean isShownInConsole(List<String> whatToShow) {
+        if (terminal || !ConsoleLauncher.hasToolkit() || !ConsoleLauncher.hasDisplay()) {
+            return false;
+        }
+        List<String> arguments = new ArrayList<>(whatToShow);
+        if (endAfter.seconds() > 0) {
+            arguments.add("--seconds=" + endAfter.seconds());
+        }
+        return ConsoleLauncher.launch(arguments, environmentTokens().consoleSecrets());
+    }
+
+    private ExitCode watch(Target target) throws InterruptedException {
+        boolean table = StandardStreams.isTerminal();
+        if (!table) {
+            filter.warnWithoutTable("events");
+        }
+        try (ObservedTable observed = ObservedTable.at(target, filter.subscription(!table))) {
+            return table
+                    ? new TerminalWatch(observed, filter, NameTable.EMPTY, errors())
+                            .named("demo on " + target.client())
+                            .run(endAfter.seconds())
+                    : new EventPrinter(filter.validatedKeyMatcher(), textOut())
+                            .follow(observed, endAfter.seconds(), errors());
+        }
+    }
+}

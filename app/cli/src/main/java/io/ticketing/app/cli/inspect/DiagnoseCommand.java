@@ -1,0 +1,209 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.EnglishLocale;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.connection.LinkProblem;
+import io.ticketing.app.cli.base.connection.ObservedTable;
+import io.ticketing.app.cli.base.connection.RelayNotice;
+import io.ticketing.app.cli.base.connection.SavedNames;
+import io.ticketing.app.cli.base.connection.ServerOption;
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.alarms.SavedThresholds;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.recording.history.HistoryRecordings;
+import io.ticketing.app.operations.recording.history.ServerAssessor;
+import io.ticketing.app.operations.recording.replay.Assessment;
+import io.ticketing.app.operations.recording.replay.RecordingAssessor;
+import io.ticketing.app.operations.recording.replay.StoreSeeker;
+import io.ticketing.app.operations.settings.AlarmSettings;
+import io.ticketing.app.operations.settings.SettingsFile;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code ticketing diagnose}. */
+@CommandLine.Command(
+        name = "diagnose",
+        description = {
+            "Find problems with a server's locks, and print the evidence and what to do.",
+            "The command reads the server's history or a recording. It exits with code 12 if there is a critical"
+                    + " finding or a warning."
+        },
+        footer = {"  ticketing diagnose", "  ticketing diagnose --json", "  ticketing diagnose monday.rec"})
+public final class DiagnoseCommand extends BaseCommand {
+    private static final List<String> SERVER_OPTIONS = List.of("--server", "--observer", "--profile");
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "A recording to diagnose instead of a server. Without --at, findings that have ended also"
+                    + " affect the exit code.")
+    private @Nullable Path file;
+
+    @Mixin
+    private ServerOption server = new ServerOption();
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "Diagnose an earlier moment, such as 19:25:48, 2026-03-02 12:03 or an ISO 8601 time. +90s"
+                    + " counts from the start of the data, and -5m counts back from now or from the end of"
+                    + " the recording.")
+    private @Nullable String at;
+
+    @Option(names = "--json", description = "Print one JSON object for each finding, the most important first.")
+    private boolean json;
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        EnglishLocale.makeDefault();
+        if (file != null) {
+            SERVER_OPTIONS.stream()
+                    .filter(this::isGiven)
+                    .findFirst()
+                    .or(server::tunnelOption)
+                    .ifPresent(option -> {
+                        throw usageError("Give a recording or " + option + ", not both.");
+                    });
+            return RecordingFile.read(file, this, this::diagnose);
+        }
+        long nowMillis = System.currentTimeMillis();
+        Optional<MomentArgument> moment = Optional.ofNullable(at).map(typed -> new MomentArgument(typed, this));
+        Duration age = moment.map(then -> then.age(nowMillis)).orElse(Duration.ZERO);
+        Target target = server.observedTarget();
+        NameLookup lookup = server.names();
+        List<Threshold> thresholds = thresholdsOf(server.target());
+        try (ServerAssessor assessor = new ServerAssessor(
+                target,
+                ObservedTable.overTcp(target),
+                InsightQuery.DEFAULT.withPrefixes(lookup.prefixes()),
+                thresholds)) {
+            if (moment.isEmpty()) {
+                return diagnoseNow(assessor, lookup);
+            }
+            assessor.awaitNodes();
+            if (!isSeen(assessor.state())) {
+                return diagnoseNow(assessor, lookup);
+            }
+            RelayNotice.print(assessor.state().nodes(), errors());
+            Assessment then = HistoryRecordings.readAround(
+                    assessor.state(),
+                    age.plusMillis(System.currentTimeMillis() - nowMillis),
+                    history -> RecordingAssessor.at(
+                            history, moment.get().inHistory(history, nowMillis), lookup.prefixes(), thresholds));
+            return reportMoment(then, lookup);
+        } catch (IOException | UncheckedIOException unread) {
+            return fail(ExitCode.NO_CONNECTION, "--at needs the server's history. " + Problem.from(unread));
+        }
+    }
+
+    private List<Threshold> thresholdsOf(Target target) {
+        Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
+        return settings.flatMap(saved -> SavedThresholds.of(target, saved)).orElseGet(() -> {
+            settings.ifPresent(saved -> warn(saved.path() + " cannot be read, so the default thresholds are used."));
+            return SavedThresholds.of(target, AlarmSettings.DEFAULT);
+        });
+    }
+
+    private static boolean isSeen(ConsoleState state) {
+        return state.nodes().all().stream().anyMatch(NodeState::isLive);
+    }
+
+    private ExitCode diagnoseNow(ServerAssessor assessor, NameLookup lookup) throws InterruptedException {
+        Assessment now = assessor.assess();
+        FindingPrinter printer = printer(now, lookup);
+        printer.printMoment(finding -> ReleaseHint.commands(finding, serverArguments()));
+
+        if (!isSeen(assessor.state())) {
+            return fail(
+                    ExitCode.NO_CONNECTION,
+                    LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
+        }
+        RelayNotice.print(assessor.state().nodes(), errors());
+        MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
+        warnIfUnobserved(now, printer);
+        return now.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;
+    }
+
+    /**
+     * Returns the options that select the server and configure the connection, so that a suggested command goes to the
+     * same server.
+     */
+    private List<String> serverArguments() {
+        return spec.commandLine().getParseResult().matchedOptionsSet().stream()
+                .filter(option -> !List.of("--json", "--at").contains(option.longestName()))
+                .flatMap(option -> option.arity().max() == 0
+                        ? Stream.of(option.longestName())
+                        : option.originalStringValues().stream()
+                                .flatMap(value -> Stream.of(option.longestName(), value)))
+                .toList();
+    }
+
+    private ExitCode diagnose(Recording recording) {
+        recording.requireNodes();
+        Target target = StoreSeeker.targetOf(recording);
+        NameLookup lookup = SavedNames.of(target, this::warn);
+        if (at != null) {
+            long nanos = new MomentArgument(at, this).in(recording);
+            return reportMoment(
+                    RecordingAssessor.at(recording, nanos, lookup.prefixes(), thresholdsOf(target)), lookup);
+        }
+        Assessment whole = RecordingAssessor.whole(recording, lookup.prefixes(), thresholdsOf(target));
+        FindingPrinter printer = printer(whole, lookup);
+        List<Finding> all = Stream.concat(whole.diagnosis().active().stream(), whole.diagnosis().ended().stream())
+                .sorted(Finding.BY_IMPORTANCE)
+                .toList();
+        printer.printRecordingFindings(all);
+        warnIfUnobserved(whole, printer);
+        return all.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING))
+                ? ExitCode.ALARM
+                : ExitCode.OK;
+    }
+
+    private ExitCode reportMoment(Assessment then, NameLookup lookup) {
+        FindingPrinter printer = printer(then, lookup);
+        printer.printMoment(_ -> List.of());
+        warnIfUnobserved(then, printer);
+        return then.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;
+    }
+
+    private FindingPrinter printer(Assessment assessment, NameLookup lookup) {
+        return new FindingPrinter(new Printer(out(), json), assessment, lookup);
+    }
+
+    /** Warns about time that was not observed, so that empty output is not mistaken for a healthy server. */
+    private void warnIfUnobserved(Assessment assessment, FindingPrinter printer) {
+        Diagnosis diagnosis = assessment.diagnosis();
+        if (diagnosis.scope().observationState() != DiagnosisScope.ObservationState.LIVE) {
+            warn("The locks were not observed at " + printer.moment() + ". " + printer.scope());
+        } else if (json && diagnosis.scope().unobservedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
+            warn(printer.scope());
+        }
+        if (diagnosis.leftOut() > 0) {
+            warn(diagnosis.leftOut() + " more findings are not listed.");
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.connection.LinkProblem;
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.analysis.alarms.Alarm;
+import io.ticketing.app.operations.analysis.alarms.ClockReading;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.state.ConsoleState;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides when {@code ticketing watch --fail-if} exits, and with which code. The caller passes in the time. */
+final class FailIfEvaluator {
+    private static final long UNOBSERVED_TIMEOUT_NANOS = 10_000_000_000L;
+
+    private final ThresholdMonitor monitor;
+    private final AlarmPrinter out;
+    private final Printer err;
+    private final LinkNotices notices;
+    private final boolean watchesNodes;
+    private final WatchTimer timer;
+    private long seenNanos;
+    private int started;
+
+    /**
+     * Starts to watch the thresholds.
+     *
+     * @param seconds how long to watch, or 0 to exit at the first alarm
+     */
+    FailIfEvaluator(
+            List<Threshold> thresholds,
+            ThresholdMonitor monitor,
+            AlarmPrinter out,
+            Printer err,
+            ClockReading now,
+            long seconds) {
+        this.monitor = monitor;
+        this.out = out;
+        this.err = err;
+        this.notices = new LinkNotices(err);
+        this.watchesNodes = thresholds.contains(new Threshold.NodeDown());
+        this.timer = new WatchTimer(seconds, now.nanos());
+        this.seenNanos = now.nanos();
+        monitor.watch(thresholds, now);
+    }
+
+    /** Evaluates the thresholds once and prints new alarms. Returns the exit code if the command should exit now. */
+    Optional<ExitCode> step(ConsoleState state, ClockReading now) {
+        List<Alarm> news = monitor.evaluate(now);
+        news.forEach(out::print);
+        started += (int) news.stream().filter(Alarm::isActive).count();
+        seenNanos = state.link().isLive() || state.nodes().awaitsLogin() ? now.nanos() : seenNanos;
+        notices.report(state.nodes());
+        if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, now)) {
+            return Optional.of(reportUnobservable(state));
+        }
+        boolean firstIsEnough = !timer.isLimited() && started > 0;
+        boolean timeIsOver = timer.isOver(state.nodes(), now.nanos());
+        return firstIsEnough || timeIsOver || out.isClosed()
+                ? Optional.of(exitCodeAtTimeLimit(state))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns whether the server has been unobservable for too long. The result is always false if the threshold
+     * {@code node-down} is watched, because an unreachable server then raises an alarm.
+     */
+    private boolean isUnseen(ConsoleState state, ClockReading now) {
+        long unseenNanos = now.nanos() - seenNanos;
+        return !watchesNodes
+                && unseenNanos
+                        >= (state.link().isReading() ? WatchTimer.SNAPSHOT_TIMEOUT_NANOS : UNOBSERVED_TIMEOUT_NANOS);
+    }
+
+    private ExitCode reportUnobservable(ConsoleState state) {
+        err.line("ticketing: The server cannot be observed: "
+                + LinkProblem.of(state.nodes()).orElse("It has not sent its keys yet.")
+                + " A threshold may have been exceeded in the meantime.");
+        return ended(ExitCode.NO_CONNECTION);
+    }
+
+    private ExitCode exitCodeAtTimeLimit(ConsoleState state) {
+        boolean judged = state.link().isLive() || started > 0;
+        return judged ? ended(ExitCode.OK) : reportUnobservable(state);
+    }
+
+    private ExitCode ended(ExitCode withoutAlarm) {
+        long missed = monitor.snapshot().missedEvents();
+        if (missed > 0) {
+            err.line("ticketing: warning: " + Formats.counted(missed, "event")
+                    + " not seen. The thresholds do not count missed events.");
+        }
+        return started > 0 ? ExitCode.ALARM : withoutAlarm;
+    }
+}

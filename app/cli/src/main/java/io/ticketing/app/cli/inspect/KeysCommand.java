@@ -1,0 +1,138 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.EnglishLocale;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.connection.LinkProblem;
+import io.ticketing.app.cli.base.connection.ObservedTable;
+import io.ticketing.app.cli.base.connection.RelayNotice;
+import io.ticketing.app.cli.base.connection.ServerOption;
+import io.ticketing.app.cli.base.terminal.CsvPrinter;
+import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.columns.KeyColumns;
+import io.ticketing.app.operations.columns.PatternColumns;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.recording.history.ServerAssessor;
+import io.ticketing.app.operations.recording.replay.Assessment;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Implements {@code ticketing keys}. */
+@CommandLine.Command(
+        name = "keys",
+        description = "List the server's current keys with their holders and waiters.",
+        footer = {
+            "  ticketing keys --contended --sort waiters --first 20",
+            "  ticketing keys --filter '/^order:/' --json",
+            "  ticketing keys --csv > keys.csv",
+            "  ticketing keys --patterns"
+        })
+public final class KeysCommand extends BaseCommand {
+    private static final long TIMEOUT_SECONDS = 15;
+
+    @Mixin
+    private ServerOption server = new ServerOption();
+
+    @Mixin
+    private FilterOption filter = new FilterOption();
+
+    @Option(
+            names = "--patterns",
+            description = "Group the keys by pattern, such as order:*, and compare the hold times of the last 5 minutes"
+                    + " with the leases.")
+    private boolean patterns;
+
+    @Option(names = "--json", description = "Print the table as one JSON array.")
+    private boolean json;
+
+    @Option(names = "--csv", description = "Print the table as CSV.")
+    private boolean csv;
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        checkOneFormat(json, csv);
+        if (patterns) {
+            return printPatterns();
+        }
+        ObserverSubscription subscription = filter.subscription(false);
+        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
+            Optional<List<ReportedKey>> keys = observed.snapshot(TIMEOUT_SECONDS);
+            if (keys.isEmpty()) {
+                return fail(ExitCode.NO_CONNECTION, observed.problem());
+            }
+            if (observed.isFromFollower() && subscription.contendedOnly()) {
+                return fail(ExitCode.NO_CONNECTION, "Only the leader knows the waiters. " + observed.problem());
+            }
+            if (observed.isFromFollower()) {
+                warn(observed.problem());
+            }
+            RelayNotice.print(observed.nodes(), errors());
+            print(filter.apply(keys.get()));
+            return ExitCode.OK;
+        }
+    }
+
+    private ExitCode printPatterns() throws InterruptedException {
+        EnglishLocale.makeDefault();
+        Predicate<Key> passes = filter.validatedKeyMatcher();
+        filter.warnWithoutTable("patterns");
+        Target target = server.observedTarget();
+        NameLookup lookup = server.names();
+        InsightQuery query = InsightQuery.DEFAULT.withPrefixes(lookup.prefixes());
+        try (ServerAssessor assessor = new ServerAssessor(target, ObservedTable.overTcp(target), query, List.of())) {
+            Assessment now = assessor.assess();
+            if (!assessor.state().link().isLive()) {
+                return fail(
+                        ExitCode.NO_CONNECTION,
+                        LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
+            }
+            RelayNotice.print(assessor.state().nodes(), errors());
+            MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
+            List<PatternSummary> rows = now.patterns().stream()
+                    .filter(row -> passes(row.pattern().text(), passes))
+                    .sorted(Comparator.comparing(row -> row.pattern().text()))
+                    .toList();
+            if (csv) {
+                new CsvPrinter(out(), lookup).patterns(rows, now.at());
+            } else if (json) {
+                textOut().list(rows.stream().map(PatternColumns.ALL.json(now.at(), lookup)));
+            } else {
+                PatternTable.print(textOut(), rows);
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    /**
+     * Applies the key filter to a key pattern such as {@code order:*}. A pattern whose stars make it too long to be a
+     * key always passes.
+     */
+    private static boolean passes(String pattern, Predicate<Key> filter) {
+        return Key.problemOf(pattern).isPresent() || filter.test(Key.of(pattern));
+    }
+
+    private void print(List<ReportedKey> keys) {
+        ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
+        NameLookup lookup = server.names();
+        if (csv) {
+            new CsvPrinter(out(), lookup).keys(keys, now);
+            return;
+        }
+        if (json) {
+            textOut().list(keys.stream().map(KeyColumns.ALL.json(now, lookup)));
+            return;
+        }
+        KeyTable.print(textOut(), keys, now.nowNanos(), lookup);
+    }
+}

@@ -1,0 +1,78 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.operations.action.release.HolderClient;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.KeyText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Builds the {@code force-release} commands that the diagnosis suggests for a problem. Each command includes the
+ * fencing token and asks for confirmation.
+ */
+final class ReleaseHint {
+    private static final int MAX_COMMANDS = 5;
+    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
+
+    private ReleaseHint() {}
+
+    /**
+     * Returns command lines for a POSIX shell, or none if the diagnosis suggests no release for this problem.
+     *
+     * @param serverArguments the options that select the server and configure the connection
+     */
+    static List<String> commands(Finding finding, List<String> serverArguments) {
+        if (!(finding.nextStep() instanceof NextStep.Release release)) {
+            return List.of();
+        }
+        List<ReportedKey> keys =
+                release.keys().stream().filter(key -> key.holder() != null).toList();
+        // Suggest releasing all of a client's keys only if that client is dead. With other problems the holder is alive
+        // and may need its other keys.
+        if (finding.kind() == FindingKind.DEAD_HOLDER && keys.size() > 1 && areOfOneClient(keys)) {
+            return List.of(command(keys.getFirst(), List.of("--same-client"), serverArguments));
+        }
+        List<String> lines = new ArrayList<>();
+        keys.stream().limit(MAX_COMMANDS).forEach(key -> lines.add(command(key, List.of(), serverArguments)));
+        if (keys.size() > MAX_COMMANDS) {
+            lines.add(
+                    "# and " + (keys.size() - MAX_COMMANDS) + " more; force-release --help shows how to release many");
+        }
+        return lines;
+    }
+
+    private static boolean areOfOneClient(List<ReportedKey> keys) {
+        return keys.stream().allMatch(HolderClient.of(holderOf(keys.getFirst()))::holds);
+    }
+
+    private static ObservedHolder holderOf(ReportedKey key) {
+        return Objects.requireNonNull(key.holder());
+    }
+
+    private static String command(ReportedKey key, List<String> options, List<String> serverArguments) {
+        String shown = KeyText.escaped(key.key());
+        List<String> words = new ArrayList<>(options);
+        words.addAll(List.of("--token", Long.toUnsignedString(holderOf(key).fencingToken())));
+        if (!shown.equals(key.key().text())) {
+            words.add("--escaped");
+        }
+        words.addAll(serverArguments);
+        if (shown.startsWith("-")) {
+            words.addAll(List.of("--", shown));
+        } else {
+            words.addFirst(shown);
+        }
+        return words.stream().map(ReleaseHint::quoted).collect(Collectors.joining(" ", "ticketing force-release ", ""));
+    }
+
+    private static String quoted(String word) {
+        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,189 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.terminal.StandardStreams;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jline.terminal.Attributes;
+import org.jline.terminal.Attributes.ControlChar;
+import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.AttributedString;
+import org.jline.utils.Curses;
+import org.jline.utils.Display;
+import org.jline.utils.InfoCmp.Capability;
+
+/**
+ * Takes over the whole terminal screen and restores it afterwards, also when a signal ends the process. Ctrl-C is
+ * passed to a callback. Ctrl-Z restores the screen until the shell resumes the process. Draw and close from one thread
+ * only.
+ */
+final class TableScreen implements AutoCloseable {
+    private static final int DISABLED = 0;
+
+    private final Terminal terminal;
+    private final Attributes originalAttributes;
+    private final Display display;
+    private final Thread restoring = new Thread(this::restoreAtEnd, "ticketing-screen");
+    private Size size = new Size();
+    private boolean restored;
+    private volatile boolean continued;
+
+    private TableScreen(Terminal terminal) {
+        this.terminal = terminal;
+        this.originalAttributes = terminal.getAttributes();
+        this.display = new Display(terminal, true);
+    }
+
+    /** Takes over the screen of the system terminal. At Ctrl-C, {@code interrupted} is called on another thread. */
+    static TableScreen open(Runnable interrupted) throws IOException {
+        return on(
+                TerminalBuilder.builder()
+                        .system(true)
+                        .encoding(StandardStreams.outputCharset())
+                        .stdinEncoding(StandardStreams.inputCharset())
+                        .stdoutEncoding(StandardStreams.outputCharset())
+                        .build(),
+                interrupted);
+    }
+
+    /** Takes over the screen of this terminal, as {@link #open} does. Closing the screen closes the terminal. */
+    static TableScreen on(Terminal terminal, Runnable interrupted) {
+        TableScreen screen = new TableScreen(terminal);
+        Runtime.getRuntime().addShutdownHook(screen.restoring);
+        terminal.handle(Terminal.Signal.INT, _ -> interrupted.run());
+        terminal.handle(Terminal.Signal.CONT, _ -> screen.continued = true);
+        screen.take();
+        return screen;
+    }
+
+    /**
+     * Switches to raw mode and the alternate screen. Ctrl-Z is read as a keystroke, because as a signal it would stop
+     * an enclosing script at once, and the shell would get the terminal before the terminal is restored. The terminal
+     * modes are set first, because setting them stops a background job before it draws anything.
+     */
+    private void take() {
+        terminal.enterRawMode();
+        Attributes raw = terminal.getAttributes();
+        raw.setControlChar(ControlChar.VSUSP, DISABLED);
+        terminal.setAttributes(raw);
+        terminal.puts(Capability.enter_ca_mode);
+        terminal.puts(Capability.cursor_invisible);
+        size = new Size();
+    }
+
+    private void restoreTerminal() {
+        terminal.puts(Capability.cursor_normal);
+        terminal.puts(Capability.exit_ca_mode);
+        terminal.flush();
+        terminal.setAttributes(originalAttributes);
+    }
+
+    /**
+     * Suspends the whole shell job, as the terminal would at Ctrl-Z. The child process that sends the signal is
+     * suspended too, so the wait for it ends only when the user resumes the job with {@code fg}.
+     */
+    private void suspend() throws InterruptedException {
+        restoreTerminal();
+        try {
+            new ProcessBuilder("/bin/sh", "-c", "kill -s TSTP 0").start().waitFor();
+        } catch (IOException noJobControl) {
+            // Windows has no job control, so the table keeps running.
+        }
+        continued = true;
+    }
+
+    int height() {
+        return terminal.getHeight();
+    }
+
+    int width() {
+        return terminal.getWidth();
+    }
+
+    /** Redraws the lines that changed, or the whole screen if the terminal was resized. */
+    synchronized void show(Supplier<List<AttributedString>> lines) {
+        if (restored) {
+            return;
+        }
+        if (continued) {
+            continued = false;
+            take();
+        }
+        Size now = terminal.getSize();
+        if (!now.equals(size)) {
+            size = now;
+            display.resize(now.getRows(), now.getColumns());
+            display.reset();
+            terminal.puts(Capability.clear_screen);
+        }
+        display.update(withLineEnds(lines.get()), 0);
+    }
+
+    /**
+     * Adds line breaks, without which the terminal would get one long, wrapping line. The last line gets none, because
+     * that would scroll the screen.
+     */
+    private static List<AttributedString> withLineEnds(List<AttributedString> lines) {
+        return IntStream.range(0, lines.size())
+                .mapToObj(row -> row == lines.size() - 1
+                        ? lines.get(row)
+                        : AttributedString.join(AttributedString.EMPTY, lines.get(row), AttributedString.NEWLINE))
+                .toList();
+    }
+
+    /**
+     * Returns the keystroke that arrives within the timeout, if any. After the screen has been restored, the result is
+     * always empty.
+     */
+    OptionalInt pressed(long millis) throws IOException, InterruptedException {
+        int key = isRestored() ? -1 : terminal.reader().read(millis);
+        if (key > DISABLED && key == originalAttributes.getControlChar(ControlChar.VSUSP)) {
+            suspend();
+        }
+        return key < 0 ? OptionalInt.empty() : OptionalInt.of(key);
+    }
+
+    synchronized boolean isRestored() {
+        return restored;
+    }
+
+    /**
+     * Restores the screen from the shutdown hook. It writes to {@code System.out}, because the terminal's writer may
+     * already be closed.
+     */
+    private synchronized void restoreAtEnd() {
+        restored = true;
+        System.out.print(sequence(Capability.cursor_normal) + sequence(Capability.exit_ca_mode));
+        System.out.flush();
+    }
+
+    private String sequence(Capability capability) {
+        String raw = terminal.getStringCapability(capability);
+        return raw == null ? "" : Curses.tputs(raw);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (isEnding()) {
+            return;
+        }
+        restoreTerminal();
+        terminal.close();
+    }
+
+    /**
+     * Removes the shutdown hook. Returns true if shutdown has already begun, in which case the hook restores the
+     * screen.
+     */
+    private boolean isEnding() {
+        try {
+            return !Runtime.getRuntime().removeShutdownHook(restoring);
+        } catch (IllegalStateException ending) {
+            return true;
+        }
+    }
+}

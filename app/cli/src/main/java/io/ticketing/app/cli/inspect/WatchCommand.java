@@ -1,0 +1,140 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.arguments.SecondsOption;
+import io.ticketing.app.cli.base.connection.ObservedTable;
+import io.ticketing.app.cli.base.connection.ServerOption;
+import io.ticketing.app.cli.base.terminal.CsvPrinter;
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.cli.base.terminal.StandardStreams;
+import io.ticketing.app.operations.analysis.alarms.ClockReading;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.tunnel.LoginWatch;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.observer.ObserverSubscription;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Implements {@code ticketing watch}. */
+@CommandLine.Command(
+        name = "watch",
+        description = {
+            "Show a live table of keys, or print events or alarms as they happen.",
+            "In a pipe or with --events, each request and outcome is printed as a line.",
+            "With --fail-if, a line is printed when an alarm starts or ends, and the command exits with code 12 if"
+                    + " any alarm started."
+        },
+        footer = {
+            "  ticketing watch --sort waiters",
+            "  ticketing watch --events --json | jq 'select(.row == \"A5\")'",
+            "  ticketing watch --fail-if 'waiters>10' --fail-if 'wait>5s' --seconds 60",
+            "  ticketing watch --server a:5225,b:5225,c:5225 --fail-if node-down",
+            "",
+            "Thresholds: waiters>10, wait>5s, busy-rate>1%%, timeout-rate>1/s, expiries>3/min,",
+            "leader-changes>1/10min, node-down.",
+            "Without --seconds, --fail-if exits at the first alarm.",
+            "In the table: q quits, s changes the order, / filters."
+        })
+public final class WatchCommand extends BaseCommand {
+    private static final long EVALUATE_EVERY_MILLIS = 100;
+
+    @Mixin
+    private ServerOption server = new ServerOption();
+
+    @Mixin
+    private FilterOption filter = new FilterOption();
+
+    @Option(names = "--events", description = "Print events instead of the table.")
+    private boolean events;
+
+    @Option(
+            names = "--fail-if",
+            paramLabel = "THRESHOLD",
+            description =
+                    "Raise an alarm when this threshold is exceeded, for the keys that match --prefix and --filter."
+                            + " Repeat the option for more thresholds.")
+    private List<Threshold> thresholds = new ArrayList<>();
+
+    @Option(names = "--json", description = "Print events or alarms as JSON, with one object on each line.")
+    private boolean json;
+
+    @Option(names = "--csv", description = "Print events as CSV.")
+    private boolean csv;
+
+    @Mixin
+    private SecondsOption endAfter = new SecondsOption();
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        checkOneFormat(json, csv);
+        if (!thresholds.isEmpty()) {
+            return failIf();
+        }
+        boolean asLines = events || json || csv || !StandardStreams.isTerminal();
+        // Printing events needs no keys, but the server counts as connected only once a snapshot of keys has arrived.
+        // Asking only for keys with waiters makes that snapshot smallest.
+        ObserverSubscription wanted =
+                asLines ? filter.subscription(true).withContendedOnly() : filter.subscription(false);
+        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted)) {
+            return asLines
+                    ? eventPrinter().follow(observed, endAfter.seconds(), errors())
+                    : new TerminalWatch(observed, filter, server.names(), errors()).run(endAfter.seconds());
+        }
+    }
+
+    private EventPrinter eventPrinter() {
+        filter.warnWithoutTable("events");
+        NameLookup lookup = server.names();
+        Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), lookup)) : Optional.empty();
+        return new EventPrinter(filter.validatedKeyMatcher(), new Printer(out(), json), table, lookup);
+    }
+
+    private ExitCode failIf() throws InterruptedException {
+        if (events || csv) {
+            throw usageError(
+                    "--fail-if prints alarms, so it cannot be combined with --events or --csv, which print events.");
+        }
+        filter.warnWithoutTable("alarms");
+        ThresholdMonitor monitor = new ThresholdMonitor(filter.validatedKeyMatcher());
+        FailIfEvaluator judge = new FailIfEvaluator(
+                thresholds,
+                monitor,
+                new AlarmPrinter(new Printer(out(), json), server.names()),
+                errors(),
+                now(),
+                endAfter.seconds());
+        try (Store store = new Store(System::nanoTime)) {
+            var _ = store.listen((state, changes) -> monitor.accept(state, changes, System.nanoTime()));
+            return watch(store, judge);
+        }
+    }
+
+    private ExitCode watch(Store store, FailIfEvaluator judge) throws InterruptedException {
+        Target target = server.observedTarget();
+        // Subscribe only to keys with waiters, because no alarm threshold depends on the state of other keys.
+        ObserverSubscription wanted = ObserverSubscription.EVERYTHING.withContendedOnly();
+        try (ObserveOnlyConnections _ =
+                        new ObserveOnlyConnections(store, target, wanted, ObservedTable.overTcp(target));
+                LoginWatch _ = store.followLogins(target)) {
+            Optional<ExitCode> ended = Optional.empty();
+            while (ended.isEmpty()) {
+                Thread.sleep(EVALUATE_EVERY_MILLIS);
+                ended = judge.step(store.state(), now());
+            }
+            return ended.get();
+        }
+    }
+
+    private static ClockReading now() {
+        return new ClockReading(System.nanoTime(), System.currentTimeMillis());
+    }
+}

@@ -1,0 +1,190 @@
+package io.ticketing.app.cli.locks;
+
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.app.operations.state.RequestStatuses;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.lock.LeaseEstimate;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Waits in {@code ticketing acquire} for a usable grant. It releases a grant that may have become stale while the
+ * process was paused, a grant that arrives after a signal to exit, and, when it is closed, a grant whose token nobody
+ * has learned.
+ */
+final class LockWait implements AutoCloseable {
+    /** How long to wait, after a signal to exit, for a grant that may already be on its way. */
+    private static final long GRACE_MILLIS = 1_000;
+
+    /** The result of the wait. */
+    sealed interface Result {}
+
+    record Held(AcquireOutcome.Granted grant, LeaseEstimate lease) implements Result {}
+
+    record NotGranted(AcquireOutcome outcome) implements Result {}
+
+    /**
+     * The wait is over, and the one extra attempt after it also got a grant whose lease may have been mostly used up
+     * before it arrived.
+     */
+    record TooLate() implements Result {}
+
+    record ShutdownRequested(String message) implements Result {}
+
+    private final TicketingClient client;
+    private final CommandAudit audit;
+    private final Printer err;
+    private final CompletableFuture<?> shutdownRequested;
+
+    /** The release of the grant that only this process knows of. */
+    private Optional<ReleaseRequest> owedRelease = Optional.empty();
+
+    LockWait(TicketingClient client, CommandAudit audit, Printer err, CompletableFuture<?> shutdownRequested) {
+        this.client = client;
+        this.audit = audit;
+        this.err = err;
+        this.shutdownRequested = shutdownRequested;
+    }
+
+    /**
+     * Acquires the key. If a grant may have used up most of its lease before it arrived, this method releases it and
+     * retries for the rest of the wait, or once more if the wait is over.
+     */
+    Result await(AcquireRequest first) {
+        long startNanos = System.nanoTime();
+        Optional<Result> result = attempt(first);
+        while (result.isEmpty()) {
+            if (shutdownRequested.isDone()) {
+                return new ShutdownRequested(interrupted().toString());
+            }
+            long waitedSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+            int leftSeconds = (int) Math.max(0, first.waitSeconds() - waitedSeconds);
+            result = attempt(new AcquireRequest(first.keys(), leftSeconds, first.leaseSeconds(), first.owner()));
+            if (result.isEmpty() && leftSeconds == 0) {
+                return new TooLate();
+            }
+        }
+        return result.get();
+    }
+
+    /** Notes that the caller or the command has the token, and may be working under the lock from now on. */
+    void tokenDelivered() {
+        owedRelease = Optional.empty();
+    }
+
+    ReleaseOutcome release(Key key, AcquireOutcome.Granted grant) {
+        ReleaseOutcome outcome = audit.release(client, key, grant.fencingToken());
+        owedRelease = Optional.empty();
+        return outcome;
+    }
+
+    /**
+     * Releases a grant that an exception has left behind, without the audit file, which may have been the cause. It then
+     * closes the client, which withdraws any unanswered acquire while the exit is still deferred.
+     */
+    @Override
+    public void close() {
+        owedRelease.ifPresent(request -> client.release(request).join());
+        client.close();
+    }
+
+    /**
+     * Sends one acquire. The result is empty if the grant was released again because it may have used up most of its
+     * lease before it arrived.
+     */
+    private Optional<Result> attempt(AcquireRequest request) {
+        Key key = request.keys().first();
+        audit.recordAcquire(key, request.waitSeconds(), request.leaseSeconds(), request.owner());
+        LeaseEstimate lease = LeaseEstimate.start(request);
+        CompletableFuture<AcquireOutcome> reply = client.acquire(request, lease).whenComplete((_, _) -> lease.stop());
+        awaitReplyOrSignal(reply);
+        if (!reply.isDone()) {
+            withdraw(request, reply);
+            audit.recordOutcome(new RequestStatus.Unknown(interrupted()));
+            return Optional.of(new ShutdownRequested(interrupted().toString()));
+        }
+        AcquireOutcome outcome = reply.join();
+        if (outcome instanceof AcquireOutcome.Granted granted) {
+            owedRelease = Optional.of(new ReleaseRequest(request.keys(), granted.fencingToken()));
+        }
+        audit.recordOutcome(RequestStatuses.acquire(outcome));
+        if (!(outcome instanceof AcquireOutcome.Granted grant)) {
+            return Optional.of(new NotGranted(outcome));
+        }
+        if (lease.isUsable()) {
+            warnIfShortened(lease.remaining(), Duration.ofSeconds(request.leaseSeconds()));
+        }
+        // Writing the warning can block for any time. Nothing that can block may come between these checks and the use
+        // of the grant.
+        if (shutdownRequested.isDone()) {
+            return Optional.of(releaseAtSignal(key, grant));
+        }
+        if (!lease.isUsable()) {
+            err.line("ticketing: The grant of " + key
+                    + " may have used up most of its lease before it arrived, because this"
+                    + " process was paused or the reply was slow. It is released unused.");
+            var _ = release(key, grant);
+            return Optional.empty();
+        }
+        return Optional.of(new Held(grant, lease));
+    }
+
+    /** Closes the client while the exit is still deferred, so that a grant at the last moment is released. */
+    private void withdraw(AcquireRequest request, CompletableFuture<AcquireOutcome> reply) {
+        var _ = reply.thenAccept(outcome -> {
+            if (outcome instanceof AcquireOutcome.Granted(long fencingToken)) {
+                var _ = client.release(new ReleaseRequest(request.keys(), fencingToken));
+            }
+        });
+        client.close();
+    }
+
+    private void awaitReplyOrSignal(CompletableFuture<AcquireOutcome> reply) {
+        CompletableFuture.anyOf(reply, shutdownRequested).join();
+        if (!reply.isDone() && client.connection() instanceof ConnectionState.Connected) {
+            reply.thenApply(_ -> true)
+                    .completeOnTimeout(false, GRACE_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
+    /**
+     * Releases a grant that arrived after a signal such as SIGTERM. The process will exit with the signal's code, so no
+     * script would go on to release the lock.
+     */
+    private ShutdownRequested releaseAtSignal(Key key, AcquireOutcome.Granted grant) {
+        boolean isReleased = release(key, grant) instanceof ReleaseOutcome.Released;
+        return new ShutdownRequested(
+                interrupted()
+                        + (isReleased
+                                ? " The grant that still arrived is released."
+                                : " A grant still arrived, and its release is not confirmed. The key is free when the lease ends."));
+    }
+
+    /**
+     * Warns if the lease has already lost more than a second and more than a tenth of its length. Smaller losses are
+     * normal on a busy machine.
+     */
+    private void warnIfShortened(Duration remaining, Duration whole) {
+        Duration lost = whole.minus(remaining);
+        if (lost.compareTo(Duration.ofSeconds(1)) > 0 && lost.compareTo(whole.dividedBy(10)) > 0) {
+            err.line("ticketing: This process was paused or the reply was slow, so only " + remaining.toSeconds()
+                    + " s of the lease of " + whole.toSeconds() + " s may be left.");
+        }
+    }
+
+    private static Problem interrupted() {
+        return AppProblem.of("audit.interrupted");
+    }
+}

@@ -1,0 +1,158 @@
+package io.ticketing.app.cli.servers;
+
+import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.SettingOptions;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.ClusterConfigReader;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.raft.ClusterAdmin;
+import io.ticketing.server.raft.Member;
+import io.ticketing.server.raft.MembershipOutcome;
+import io.ticketing.server.raft.RaftStatus.Role;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code ticketing members}, which manages the membership and leadership of a cluster. */
+@CommandLine.Command(
+        name = "members",
+        modelTransformer = MembersCommand.Options.class,
+        subcommands = {MembersFoundCommand.class, MembersRecoverCommand.class},
+        description = "Manage a cluster: list, add and remove nodes, and transfer leadership.",
+        footer = {
+            "  ticketing members list --peers 127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227",
+            "  ticketing members transfer 1",
+            "  ticketing members remove 2      # then start its replacement, and:",
+            "  ticketing members add 2 10.0.0.9:5425"
+        })
+public final class MembersCommand extends BaseCommand {
+    private static final String SLOT_HELP = "The node's position in the list of peers, from 0 to 4.";
+
+    /** Adds the server settings that this command accepts as options. */
+    static final class Options extends SettingOptions {
+        Options() {
+            super(List.of(
+                    ServerSettings.PEERS,
+                    ServerSettings.RAFT,
+                    ServerSettings.TLS_CERTIFICATE,
+                    ServerSettings.TLS_KEY,
+                    ServerSettings.RAFT_TLS_CA));
+        }
+    }
+
+    @Override
+    protected ExitCode run() {
+        return fail(
+                ExitCode.USAGE,
+                "A command is missing. Use list, transfer, remove, add, found or recover. See ticketing members"
+                        + " --help.");
+    }
+
+    @CommandLine.Command(
+            name = "list",
+            description = "List the cluster's current members with their slots, Raft addresses and roles.")
+    int list() {
+        return withAdmin((_, admin) -> {
+            List<Member> members = admin.list();
+            members.forEach(
+                    member -> textOut().line("slot " + member.slot() + "  " + member.raft() + "  " + roleOf(member)));
+            return members.isEmpty()
+                    ? fail(ExitCode.NO_CONNECTION, admin.unreachableProblem().toString())
+                    : ExitCode.OK;
+        });
+    }
+
+    private static String roleOf(Member member) {
+        return member.role()
+                .map(role -> role.name().toLowerCase(Locale.ROOT) + (member.votes() ? "" : " without a vote"))
+                .orElse("does not answer");
+    }
+
+    @CommandLine.Command(
+            name = "transfer",
+            description = "Transfer leadership to the node at SLOT, or to any follower if SLOT is omitted.")
+    int transfer(@Parameters(paramLabel = "SLOT", arity = "0..1", description = SLOT_HELP) @Nullable Integer slot) {
+        return withAdmin((_, admin) -> {
+            Optional<Integer> successor = Optional.ofNullable(slot).or(() -> anyFollower(admin));
+            return successor.isEmpty()
+                    ? fail(
+                            ExitCode.NO_CONNECTION,
+                            "No voting follower responds, so leadership cannot be transferred. Check the nodes with"
+                                    + " ticketing members list.")
+                    : report(admin.transferTo(successor.get()), "The node at slot " + successor.get() + " leads now.");
+        });
+    }
+
+    private static Optional<Integer> anyFollower(ClusterAdmin admin) {
+        return admin.list().stream()
+                .filter(member -> member.votes() && member.role().equals(Optional.of(Role.FOLLOWER)))
+                .map(Member::slot)
+                .findFirst();
+    }
+
+    @CommandLine.Command(
+            name = "remove",
+            description = "Remove the node at SLOT from the cluster permanently. The node then stops by itself.")
+    int remove(@Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot) {
+        return withAdmin((_, admin) ->
+                report(admin.remove(slot), "The node at slot " + slot + " does not belong to the cluster any more."));
+    }
+
+    @CommandLine.Command(
+            name = "add",
+            description = "Add a node to the cluster. The node must be running at SLOT with an empty data directory.")
+    int add(
+            @Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot,
+            @Parameters(paramLabel = "HOST:PORT", description = "The Raft address of the new node.") String address) {
+        return withAdmin((cluster, admin) -> report(
+                admin.add(slot, raftAddress(address, slot, cluster)),
+                "The node at slot " + slot + " belongs to the cluster now."));
+    }
+
+    /**
+     * Parses a node's Raft address. A missing host or port is taken from the peer at that slot, or from the last peer
+     * if there is no such slot.
+     */
+    private HostPort raftAddress(String typed, int slot, ClusterConfig cluster) {
+        try {
+            return AddressText.toConnect(
+                    typed,
+                    cluster.nodes()
+                            .get(Math.clamp(slot, 0, cluster.nodes().size() - 1))
+                            .raft());
+        } catch (IllegalArgumentException unreadable) {
+            throw usageError(String.valueOf(unreadable.getMessage()));
+        }
+    }
+
+    private int withAdmin(BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
+        try {
+            ClusterConfig cluster = ClusterConfigReader.read(System.getenv(), serverFlags());
+            try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
+                return task.apply(cluster, admin).number();
+            }
+        } catch (IOException unusable) {
+            String.valueOf(unusable.getMessage()).lines().forEach(problem -> errors().line("ticketing: " + problem));
+            return ExitCode.USAGE.number();
+        }
+    }
+
+    private ExitCode report(MembershipOutcome outcome, String done) {
+        return switch (outcome) {
+            case MembershipOutcome.Failed(Problem problem) -> fail(ExitCode.UNKNOWN, problem.toString());
+            case MembershipOutcome.Done _ -> {
+                textOut().line(done);
+                yield ExitCode.OK;
+            }
+        };
+    }
+}

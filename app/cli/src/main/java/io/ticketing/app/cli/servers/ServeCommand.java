@@ -1,0 +1,192 @@
+package io.ticketing.app.cli.servers;
+
+import ch.qos.logback.classic.Level;
+import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.SettingOptions;
+import io.ticketing.app.operations.platform.log.LogSetup;
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.check.StartCheck;
+import io.ticketing.server.config.ConfigOutcome;
+import io.ticketing.server.config.ServerConfigReader;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.SettingValues;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** Implements {@code ticketing serve}. */
+@CommandLine.Command(
+        name = "serve",
+        modelTransformer = ServeCommand.Options.class,
+        description = {"Run a single server or one node of a cluster.", "Ctrl-C or SIGTERM stops it cleanly."},
+        footer = {
+            "  ticketing serve",
+            "  ticketing serve --listen 0.3=127.0.0.1:5225 --observer 127.0.0.1:5325",
+            "  ticketing serve --config server.yaml --check",
+            "  socket_bind=127.0.0.1 server_port=6000 ticketing serve",
+            "  ticketing serve --self 127.0.0.1:5226 --peers 127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227"
+        })
+public final class ServeCommand extends BaseCommand {
+    private static final Logger LOG = LoggerFactory.getLogger(ServeCommand.class);
+
+    /**
+     * The timeout for closing the server. With a broken Raft log or a hanging disk, closing may never finish. The
+     * service definitions in {@code installer} wait longer than this before they kill the server.
+     */
+    public static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Read the settings from this YAML file. See docs/configuration.md.")
+    private @Nullable Path config;
+
+    @Option(
+            names = "--check",
+            description = "Check the settings, tokens, certificates, ports, data directory and cluster without starting"
+                    + " the server. Exits with code 0 if the server would start, and with 2 if not.")
+    private boolean check;
+
+    @Option(
+            names = "--stop-with-stdin",
+            hidden = true,
+            description = "Stop when standard input is closed, for example because the parent process was killed.")
+    private boolean stopWithStdin;
+
+    /** Adds all server settings as options. */
+    static final class Options extends SettingOptions {
+        Options() {
+            super(ServerSettings.all());
+        }
+    }
+
+    @Override
+    protected ExitCode run() {
+        if (logsJson()) {
+            LogSetup.writeJson();
+        }
+
+        return switch (ServerConfigReader.read(Optional.ofNullable(config), System.getenv(), serverFlags())) {
+            case ConfigOutcome.Invalid invalid when check -> checkReport().print(invalid);
+            case ConfigOutcome.Valid valid
+            when check ->
+                checkReport().print(valid.warnings(), new StartCheck(valid.config(), InstantSource.system()).check());
+            case ConfigOutcome.Invalid invalid -> {
+                invalid.problems().forEach(problem -> reportError(problem.toString()));
+                yield ExitCode.USAGE;
+            }
+            case ConfigOutcome.Valid valid -> {
+                valid.warnings().forEach(warning -> reportError("warning: " + warning));
+                logEvents(valid.config().settings());
+                yield start(TicketingServer.start(valid.config()));
+            }
+        };
+    }
+
+    /** Returns whether the log format is JSON. This works even if other settings are invalid. */
+    private boolean logsJson() {
+        return SettingValues.of(serverFlags(), System.getenv())
+                .get(ServerSettings.LOG_FORMAT)
+                .equals("json");
+    }
+
+    /** Reports a problem in the log's format, so that standard error never mixes JSON and plain lines. */
+    private void reportError(String problem) {
+        if (logsJson()) {
+            LOG.error(problem);
+        } else {
+            errors().line("ticketing: " + problem);
+        }
+    }
+
+    private CheckReport checkReport() {
+        return new CheckReport(textOut());
+    }
+
+    static void logEvents(SettingValues settings) {
+        if (LoggerFactory.getLogger("io.ticketing.server") instanceof ch.qos.logback.classic.Logger logger) {
+            Level named = Level.toLevel(settings.get(ServerSettings.LOG_LEVEL));
+            logger.setLevel(settings.get(ServerSettings.DEBUG) ? Level.DEBUG : named);
+        }
+    }
+
+    private ExitCode start(StartOutcome outcome) {
+        return switch (outcome) {
+            case StartOutcome.Failed(String problem, boolean isTransient) -> {
+                reportError(problem);
+                // Our service definitions, such as the systemd unit, do not restart the server after the exit code
+                // USAGE, but do after any other failure.
+                yield isTransient ? ExitCode.BROKEN : ExitCode.USAGE;
+            }
+            case StartOutcome.Started(TicketingServer server) -> serve(server);
+        };
+    }
+
+    private void announce(TicketingServer server) {
+        server.addresses().forEach(listener -> textOut()
+                .line("serving " + listener.wire().label() + " on " + listener.address()));
+        server.observerAddress().ifPresent(address -> textOut().line("observers on " + address));
+        server.metricsAddress().ifPresent(address -> textOut().line("metrics and health on http://" + address));
+    }
+
+    private ExitCode serve(TicketingServer server) {
+        // The hook halts the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, ExitCode.OK, "stopped"), "ticketing-stop"));
+        if (!server.broken().toCompletableFuture().isDone()) {
+            announce(server);
+        }
+        if (stopWithStdin) {
+            Thread.ofPlatform().daemon().name("ticketing-stdin").start(ServeCommand::stopWhenStdinEnds);
+        }
+        String problem = server.broken().toCompletableFuture().join();
+        try {
+            reportError(problem);
+            stop(server, ExitCode.BROKEN, "stopped: " + problem);
+        } finally {
+            // Stopping can itself run out of memory, and the other threads would then keep the process alive.
+            Runtime.getRuntime().halt(ExitCode.BROKEN.number());
+        }
+        return ExitCode.BROKEN;
+    }
+
+    /**
+     * Exits when standard input is closed, which means that the parent process is gone. The input itself is discarded.
+     */
+    private static void stopWhenStdinEnds() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException gone) {
+            // A read error also means that the parent is gone.
+        }
+        Runtime.getRuntime().exit(ExitCode.OK.number());
+    }
+
+    /**
+     * Closes the server and halts the JVM. The last log line repeats the reason for stopping, because closing may log
+     * many lines after the first report.
+     */
+    private void stop(TicketingServer server, ExitCode code, String lastWords) {
+        try {
+            Thread closing =
+                    Thread.ofPlatform().daemon().name("ticketing-close").start(server::close);
+            if (!closing.join(STOP_TIMEOUT)) {
+                reportError("The server did not shut down within " + STOP_TIMEOUT.toSeconds()
+                        + " s, so it exits without finishing. Check its disk.");
+            }
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
+        textOut().line(lastWords);
+        Runtime.getRuntime().halt(code.number());
+    }
+}

@@ -1,0 +1,149 @@
+package io.ticketing.app.cli.support;
+
+import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.TokenOption;
+import io.ticketing.app.cli.base.TunnelOption;
+import io.ticketing.app.cli.base.arguments.DurationArgument;
+import io.ticketing.app.cli.base.connection.SavedServer;
+import io.ticketing.app.cli.base.connection.SavedServerLookup;
+import io.ticketing.app.cli.base.connection.TlsOption;
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.support.doctor.CheckStatus;
+import io.ticketing.app.operations.support.doctor.Doctor;
+import io.ticketing.app.operations.support.doctor.DoctorRequest;
+import io.ticketing.app.operations.support.doctor.DoctorResult;
+import io.ticketing.protocol.AddressText;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code ticketing doctor}. */
+@CommandLine.Command(
+        name = "doctor",
+        description = "Check step by step whether a server or cluster is usable, and suggest fixes.",
+        footer = {
+            "  ticketing doctor db7:5225",
+            "  ticketing doctor db7:5225,db8:5225,db9:5225 --tls-ca ca.pem",
+            "  ticketing doctor db7:5225 --ssh ops@bastion",
+            "  ticketing doctor '[::1]:5225' --json | jq '.subjects[].steps[] | select(.verdict == \"failed\")'"
+        })
+public final class DoctorCommand extends BaseCommand {
+    private static final List<String> EXCLUDED_BY_PROFILE =
+            List.of("--observer", "--tls", "--tls-ca", "--tls-insecure");
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "HOST:PORT[,...]",
+            defaultValue = "127.0.0.1:5225",
+            description = "The client address of the server, or the addresses of all nodes of a cluster"
+                    + " (default: ${DEFAULT-VALUE}).")
+    private String typedAddresses = "";
+
+    @Option(
+            names = {"-o", "--observer"},
+            paramLabel = "HOST:PORT[,...]",
+            description = "The observer address of each server (default: its client port + 100).")
+    private List<String> typedObservers = List.of();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            converter = DurationArgument.Seconds.class,
+            defaultValue = "5",
+            description = "The timeout of each network step, in seconds, from 1 to 60 (default: ${DEFAULT-VALUE}).")
+    private int timeoutSeconds;
+
+    @Option(names = "--json", description = "Print the results as JSON.")
+    private boolean json;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description =
+                    "Check the server saved under this name in the console, with its tunnel, TLS settings and tokens.")
+    private @Nullable String profile;
+
+    @Mixin
+    private TokenOption tokens = new TokenOption();
+
+    @Mixin
+    private TlsOption tls = new TlsOption();
+
+    @Mixin
+    private TunnelOption tunnel = new TunnelOption();
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        if (timeoutSeconds < 1 || timeoutSeconds > 60) {
+            throw usageError("--timeout must be from 1 to 60 seconds, not " + timeoutSeconds + ".");
+        }
+        DoctorRequest request = profile == null ? typedRequest() : savedRequest(profile);
+        List<DoctorResult> diagnoses = new Doctor(request, InstantSource.system()).examine();
+        new DoctorReport(new Printer(out(), json)).print(diagnoses);
+        return exitCode(diagnoses);
+    }
+
+    private DoctorRequest savedRequest(String name) {
+        if (spec.commandLine().getParseResult().hasMatchedPositional(0)) {
+            throw usageError("Give --profile or an address, not both.");
+        }
+        EXCLUDED_BY_PROFILE.stream()
+                .filter(this::isGiven)
+                .findFirst()
+                .or(tunnel::anyGiven)
+                .ifPresent(option -> {
+                    throw usageError("Give --profile or " + option + ", not both.");
+                });
+        SavedServer saved = SavedServerLookup.named(name, this::usageError);
+        Target target = saved.target()
+                .with(new Tokens(
+                        tokens.clientToken().isNone() ? saved.clientToken() : tokens.clientToken(),
+                        tokens.observerToken().isNone() ? saved.observerToken() : tokens.observerToken()));
+        return DoctorRequest.of(
+                target,
+                tokens.identity(),
+                Duration.ofSeconds(timeoutSeconds),
+                target.safeguards().readOnly(),
+                tunnel.open(target.tunnel()));
+    }
+
+    private DoctorRequest typedRequest() {
+        List<String> addresses = AddressText.splitWithHosts(typedAddresses);
+        List<String> observers = typedObservers.isEmpty()
+                ? List.of()
+                : AddressText.splitFor(String.join(",", typedObservers), addresses.size());
+        if (!observers.isEmpty() && observers.size() != addresses.size()) {
+            throw usageError("Give one --observer address for each client address, or omit --observer.");
+        }
+        return new DoctorRequest(
+                addresses,
+                observers,
+                tokens.clientToken(),
+                tokens.observerToken(),
+                tokens.identity(),
+                tls.tls(),
+                Duration.ofSeconds(timeoutSeconds),
+                Optional.empty(),
+                false,
+                tunnel.open(tunnel.tunnel()));
+    }
+
+    private static ExitCode exitCode(List<DoctorResult> diagnoses) {
+        if (diagnoses.stream().anyMatch(DoctorResult::hasInvalidAddress)) {
+            return ExitCode.USAGE;
+        }
+        return diagnoses.stream().anyMatch(one -> one.count(CheckStatus.FAILED) > 0)
+                ? ExitCode.NO_CONNECTION
+                : ExitCode.OK;
+    }
+}

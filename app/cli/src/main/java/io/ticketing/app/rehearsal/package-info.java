@@ -1,7 +1,0 @@
-/**
- * Training runs that exercise the program during the build, so that the JVM can cache its classes and method profiles.
- */
-@NullMarked
-package io.ticketing.app.rehearsal;
-
-import org.jspecify.annotations.NullMarked;

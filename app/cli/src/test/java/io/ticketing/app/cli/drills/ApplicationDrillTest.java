@@ -1,0 +1,78 @@
+package io.ticketing.app.cli.drills;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.cli.testing.RunningCommand;
+import io.ticketing.app.cli.testing.Shell;
+import io.ticketing.app.drills.cluster.FreePorts;
+import io.ticketing.protocol.WireVersion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ApplicationDrillTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --check true                     | --check needs an application
+                    --plan plan.yaml                 | --plan needs an application
+                    --seed 1                         | --seed needs an application
+                    sigkill                          | Unexpected argument: sigkill
+                    stray -- app                     | Unexpected argument: stray
+                    --fault pause -- app             | --fault does not apply
+                    --repeat 2 -- app                | --repeat does not apply
+                    --attach 127.0.0.1:1 -- app      | --attach does not apply
+                    --tls-certificate a.pem -- app   | --tls-certificate does not apply
+                    --check= -- app                  | --check is empty
+                    --wire 0.3,0.4 -- app            | one wire
+                    --nodes 4 -- app                 | 3 or 5 nodes
+                    --nodes 5 --plan a.yaml -- app   | --nodes cannot be combined with --plan
+                    --plan missing.yaml -- app       | The plan missing.yaml cannot be used
+                    """)
+    void aCommandLineThatCannotWorkIsRefusedBeforeAnythingStarts(String arguments, String message) {
+        RunningCommand drill = new RunningCommand(("drill " + arguments).split(" ")).assertExitCode(2);
+
+        assertThat(drill.err()).contains(message).doesNotContain("Starting");
+    }
+
+    /** The plan has only the fault that decides, because the built-in plan would make the test twice as long. */
+    @Test
+    @Tag("clusters")
+    void theJavaExampleFailsWithoutFencingAndPassesWithIt() throws Exception {
+        Shell shell = new Shell(folder);
+        Path tools = Path.of(System.getProperty("java.home"), "bin");
+        String classPath = "'.:" + System.getProperty("java.class.path") + "'";
+        Path source = Path.of("../../resources/demo/java/Seats.java").toAbsolutePath();
+        shell.program("seats", "exec '" + tools.resolve("java") + "' -cp " + classPath + " Seats \"$@\"");
+        assertThat(shell.run("'" + tools.resolve("javac") + "' -proc:none -cp " + classPath + " -d . '" + source
+                        + "'; echo exit $?"))
+                .endsWith("exit 0\n");
+        Files.writeString(
+                folder.resolve("plan.yaml"),
+                """
+                faults:
+                  - fault: pause-client
+                    on: 12th grant
+                  - fault: end-lease
+                """);
+        String drill = "ticketing drill --plan plan.yaml --check 'seats check' --junit drill.xml --port "
+                + FreePorts.planOn(WireVersion.V0_3, folder).client(0).port() + " -- seats ";
+
+        assertThat(shell.run(drill + "naive; echo exit $?")).endsWith("exit 11\n");
+        assertThat(folder.resolve("drill.xml")).content().containsOnlyOnce("<failure");
+
+        assertThat(shell.run(drill + "fenced; echo exit $?"))
+                .contains("is out of date")
+                .endsWith("exit 0\n");
+        assertThat(folder.resolve("drill.xml")).content().doesNotContain("<failure");
+    }
+}

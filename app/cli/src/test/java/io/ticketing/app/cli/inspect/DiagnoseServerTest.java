@@ -1,0 +1,118 @@
+package io.ticketing.app.cli.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.testing.RunningCommand;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.testing.Servers;
+import io.ticketing.app.system.manual.ExampleFixture;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.SettingValues;
+import io.ticketing.testing.TestPorts;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the commands that read a running server's history. A lease has to expire, so these tests wait in real time. */
+@Tag("slow")
+class DiagnoseServerTest {
+    private static TicketingServer start(String historyMemory) {
+        ServerConfig plain = ServerConfig.sandbox();
+        return Servers.start(new ServerConfig(
+                plain.listeners(),
+                plain.observer(),
+                plain.limits(),
+                plain.clientToken(),
+                plain.observerToken(),
+                plain.log(),
+                plain.tls(),
+                plain.metrics(),
+                SettingValues.of(ServerFlags.NONE.with(ServerSettings.HISTORY_MEMORY, historyMemory), Map.of())));
+    }
+
+    private static RunningCommand run(TicketingServer server, String... words) {
+        Target target = ExampleFixture.targetOf(server);
+        return new RunningCommand(
+                Stream.concat(Stream.of(words), Stream.of("-s", target.clientText(), "-o", target.observerText()))
+                        .toArray(String[]::new));
+    }
+
+    private static void overrunALease(TicketingServer server) {
+        String token = run(server, "acquire", "job:1", "--lease", "1")
+                .assertExitCode(0)
+                .out()
+                .strip();
+        run(server, "acquire", "job:1", "--wait", "60", "--lease", "30").assertExitCode(0);
+        run(server, "release", "job:1", token).assertExitCode(ExitCode.NOT_CURRENT.number());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void problemsFromBeforeTheCommandStartedAreFound(boolean keepsHistory) {
+        try (TicketingServer server = start(keepsHistory ? "16" : "0")) {
+            overrunALease(server);
+
+            RunningCommand command = run(server, "diagnose").assertExitCode(12);
+
+            assertThat(command.out()).startsWith("CRITICAL  Lease overrun");
+            assertThat(command.err().contains("The server keeps no history")).isEqualTo(!keepsHistory);
+        }
+    }
+
+    @Test
+    void patternsAreJudgedByTheHistoryAndChosenByTheKeyFilter() {
+        try (TicketingServer server = start("16")) {
+            overrunALease(server);
+            run(server, "acquire", "user:7:profile", "--lease", "600").assertExitCode(0);
+
+            assertThat(run(server, "keys", "--patterns").assertExitCode(0).out().lines())
+                    .satisfiesExactly(
+                            line -> assertThat(line).startsWith("PATTERN"),
+                            line -> assertThat(line).startsWith("job:*").contains("1–30 s", "Too short: use"),
+                            line -> assertThat(line)
+                                    .startsWith("user:*:profile")
+                                    .endsWith("Not enough data"));
+            assertThat(run(server, "keys", "--patterns", "--json", "--prefix", "job")
+                            .assertExitCode(0)
+                            .out())
+                    .startsWith("[{\"pattern\":\"job:*\",\"held\":1,")
+                    .contains("\"lateReleases\":1,", "\"overlaps\":1,", "\"verdict\":\"too-short\"")
+                    .doesNotContain("user");
+            assertThat(run(server, "keys", "--patterns", "--csv", "--filter", "prof")
+                            .assertExitCode(0)
+                            .out()
+                            .lines())
+                    .hasSize(2)
+                    .last()
+                    .asString()
+                    .startsWith("user:*:profile,1,");
+        }
+    }
+
+    @Test
+    void anEarlierMomentIsDiagnosedFromTheHistory() {
+        try (TicketingServer server = start("16")) {
+            overrunALease(server);
+
+            assertThat(run(server, "diagnose", "--at", "+0.5").assertExitCode(0).out())
+                    .doesNotContain("Lease overrun");
+        }
+    }
+
+    @Test
+    void aServerThatCannotBeSeenIsAFindingAndExitCode6() {
+        String closed = TestPorts.next().toString();
+
+        assertThat(new RunningCommand("diagnose", "--json", "-s", closed, "-o", closed)
+                        .assertExitCode(6)
+                        .out())
+                .contains("\"kind\":\"unreachable\"");
+    }
+}

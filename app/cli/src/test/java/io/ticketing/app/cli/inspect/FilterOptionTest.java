@@ -1,0 +1,46 @@
+package io.ticketing.app.cli.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class FilterOptionTest {
+    private static final List<ReportedKey> KEYS = Stream.of("d", "b1", "a", "b3", "c", "b2")
+            .map(name -> new ReportedKey(
+                    Key.of(name), ObservedKey.Holding.FREE, null, 1, 0, 0, MatrixRow.A4, List.of(), List.of()))
+            .toList();
+
+    @ParameterizedTest
+    @CsvSource({
+        "--first=0,   2, a b1,     6",
+        "--first=0,   0, '',       6",
+        "--filter=B,  2, b1 b2,    3",
+        "--filter=B,  9, b1 b2 b3, 3",
+        "--first=4,   2, a b1,     4",
+        "--first=1,   2, a,        1"
+    })
+    void aPageHasTheFirstKeysAndCountsThoseThatDoNotFit(String option, int rows, String shown, int total) {
+        FilterOption filter = filter(option);
+
+        FilterOption.Page page = filter.page(KEYS, rows);
+
+        assertThat(String.join(
+                        " ", page.keys().stream().map(key -> key.key().text()).toList()))
+                .isEqualTo(shown);
+        assertThat(page.total()).isEqualTo(total).isEqualTo(filter.apply(KEYS).size());
+    }
+
+    private static FilterOption filter(String option) {
+        FilterOption filter = new FilterOption();
+        new CommandLine(filter).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(option);
+        return filter;
+    }
+}

@@ -1,0 +1,66 @@
+package io.ticketing.app.cli.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.WireVersion;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ReleaseHintTest {
+    private static List<String> commands(FindingKind kind, String... keys) {
+        List<ReportedKey> held = Stream.of(keys)
+                .map(key -> Observed.heldBy(key, 7, "10.0.3.7:4000", 1, 0, WireVersion.V0_3))
+                .toList();
+        Finding finding = new Finding(
+                1,
+                kind,
+                Severity.WARNING,
+                "",
+                List.of(),
+                new LinkedHashSet<>(),
+                Optional.empty(),
+                0,
+                OptionalLong.empty(),
+                0,
+                List.of(),
+                new FindingMessage("", List.of()),
+                new NextStep.Release(held),
+                new LinkedHashMap<>(),
+                Optional.empty());
+        return ReleaseHint.commands(finding, List.of("--profile", "prod eu"));
+    }
+
+    @Test
+    void oneCommandReleasesAllKeysOfADeadHolder() {
+        assertThat(commands(FindingKind.DEAD_HOLDER, "a", "b"))
+                .containsExactly("ticketing force-release a --same-client --token 7 --profile 'prod eu'");
+    }
+
+    @Test
+    void aLivingHolderKeepsTheKeysThatTheFindingDoesNotName() {
+        assertThat(commands(FindingKind.HANGING_HOLDER, "a", "b"))
+                .hasSize(2)
+                .noneMatch(line -> line.contains("--same"));
+    }
+
+    @Test
+    void aKeyIsQuotedForTheShell() {
+        assertThat(commands(FindingKind.HANGING_HOLDER, "it's$(x)", "--yes", "a\\b"))
+                .containsExactly(
+                        "ticketing force-release 'it'\\''s$(x)' --token 7 --profile 'prod eu'",
+                        "ticketing force-release --token 7 --profile 'prod eu' -- --yes",
+                        "ticketing force-release 'a\\\\b' --token 7 --escaped --profile 'prod eu'");
+    }
+}

@@ -1,0 +1,322 @@
+package io.ticketing.app.system.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.ConsoleApp;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.reports.DrillReportFormatter;
+import io.ticketing.app.drills.results.DrillResult;
+import io.ticketing.app.drills.results.DrillResults;
+import io.ticketing.app.drills.results.DrillVerdict;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.awt.image.BufferedImage;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javafx.application.Application;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TextField;
+import javafx.scene.image.Image;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxToolkit;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** Drives the real console's Cluster view against real nodes. */
+@Tag("clusters")
+final class LabUiTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @TempDir
+    private Path folder;
+
+    private Stage stage;
+    private Application console;
+
+    @BeforeEach
+    void openClusterView() throws Exception {
+        stage = FxToolkit.registerPrimaryStage();
+        console = FxToolkit.setupApplication(ConsoleApp.class, "--settings=" + folder.resolve("settings.json"));
+        press("#rail-cluster");
+    }
+
+    private void startNodes(int count) {
+        press("#lab-start-" + count);
+        awaitText("#cluster-headline", "is the leader. " + count + " of " + count);
+    }
+
+    @AfterEach
+    void noNodeOutlivesTheConsole() throws Exception {
+        FxToolkit.cleanupStages();
+        FxToolkit.cleanupApplication(console);
+        assertThat(ProcessHandle.current().children())
+                .noneMatch(child -> child.info().commandLine().orElse("").contains("agent.jar"));
+    }
+
+    @Test
+    void aKilledLeadersOutageIsTheSameInThePictureTheListAndAnExport() {
+        startNodes(3);
+        int killed = leader();
+        press("#fault-sigkill-" + killed);
+        awaitLane(killed, "Unreachable");
+        DrillResult result = awaitResult(1);
+
+        assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
+        assertThat(result.newLeaderMillis()).isPresent();
+        String outage = DrillReportFormatter.LOCALIZED.millis(result.outageMillis());
+        awaitText("#drill-list .table-cell", outage);
+        awaitText("#drill-figure-outage", outage);
+        assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
+        press("#fault-sigterm-" + killed);
+        awaitAllThree();
+    }
+
+    @Test
+    void onlyAClientOfTheShownAddressesIsListedAndItsFaultIsRecorded() {
+        startNodes(3);
+        List<HostPort> addresses = Stream.of(awaitText("#lab-addresses", ",").split(","))
+                .map(address -> HostPort.parse(address, 0))
+                .toList();
+        awaitText("#lab-clients-note", "Connect your application");
+        try (TicketingClient client =
+                NettyTicketingClient.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses))) {
+            await().atMost(PATIENCE).until(() -> isGranted(client));
+            press("#fault-delay-reply-1");
+            awaitText("#fault-state-1", "waiting for the next grant");
+            await().atMost(PATIENCE).until(() -> isGranted(client));
+            awaitText("#fault-state-1", "has hit and is over");
+            awaitText("#plan-count", "1 fault recorded");
+        }
+        press("#plan-forget");
+        awaitText("#plan-count", "0 faults recorded");
+    }
+
+    private static boolean isGranted(TicketingClient client) {
+        KeySet keys = KeySet.of(Key.of("account:" + System.nanoTime()));
+        return client.acquire(new AcquireRequest(keys, 10, 10, 1)).join() instanceof AcquireOutcome.Granted;
+    }
+
+    /** Takes the manual's picture of a cluster. Only this module's tests can start nodes as processes. */
+    @Test
+    @Tag("manual")
+    void aFailoverIsPicturedForTheManual() throws Exception {
+        startNodes(3);
+        press("#cluster-drills");
+        int killed = leader();
+        press("#fault-sigkill-" + killed);
+        awaitLane(killed, "Unreachable");
+        awaitResult(1);
+        press("#fault-sigterm-" + killed);
+        awaitAllThree();
+
+        Image shot = onFx(() -> stage.getScene().snapshot(null));
+        BufferedImage picture =
+                new BufferedImage((int) shot.getWidth(), (int) shot.getHeight(), BufferedImage.TYPE_INT_RGB);
+        for (int y = 0; y < picture.getHeight(); y++) {
+            for (int x = 0; x < picture.getWidth(); x++) {
+                picture.setRGB(x, y, shot.getPixelReader().getArgb(x, y));
+            }
+        }
+        ImageIO.write(picture, "png", Path.of("target", "cluster-light.png").toFile());
+    }
+
+    @Test
+    @Tag("failures")
+    void aLeaderHandsOverWhenItsDiskIsSlowAndExitsWhenItIsFull() {
+        startNodes(3);
+        int slow = leader();
+        press("#fault-slow-disk-" + slow);
+        awaitLane(slow, "Follower");
+        press("#fault-slow-disk-" + slow);
+        assertThat(awaitResult(1).verdict()).isEqualTo(DrillVerdict.SOUND);
+
+        int full = leader();
+        press("#fault-full-disk-" + full);
+        awaitLane(full, "Unreachable");
+        assertThat(awaitText("#lab-failures", "Node " + full + " exited")).contains("No space left on device");
+        press("#cluster-status");
+        awaitText("#nodes-table .label", "No space left on device");
+        press("#cluster-drills");
+        press("#fault-sigterm-" + full);
+        awaitAllThree();
+        assertThat(awaitResult(2).verdict()).isEqualTo(DrillVerdict.SOUND);
+    }
+
+    @Test
+    @Tag("failures")
+    void twoFaultsGiveOneResultThatNamesBothAndCoversTheWakingOfTheLeader() {
+        startNodes(3);
+        int paused = leader();
+        press("#fault-pause-" + paused);
+        awaitText("#cluster-headline", "Last outage");
+        press("#fault-sigkill-" + leader());
+        awaitText("#cluster-headline", "No grant seen for");
+        press("#fault-pause-" + paused);
+
+        DrillResult result = awaitResult(1);
+        assertThat(result.faults()).extracting(Injection::fault).containsExactly(Fault.PAUSE, Fault.SIGKILL);
+        assertThat(result.injection().undoneNanos()).isPresent();
+        awaitText("#drill-list .table-cell", "Pause + Kill");
+    }
+
+    @Test
+    @Tag("failures")
+    void aManualDrillDetectsEachCompletedStep() {
+        startNodes(3);
+        int leader = leader();
+        onFx(() -> {
+            ((ComboBox<?>) stage.getScene().lookup("#drill-fault"))
+                    .getSelectionModel()
+                    .selectLast();
+            return null;
+        });
+        press("#drill-start");
+        awaitText("#drill-course", "stop n" + leader);
+        press("#fault-pause-" + leader);
+        awaitText("#drill-course", "start n" + leader);
+        press("#fault-pause-" + leader);
+
+        awaitText("#drill-list .table-cell", "Manual");
+        assertThat(awaitResult(1).newLeaderMillis()).isPresent();
+    }
+
+    @Test
+    @Tag("failures")
+    void aLeaderThatIsCutOffIsReplacedAndADrillHandsOverAfterwards() {
+        startNodes(3);
+        int cut = leader();
+        press("#fault-cut-peers-" + cut);
+        awaitText("#cluster-headline", "Last outage");
+        press("#fault-cut-peers-" + cut);
+        assertThat(awaitResult(1).newLeaderMillis()).isPresent();
+
+        onFx(() -> {
+            ((ComboBox<?>) stage.getScene().lookup("#drill-fault"))
+                    .getSelectionModel()
+                    .select(1);
+            ((TextField) stage.getScene().lookup("#drill-seconds")).setText("2");
+            return null;
+        });
+        press("#drill-start");
+        DrillResult result = awaitResult(2);
+        assertThat(result.injection().fault()).isEqualTo(Fault.TRANSFER);
+        assertThat(result.newLeaderMillis()).isPresent();
+    }
+
+    @Test
+    @Tag("failures")
+    void fiveNodesKeepClientsWaitingWhileTheirLeaderIsCutFromThemAndOutliveTwoKills() {
+        startNodes(5);
+        int cut = leader();
+        press("#fault-cut-clients-" + cut);
+        awaitText("#cluster-headline", "No grant seen for");
+        awaitLane(cut, "Leader");
+        press("#fault-cut-clients-" + cut);
+        assertThat(awaitResult(1).firstGrantMillis()).isPresent();
+
+        for (int kills = 1; kills <= 2; kills++) {
+            press("#fault-sigkill-" + leader());
+            DrillResult result = awaitResult(1 + kills);
+            assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
+            assertThat(result.firstGrantMillis()).isPresent();
+        }
+        awaitText("#cluster-headline", "is the leader. 3 of 5");
+    }
+
+    /**
+     * Waits for all three nodes, with any leader. On a busy machine, a returning node may win an election before the
+     * console sees it as a follower.
+     */
+    private void awaitAllThree() {
+        awaitText("#cluster-headline", "is the leader. 3 of 3");
+    }
+
+    private int leader() {
+        return Character.digit(awaitText("#cluster-headline", " is the leader.").charAt(1), 10);
+    }
+
+    /** Waits until this many results are stored, and returns the newest as another console would read it. */
+    private DrillResult awaitResult(int count) {
+        DrillResults kept = new DrillResults();
+        await().atMost(PATIENCE).until(() -> {
+            kept.keepBeside(folder.resolve("settings.json"));
+            return kept.all().size() == count;
+        });
+        return kept.all().getFirst().result();
+    }
+
+    private Path exportLanes() {
+        Path file = folder.resolve("lanes.svg");
+        press("#export");
+        press("#export-svg");
+        TextField name = (TextField) awaitNode("#export-file", _ -> true);
+        onFx(() -> {
+            name.setText(file.toString());
+            return null;
+        });
+        press("#export-button");
+        awaitText("#export-note", file.toString());
+        return file;
+    }
+
+    private void press(String id) {
+        Node button = awaitNode(id, node -> !node.isDisabled());
+        onFx(() -> {
+            ((ButtonBase) button).fire();
+            return null;
+        });
+    }
+
+    private void awaitLane(int slot, String standing) {
+        awaitNode("#cluster-lanes", lanes -> lanes.getAccessibleText().contains("n" + slot + ": " + standing));
+    }
+
+    private String awaitText(String selector, String part) {
+        return awaitFound(selector + " says " + part, () -> nodes(selector)
+                .map(node -> String.valueOf(((Labeled) node).getText()))
+                .filter(text -> text.contains(part))
+                .findFirst());
+    }
+
+    private Node awaitNode(String selector, Predicate<Node> wanted) {
+        return awaitFound(selector, () -> nodes(selector).filter(wanted).findFirst());
+    }
+
+    private static Stream<Node> nodes(String selector) {
+        return Window.getWindows().stream().flatMap(window -> window.getScene().getRoot().lookupAll(selector).stream());
+    }
+
+    private static <T> T awaitFound(String what, Callable<Optional<T>> search) {
+        return await(what)
+                .atMost(PATIENCE)
+                .until(() -> onFx(search), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static <T> T onFx(Callable<T> task) {
+        return WaitForAsyncUtils.waitForAsyncFx(PATIENCE.toMillis(), task);
+    }
+}

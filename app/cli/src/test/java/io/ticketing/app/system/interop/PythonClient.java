@@ -1,0 +1,37 @@
+package io.ticketing.app.system.interop;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Runs the published PyPI client 0.3.0 in its own virtual environment. */
+public final class PythonClient {
+    private static final Path SCRIPTS = Path.of("../..", "resources", "demo", "python");
+    private static final Path VENV = Path.of("target", "python-client").toAbsolutePath();
+
+    public static final String PYTHON = VENV.resolve("bin").resolve("python").toString();
+    static final String ONCE = SCRIPTS.resolve("once.py").toString();
+    static final String CONTEND = SCRIPTS.resolve("contend.py").toString();
+
+    private PythonClient() {}
+
+    /** Installs the client if necessary. If that fails, the test is skipped, or fails in CI. */
+    public static void install() throws InterruptedException, IOException {
+        if (Files.exists(VENV.resolve("installed"))) {
+            return;
+        }
+        Run.needs(Run.of(60, "python3", "-m", "venv", VENV.toString()), "python3 with venv");
+        Run.needs(
+                Run.of(
+                        180,
+                        PYTHON,
+                        "-m",
+                        "pip",
+                        "-q",
+                        "install",
+                        "-r",
+                        SCRIPTS.resolve("requirements.txt").toString()),
+                "the PyPI package ticketing==0.3.0");
+        Files.createFile(VENV.resolve("installed"));
+    }
+}

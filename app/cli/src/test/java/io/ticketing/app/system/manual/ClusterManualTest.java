@@ -1,0 +1,246 @@
+package io.ticketing.app.system.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.cli.testing.FirstRelease;
+import io.ticketing.app.cli.testing.HeldLocks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows {@code docs/clusters.md} to the letter, with real processes and while locks are held. */
+@Tag("failures")
+final class ClusterManualTest {
+    static final String PRACTICE = "A cluster to practise on";
+    private static final String ONE_SERVER = "From one server to a cluster";
+    private static final String UPGRADING = "Upgrading and going back";
+    private static final long ABOVE_COUNTED_TOKENS = 1_000_000_000L;
+
+    @TempDir
+    private static Path release;
+
+    @TempDir
+    private Path directory;
+
+    @AutoClose
+    private ManualShell shell;
+
+    @AutoClose
+    private HeldLocks locks;
+
+    @BeforeEach
+    void openTheShell() throws IOException, InterruptedException {
+        shell = new ManualShell(directory);
+        shell.run(ManualShell.blocksUnder(PRACTICE).getFirst());
+        // Skip the manual's wait for all leases to expire, because the test checks that the locks survive.
+        shell.run("longest_lease=0");
+        locks = new HeldLocks(shell.peers());
+    }
+
+    @Test
+    void aClusterFoundedOnOneNodeServesBeforeTheOthersAreThere() throws IOException {
+        List<String> lines = linesOf("Founding without all nodes", 0);
+        shell.run(lines.getFirst());
+        for (String line : lines.subList(1, lines.size())) {
+            shell.run(line);
+            locks.take();
+        }
+        assertThreeMembersWithAllLocks();
+    }
+
+    @Test
+    void aServerUnderLoadBecomesAClusterWithEveryGrant() throws IOException {
+        follow(ONE_SERVER, 0);
+        locks.take();
+        locks.keepTaking();
+        follow(ONE_SERVER, 1);
+        assertThat(directory.resolve("found.out")).content().contains("the server's final state");
+        assertThreeMembersWithAllLocks();
+    }
+
+    @Test
+    void aServerOfTheFirstReleaseBecomesAClusterWithAWarningAndAGapInItsTokens() throws Exception {
+        useTheFirstRelease();
+        follow(ONE_SERVER, 0);
+        long token = locks.take();
+        shell.run("PATH=$PWD/new:$PATH; export TICKETING_CONSECUTIVE_TOKENS=true");
+        follow(ONE_SERVER, 1);
+        assertThat(shell.printed()).contains("did not confirm its final state");
+        assertThat(locks.take()).isGreaterThan(token + ABOVE_COUNTED_TOKENS);
+        assertThreeMembersWithAllLocks();
+    }
+
+    @Test
+    void aNodeThatLostItsDataOnlyNeedsToBeStarted() throws IOException {
+        startWithALock();
+        locks.keepTaking();
+        follow("A node that lost its data", 0);
+        assertThreeMembersWithAllLocks();
+    }
+
+    @Test
+    void aDeadLeaderIsReplacedAtANewAddressAlsoWhereNoFingerprintWasSet() throws IOException {
+        shell.run("unset TICKETING_IDENTITY_FINGERPRINT; before=$cluster_peers");
+        startWithALock();
+        locks.keepTaking();
+        shell.run("ticketing members transfer 2");
+        kill(5227);
+        follow("Which cluster", 0);
+        follow("Replacing a dead machine", 0);
+        assertThreeMembersWithAllLocks();
+
+        // The leader is now this node's replacement, which the old node has never heard of.
+        shell.run("cluster_peers=$before start 5227 || true");
+        assertFailsWith(5227, "This node was replaced");
+    }
+
+    @Test
+    void aClusterGrowsToFiveAndShrinksToThreeEvenIfItsLeaderIsRemoved() throws IOException {
+        startWithALock();
+        locks.keepTaking();
+        follow("Growing from 3 to 5", 0);
+        assertMembersAndLetTheLastLead(5);
+        follow("Shrinking from 5 to 3", 0);
+        assertFailsWith(5228, "removed from its cluster");
+        assertFailsWith(5229, "removed from its cluster");
+        assertThreeMembersWithAllLocks();
+    }
+
+    @Test
+    void aLostMajorityIsRecoveredFromTheMostUpToDateNode() throws IOException {
+        startWithALock();
+        shell.run("stop 5226");
+        locks.take();
+        kill(5227);
+        String asking = ManualShell.blocksUnder("A lost majority").getFirst();
+        long[] most = termAndEntry(shell.run(asking));
+        long[] less = termAndEntry(shell.run(asking.lines().toList().getLast().replace("5225", "5226")));
+        assertThat(Arrays.compare(most, less)).isPositive();
+        follow("A lost majority", 1);
+        assertThreeMembersWithAllLocks();
+    }
+
+    @Test
+    void aRestoredBackupHasItsLocksAndRepeatsNoLaterToken() throws IOException {
+        startWithALock();
+        shell.run("ticketing members transfer 0");
+        follow("Backup and restore", 0);
+        long unknownToBackup;
+        try (HeldLocks later = new HeldLocks(shell.peers())) {
+            unknownToBackup = later.take();
+        }
+        kill(5225, 5226, 5227);
+        follow("Backup and restore", 1);
+        assertThat(locks.take()).isGreaterThan(unknownToBackup);
+        assertThreeMembersWithAllLocks();
+
+        List<String> files = shell.run("stop 5225; ls data-5225; ls data-5225/raft/*")
+                .lines()
+                .map(name -> "`" + name.replaceFirst("\\d+$", "…") + "`")
+                .toList();
+        assertThat(Files.readString(ManualShell.PAGE)).contains(files);
+    }
+
+    @Test
+    void theFirstReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
+        useTheFirstRelease();
+        startWithALock();
+        assertThat(locks.take()).isLessThan(ABOVE_COUNTED_TOKENS);
+        locks.keepTaking();
+        for (int block = 0; block < 2; block++) {
+            for (String line : linesOf(UPGRADING, block)) {
+                shell.run(line);
+                if (line.matches("restart 522[56]")) {
+                    letLead(0);
+                    letLead(2);
+                }
+            }
+            assertThat(locks.take()).isGreaterThan(ABOVE_COUNTED_TOKENS);
+            assertThat(shell.run("curl -fs http://127.0.0.1:5527/health/ready").contains("warnings"))
+                    .as("whether the new release answers")
+                    .isEqualTo(block == 0);
+        }
+        assertThreeMembersWithAllLocks();
+    }
+
+    @Test
+    void consecutiveTokensStayShortOverAnUpgrade() throws Exception {
+        useTheFirstRelease();
+        shell.run("export TICKETING_CONSECUTIVE_TOKENS=true");
+        startWithALock();
+        follow(UPGRADING, 0);
+        assertThat(locks.take()).isLessThan(ABOVE_COUNTED_TOKENS);
+        assertThreeMembersWithAllLocks();
+    }
+
+    private void useTheFirstRelease() throws IOException, InterruptedException {
+        shell.install("old", FirstRelease.classPath(release));
+        shell.run("PATH=$PWD/old:$PATH");
+    }
+
+    private void startWithALock() throws IOException {
+        follow(PRACTICE, 1);
+        locks.take();
+    }
+
+    private void follow(String heading, int block) throws IOException {
+        for (String line : linesOf(heading, block)) {
+            shell.run(line);
+            locks.use(shell.peers());
+        }
+    }
+
+    private static List<String> linesOf(String heading, int block) throws IOException {
+        return ManualShell.blocksUnder(heading).get(block).lines().toList();
+    }
+
+    private void kill(int... nodes) throws IOException {
+        for (int node : nodes) {
+            shell.run("pid=$(cat " + node + ".pid); kill -9 $pid; wait $pid || true");
+        }
+    }
+
+    private void assertFailsWith(int node, String words) throws IOException {
+        assertThat(shell.run("wait $(cat " + node + ".pid) || cat " + node + ".out"))
+                .contains(words);
+    }
+
+    private static long[] termAndEntry(String printed) {
+        MatchResult kept = Pattern.compile("term (\\d+), entry (\\d+)")
+                .matcher(printed)
+                .results()
+                .findFirst()
+                .orElseThrow();
+        return new long[] {Long.parseLong(kept.group(1)), Long.parseLong(kept.group(2))};
+    }
+
+    private void letLead(int slot) throws IOException {
+        shell.run("new/ticketing members transfer " + slot);
+        locks.take();
+    }
+
+    private void assertMembersAndLetTheLastLead(int members) throws IOException {
+        letLead(members - 1);
+        assertThat(shell.run("ticketing members list").lines())
+                .hasSize(members)
+                .allMatch(line -> line.matches("slot .*(leader|follower)"));
+    }
+
+    /**
+     * Makes the newest node the leader before checking the locks, because that node must have received the locks from
+     * the other nodes.
+     */
+    private void assertThreeMembersWithAllLocks() throws IOException {
+        assertMembersAndLetTheLastLead(3);
+        locks.assertAllStillHeld();
+    }
+}

@@ -1,0 +1,110 @@
+package io.ticketing.app.system.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.cli.testing.Shell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs copies of the launchers on stand-ins for other systems, whose JDKs are below the test's directory. */
+class LaunchersTest {
+    private static final Path ROOT = Path.of("../..").toAbsolutePath();
+
+    private final Path directory;
+    private final Shell shell;
+
+    LaunchersTest(@TempDir Path temporary) throws Exception {
+        directory = temporary.toRealPath();
+        shell = new Shell(directory);
+        shell.run("mkdir -p .mvn bin usr/bin; cp '%1$s/ticketing' .; cp -R '%1$s/.mvn/bin' .mvn".formatted(ROOT));
+        Path finder = directory.resolve(".mvn/bin/find-jdk");
+        Files.writeString(
+                finder, Files.readString(finder).replaceAll(" (/(usr|opt|Library|home|c)/)", " '" + directory + "'$1"));
+        shell.program(".mvn/bin/build-if-needed", "");
+        shell.program("javac", "echo 'Unable to locate a Java Runtime.' >&2; exit 1");
+    }
+
+    /** Creates a JDK whose {@code java} prints its arguments, and returns its home. */
+    private Path jdk(String home, String version) throws Exception {
+        Files.createDirectories(directory.resolve(home + "/bin"));
+        Files.writeString(directory.resolve(home + "/release"), "JAVA_VERSION=\"" + version + "\"\n");
+        shell.program(home + "/bin/javac", "echo javac " + version);
+        shell.program(home + "/bin/java", "printf '%s\\n' \"$@\"");
+        return directory.resolve(home);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "usr/lib/jvm/java-25-openjdk-amd64",
+                "Library/Java/JavaVirtualMachines/openjdk.jdk/Contents/Home",
+                "home/Library/Java/JavaVirtualMachines/temurin-25/Contents/Home",
+                "opt/homebrew/opt/openjdk@25/libexec/openjdk.jdk/Contents/Home",
+                "usr/local/opt/openjdk/libexec/openjdk.jdk/Contents/Home",
+                "c/Program Files/Eclipse Adoptium/jdk-25.0.1.8-hotspot"
+            })
+    void anInstalledJdkIsPreferredToAnOlderJavaHome(String place) throws Exception {
+        Path home = jdk(place, "25.0.1");
+
+        assertThat(shell.run("JAVA_HOME='" + jdk("old", "21") + "' .mvn/bin/find-jdk"))
+                .isEqualTo(home + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_HOME=$PWD/usr", "PATH=$PWD/usr/bin:$PATH"})
+    void applesStubLeadsToTheJdkBehindIt(String variable) throws Exception {
+        Path home = jdk("some where", "25");
+        shell.program("usr/bin/javac", "[ $1 = -version ] || echo '    java.home = " + home + "' >&2; echo javac 25");
+
+        assertThat(shell.run(variable + " .mvn/bin/find-jdk")).isEqualTo(home + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_HOME=$PWD", "PATH=$PWD/bin:$PATH"})
+    void theSystemsLinkToItsDefaultJavacLeadsToTheJdk(String variable) throws Exception {
+        Path home = jdk("default", "25");
+        Files.createSymbolicLink(directory.resolve("bin/javac"), home.resolve("bin/javac"));
+
+        assertThat(shell.run(variable + " .mvn/bin/find-jdk")).isEqualTo(home + "\n");
+    }
+
+    @Test
+    void withOnlyAStubTheLauncherExplainsHowToGetAJdk() throws Exception {
+        assertThat(shell.run("./ticketing demo; echo $?"))
+                .startsWith("ticketing: no JDK 25")
+                .endsWith("\n2\n");
+    }
+
+    @Test
+    void inGitBashJavaGetsOnlyWindowsPaths() throws Exception {
+        jdk("c/Program Files/Java/jdk-25", "25");
+        shell.program(
+                "cygpath", "case $2 in *'*'*) exit 1 ;; /*) echo \"C:/My Clone${2#$PWD}\" ;; *) echo \"$2\" ;; esac");
+
+        assertThat(shell.run("./ticketing demo").lines())
+                .containsSequence("-cp", "C:/My Clone/app/target/*;C:/My Clone/app/target/lib/*")
+                .contains("@C:/My Clone/.mvn/ticketing.jvm")
+                .noneMatch(argument -> argument.contains(directory.toString()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ticketing, launcher", "installer/zip/ticketing, launcher", "installer/linux/launcher, bin/launcher"})
+    void aLauncherSavesTheVariablesThatItsShellMayDrop(String source, String copy) throws Exception {
+        Path home = jdk("lib/runtime", "25");
+        for (String java : List.of("java", "ticketing")) {
+            shell.program("lib/runtime/bin/" + java, "echo \"$_TICKETING_DROPPED\" | base64 -d");
+        }
+        shell.program(copy, Files.readString(ROOT.resolve(source)));
+
+        for (String command : List.of("acquire", "drill")) {
+            assertThat(shell.run("env a.b=c JAVA_HOME='" + home + "' ./" + copy + " " + command))
+                    .isEqualTo("a.b=c\0");
+        }
+    }
+}

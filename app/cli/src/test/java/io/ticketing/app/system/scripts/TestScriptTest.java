@@ -1,0 +1,75 @@
+package io.ticketing.app.system.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.cli.testing.Shell;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs a copy of {@code ./test} with a fake Maven wrapper, and with only those tools on the path that a test puts there. */
+class TestScriptTest {
+    private final Shell shell;
+
+    TestScriptTest(@TempDir Path directory) throws Exception {
+        shell = new Shell(directory);
+        shell.run("mkdir .mvn; cp '%1$s/test' .; cp -R '%1$s/.mvn/bin' .mvn"
+                .formatted(Path.of("../..").toAbsolutePath()));
+        shell.program("mvnw", "echo mvnw $*");
+        shell.run("for tool in dirname readlink uname grep; do cp $(command -v $tool) .; done");
+    }
+
+    private String test(String arguments) throws Exception {
+        return shell.run("PATH=$PWD DISPLAY= JAVA_HOME='" + System.getProperty("java.home") + "' ./test " + arguments
+                + "; echo $?");
+    }
+
+    private void installDisplayTools() throws Exception {
+        for (String tool : List.of("xvfb-run", "Xvfb", "xauth")) {
+            shell.program(tool, "");
+        }
+    }
+
+    @Test
+    void itRunsMavensVerifyEvenWithoutSbinOnThePath() throws Exception {
+        installDisplayTools();
+
+        assertThat(test("")).isEqualTo("mvnw -B -ntp verify\n0\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--chaos, -Dtest=ChaosTest -Dticketing.chaos.minutes=30 -Dticketing.chaos.seed=1",
+        "--chaos 5 -7, -Dtest=ChaosTest -Dticketing.chaos.minutes=5 -Dticketing.chaos.seed=-7",
+        "--chaos-single 5 -Da=b, -Dtest=SingleServerChaosTest -Dticketing.chaos.minutes=5 -Dticketing.chaos.seed=1 -Da=b",
+        "--failures -Da=b, -Da=b"
+    })
+    void theFailureOptionsSelectTheirTests(String arguments, String lastMavenArguments) throws Exception {
+        installDisplayTools();
+
+        assertThat(test(arguments)).contains("-Dgroups=failures").endsWith(" " + lastMavenArguments + "\n0\n");
+    }
+
+    @Test
+    void minutesThatAreNotANumberAreRefused() throws Exception {
+        installDisplayTools();
+
+        assertThat(test("--chaos 5min"))
+                .contains("whole numbers")
+                .doesNotContain("mvnw")
+                .endsWith("\n2\n");
+    }
+
+    @Test
+    void eachMissingToolIsNamedAndNoOther() throws Exception {
+        shell.program("xvfb-run", "");
+        shell.program("ldconfig", "echo libc.so.6");
+
+        assertThat(test(""))
+                .contains(": Xvfb, xauth, libgtk-3.so.0.", "apt install xvfb xauth libgtk-3-0")
+                .endsWith("\n2\n");
+    }
+}

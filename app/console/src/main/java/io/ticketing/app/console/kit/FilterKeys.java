@@ -1,0 +1,96 @@
+package io.ticketing.app.console.kit;
+
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.ListView;
+import javafx.scene.control.MultipleSelectionModel;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+import javafx.scene.control.TreeView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+
+/**
+ * Lets Enter and Down move the focus from a filter field into the table, list or tree that it filters. Fields from
+ * {@link Inputs#filter} already have this behaviour. Use this class only on the JavaFX thread.
+ */
+public final class FilterKeys {
+    private FilterKeys() {}
+
+    /**
+     * Makes Enter and Down focus the list that is nearest to the field in the scene graph, and select its first row
+     * unless a row is selected. If the list is empty, the focus stays in the field.
+     */
+    public static void leadIntoList(TextField filter) {
+        filter.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if ((event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.DOWN) && !hasModifier(event)) {
+                // Otherwise Enter would also press the default button of a form.
+                event.consume();
+                nearestLists(filter).stream()
+                        .filter(FilterKeys::isShown)
+                        .findFirst()
+                        .ifPresent(FilterKeys::enter);
+            }
+        });
+    }
+
+    private static boolean hasModifier(KeyEvent event) {
+        return event.isShortcutDown() || event.isAltDown() || event.isShiftDown();
+    }
+
+    private static List<Node> nearestLists(Node filter) {
+        for (Parent around = filter.getParent(); around != null; around = around.getParent()) {
+            List<Node> lists = listsIn(around).toList();
+            if (!lists.isEmpty()) {
+                return lists;
+            }
+        }
+        return List.of();
+    }
+
+    private static Stream<Node> listsIn(Node node) {
+        // A drop-down list keeps an unmanaged ListView among its children.
+        if (node instanceof TableView || node instanceof TreeView || (node instanceof ListView && node.isManaged())) {
+            return Stream.of(node);
+        }
+        return node instanceof Parent parent
+                ? parent.getChildrenUnmodifiable().stream().flatMap(FilterKeys::listsIn)
+                : Stream.empty();
+    }
+
+    private static boolean isShown(Node node) {
+        return node.isVisible() && (node.getParent() == null || isShown(node.getParent()));
+    }
+
+    private static void enter(Node list) {
+        if (list instanceof TableView<?> table && !table.getItems().isEmpty()) {
+            enter(table, table.getSelectionModel(), 0);
+            table.scrollTo(table.getSelectionModel().getSelectedIndex());
+        } else if (list instanceof ListView<?> view && !view.getItems().isEmpty()) {
+            enter(view, view.getSelectionModel(), 0);
+            view.scrollTo(view.getSelectionModel().getSelectedIndex());
+        } else if (list instanceof TreeView<?> tree && tree.getExpandedItemCount() > 0) {
+            enter(tree, tree.getSelectionModel(), firstLeaf(tree));
+            tree.scrollTo(tree.getSelectionModel().getSelectedIndex());
+        }
+    }
+
+    private static void enter(Node list, MultipleSelectionModel<?> selection, int firstRow) {
+        list.requestFocus();
+        if (selection.isEmpty()) {
+            selection.select(firstRow);
+        }
+    }
+
+    /** Returns the first row that is not a folder, or the first row if all folders are collapsed. */
+    private static int firstLeaf(TreeView<?> tree) {
+        for (int row = 0; row < tree.getExpandedItemCount(); row++) {
+            if (tree.getTreeItem(row).isLeaf()) {
+                return row;
+            }
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,54 @@
+package io.ticketing.app.console.kit;
+
+import javafx.geometry.Orientation;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.SplitPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/** Creates the layouts that several views use. Gaps are in pixels. Use this class only on the JavaFX thread. */
+public final class Panes {
+    private Panes() {}
+
+    /** Creates a row whose nodes are centered vertically. */
+    public static HBox row(double gap, Node... parts) {
+        HBox row = new HBox(gap, parts);
+        row.setAlignment(Pos.CENTER_LEFT);
+        return row;
+    }
+
+    public static VBox column(String styleClass, double gap, Node... parts) {
+        VBox column = new VBox(gap, parts);
+        column.getStyleClass().add(styleClass);
+        return column;
+    }
+
+    /** Creates a spacer that pushes the rest of its row to the right. */
+    public static Region spacer() {
+        Region spacer = new Region();
+        HBox.setHgrow(spacer, Priority.ALWAYS);
+        return spacer;
+    }
+
+    /** Creates a pane that scrolls only vertically. */
+    public static ScrollPane scrolling(Node content) {
+        ScrollPane scroll = new ScrollPane(content);
+        scroll.setFitToWidth(true);
+        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        // JavaFX caches the viewport as an image, and renders all of it again whenever one label in it changes.
+        scroll.skinProperty().subscribe(() -> scroll.getChildrenUnmodifiable().forEach(part -> part.setCache(false)));
+        return scroll;
+    }
+
+    /** Creates a vertical split pane whose upper part starts with the given fraction of the height. */
+    public static SplitPane split(double share, Node upper, Node lower) {
+        SplitPane split = new SplitPane(upper, lower);
+        split.setOrientation(Orientation.VERTICAL);
+        split.setDividerPositions(share);
+        return split;
+    }
+}

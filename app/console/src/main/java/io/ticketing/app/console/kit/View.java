@@ -1,0 +1,37 @@
+package io.ticketing.app.console.kit;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Exportable;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** A view that the window's navigation bar can show. All methods are called on the JavaFX thread. */
+public interface View {
+    /**
+     * Receives a frame, which is the batch of state changes since the previous call. It is also called while the view
+     * is hidden.
+     */
+    default void accept(Frame frame) {}
+
+    /**
+     * Updates times and picks up new data. It is called only while the view is shown, and before an export from the
+     * view. The calls come four times per second, and more often after input or while the view asks the
+     * {@code Ticker} for more.
+     */
+    default void tick(long nowNanos) {}
+
+    /**
+     * Brings one of this view's panes to the front. It is called when the view is opened by the id of a former view
+     * that was merged into it, such as "audit".
+     */
+    default void showPart(String formerId) {}
+
+    /**
+     * Returns the tables and charts that the view can export, starting with the one that it shows. {@code now} supplies
+     * the displayed time.
+     */
+    default List<Exportable> exports(Supplier<ClockMapping> now) {
+        return List.of();
+    }
+}

@@ -1,0 +1,190 @@
+package io.ticketing.app.console.pages.connect;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.Focus;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.pages.connect.ConnectViewModel.Prompt;
+import io.ticketing.app.console.status.LinkFormatter;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Link;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+
+/** Lets the user choose a saved server or type an address, and shows the status of the connection. */
+public final class ConnectView extends BorderPane implements View {
+    private static final double MAX_LIST_SHARE = 0.4;
+
+    private final Texts texts = Texts.forPackageOf(ConnectView.class);
+    private final LinkFormatter formatter = new LinkFormatter();
+    private final ConnectViewModel model;
+    private final Consumer<Intent> intents;
+    private final ServerFields fields;
+
+    private final SavedServers saved;
+    private final Button tryNow = new Button(texts.text("try.now"));
+    private final Label server = Labels.paragraph("");
+    private final Label link = Labels.paragraph("");
+    private final Label client = Labels.paragraph("", "hint");
+    private final Node connection = connectionCard();
+    private ConsoleState state = ConsoleState.EMPTY;
+
+    /**
+     * Creates the view.
+     *
+     * @param intents receives the user's requests to connect and disconnect
+     * @param worker reads and writes files
+     * @param fx runs tasks on the JavaFX thread
+     */
+    public ConnectView(ConnectViewModel model, Consumer<Intent> intents, Executor worker, Executor fx) {
+        this.model = model;
+        this.intents = intents;
+        this.fields = new ServerFields(texts, model);
+
+        this.saved = new SavedServers(texts, model, this::show, this::open);
+        getStyleClass().add("connect-view");
+        ProfileFilesPane files = new ProfileFilesPane(texts, model, worker, fx);
+        saved.getChildren().add(files);
+        setTop(new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                Buttons.of("connect-new", texts.text("new"), MaterialDesignP.PLUS, this::showNewServer)));
+        // With large text, the list would otherwise take half of the window.
+        saved.maxWidthProperty().bind(widthProperty().multiply(MAX_LIST_SHARE));
+        setLeft(saved);
+        setCenter(form());
+        model.promptProperty().addListener((_, _, now) -> {
+            if (now instanceof Prompt.TokensWanted wanted) {
+                askForTokensOf(wanted.server());
+            } else if (now instanceof Prompt.NotFound notFound) {
+                askForTokensOf(notFound.server());
+            } else if (now instanceof Prompt.ConfirmTunnel question && question.isFromLink()) {
+                // The user may have to log in under another name, or may want to save the server.
+                saved.clearSelection();
+                show(question.server());
+            }
+        });
+        // The view is created on demand, so the prompt may be the reason why it exists.
+        if (model.promptProperty().get() instanceof Prompt.ConfirmTunnel question) {
+            show(question.server());
+        }
+    }
+
+    /**
+     * Shows the server in the form and focuses its access token fields. The form may be showing another server, because
+     * a {@code ticketing://} URL or a command can also start a connection.
+     */
+    private void askForTokensOf(Profile server) {
+        show(server);
+        fields.askForTokens();
+    }
+
+    /** Cancels any connection attempt in progress and submits the user's command. */
+    private void submit(Intent intent) {
+        model.cancel();
+        intents.accept(intent);
+    }
+
+    private Node form() {
+        VBox form = Panes.column(
+                "connect-column",
+                8,
+                new PromptPane(texts, model),
+                addressCard(),
+                new ConnectionTestPane(texts, model.connectionTest()));
+        form.getChildren().addAll(fields.sections());
+        form.getChildren().add(connection);
+        Focus.whenShown(form, this::focusFirstField);
+        ScrollPane scroll = Panes.scrolling(form);
+        // Prompts appear at the top of the form.
+        model.promptProperty().addListener((_, _, _) -> scroll.setVvalue(0));
+        return scroll;
+    }
+
+    private Node addressCard() {
+        Button connect =
+                Buttons.of("connect-button", texts.text("connect"), MaterialDesignL.LAN_CONNECT, () -> fields.profile()
+                        .ifPresent(model::connectToShown));
+        connect.setDefaultButton(true);
+        Button test = Buttons.of(
+                "connect-test", texts.text("test"), () -> fields.profile().ifPresent(model::test));
+        Button save = Buttons.of("connect-save", texts.text("save"), () -> fields.profile()
+                .ifPresent(profile -> model.save(profile, model.typedTokens().take())));
+        List.of(connect, test, save).forEach(button -> button.disableProperty()
+                .bind(fields.completeProperty().not()));
+        return new Card(fields.addressPart(connect), new FlowPane(8, 4, test, save));
+    }
+
+    private void focusFirstField() {
+        Prompt prompt = model.promptProperty().get();
+        if (prompt instanceof Prompt.TokensWanted || prompt instanceof Prompt.NotFound) {
+            fields.askForTokens();
+        } else if (!(prompt instanceof Prompt.PassphraseWanted || prompt instanceof Prompt.ConfirmTunnel)) {
+            fields.askForAddress();
+        }
+    }
+
+    private void showNewServer() {
+        model.cancel();
+        saved.clearSelection();
+        model.edit(null);
+        fields.show(FormContent.BLANK);
+        fields.askForAddress();
+    }
+
+    private void show(Profile profile) {
+        model.edit(profile);
+        fields.show(profile);
+    }
+
+    private void open(Profile profile) {
+        show(profile);
+        model.connect(profile, Tokens.NONE);
+    }
+
+    private Node connectionCard() {
+        link.setId("link-words");
+        tryNow.setOnAction(_ -> state.target().ifPresent(target -> submit(new Intent.Connect(target))));
+        Button disconnect =
+                Buttons.of("connect-disconnect", texts.text("disconnect"), () -> submit(new Intent.Disconnect()));
+        Card card = new Card(
+                Labels.title(texts.text("link.title")),
+                new VBox(2, server, link, client),
+                new FlowPane(8, 4, disconnect, tryNow));
+        card.setVisible(false);
+        card.managedProperty().bind(card.visibleProperty());
+        return card;
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        state = frame.state();
+    }
+
+    /** Shows the status of the connection, including the countdown to the next attempt. */
+    @Override
+    public void tick(long nowNanos) {
+        connection.setVisible(state.target().isPresent());
+        server.setText(state.target().map(formatter::name).orElse(""));
+        link.setText(formatter.link(state, nowNanos));
+        client.setText(formatter.client(state.client()));
+        tryNow.setDisable(!(state.link() instanceof Link.Lost || state.link() instanceof Link.Refused));
+    }
+}

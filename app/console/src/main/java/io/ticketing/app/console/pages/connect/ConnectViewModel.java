@@ -1,0 +1,459 @@
+package io.ticketing.app.console.pages.connect;
+
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.connection.Safeguards;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileMarks;
+import io.ticketing.app.operations.settings.Profiles;
+import io.ticketing.app.operations.settings.SettingsStore;
+import io.ticketing.app.operations.settings.TokenStorage;
+import io.ticketing.app.operations.settings.keyring.TokenStore;
+import io.ticketing.app.operations.settings.keyring.TokenStore.Lookup;
+import io.ticketing.problem.Problem;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages the saved servers and prepares connections by first looking up their access tokens. Use it only on the JavaFX
+ * thread. Work that may block on user input or on the keyring runs on another thread, and its result is ignored if
+ * another attempt has started in the meantime.
+ */
+public final class ConnectViewModel {
+    private final SettingsStore settings;
+    private final TokenStore tokenStore;
+    private final Tokens environment;
+    private final Consumer<Intent> intents;
+    private final Executor slowWork;
+    private final Executor fx;
+    private final InstantSource clock;
+    private final ReadOnlyObjectWrapper<Profiles> profiles;
+    private final ReadOnlyObjectWrapper<Prompt> prompt = new ReadOnlyObjectWrapper<>(new Prompt.None());
+    private final ShownServer shown = new ShownServer();
+    private final ConnectionTestViewModel test;
+    private @Nullable Attempt attempt;
+    private Runnable afterConfirmation = () -> {};
+
+    /** A message or question for the user about a connection attempt or its tokens. */
+    public sealed interface Prompt {
+        /** Returns whether the user must see this prompt before a connection can be made. */
+        default boolean blocksConnection() {
+            return !(this instanceof None || isNotice());
+        }
+
+        /**
+         * Returns whether this prompt only reports that access tokens could not be stored or deleted. That blocks no
+         * connection, so a brief notice is enough.
+         */
+        default boolean isNotice() {
+            return this instanceof TokensNotStored || this instanceof TokensNotDeleted;
+        }
+
+        /** There is nothing to show. */
+        record None() implements Prompt {}
+
+        /** The tokens are being looked up. The keyring may be showing its own prompt. */
+        record LookingUpTokens(String server) implements Prompt {}
+
+        /** The server requires tokens, and none are stored. */
+        record TokensWanted(Profile server) implements Prompt {}
+
+        /** The user must confirm that this server is to be forgotten, which cannot be undone. */
+        record ConfirmForget(Profile server) implements Prompt {}
+
+        /**
+         * The user must confirm a tunnel that came from an import or a link. Nothing has been started.
+         *
+         * @param isFromLink whether the server is not saved, and only a link has named it
+         */
+        record ConfirmTunnel(Profile server, boolean isFromLink) implements Prompt {}
+
+        /** The token file needs its passphrase, or a new passphrase if the file does not exist yet. */
+        record PassphraseWanted(boolean isNew, Optional<Problem> problem) implements Prompt {}
+
+        /** The tokens could not be read, so no connection was made. */
+        record NotFound(Profile server, Problem problem) implements Prompt {}
+
+        /** The stored tokens could not be read, so the connection test runs without them. */
+        record TestedWithoutTokens(Problem problem) implements Prompt {}
+
+        /** The typed tokens are in use, but could not be stored. */
+        record TokensNotStored(Problem problem) implements Prompt {}
+
+        /** The tokens of a forgotten server could not be deleted, and may still be stored. */
+        record TokensNotDeleted(Problem problem) implements Prompt {}
+    }
+
+    /** An attempt to connect, or only to test the connection, whose tokens are being collected. */
+    private record Attempt(Profile profile, Target target, Tokens typed, boolean isTest) {
+        TokenStorage tokenStorage() {
+            return profile.tokens();
+        }
+    }
+
+    /**
+     * Creates the model with the servers that are saved in the settings.
+     *
+     * @param environment the tokens to use when none are typed or stored
+     * @param slowWork runs tasks that may block, one at a time
+     * @param fx runs tasks on the JavaFX thread
+     */
+    public ConnectViewModel(
+            SettingsStore settings,
+            TokenStore tokenStore,
+            Tokens environment,
+            Consumer<Intent> intents,
+            ConnectionTester tester,
+            Executor slowWork,
+            Executor fx,
+            InstantSource clock) {
+        this.settings = settings;
+        this.tokenStore = tokenStore;
+        this.environment = environment;
+        this.intents = intents;
+        this.slowWork = slowWork;
+        this.fx = fx;
+        this.clock = clock;
+        this.test = new ConnectionTestViewModel(tester, fx);
+        this.profiles = new ReadOnlyObjectWrapper<>(settings.current().profiles());
+    }
+
+    /** Returns the saved servers. */
+    public ReadOnlyObjectProperty<Profiles> profilesProperty() {
+        return profiles.getReadOnlyProperty();
+    }
+
+    public ReadOnlyObjectProperty<Prompt> promptProperty() {
+        return prompt.getReadOnlyProperty();
+    }
+
+    /** Returns the access tokens from the environment variables. */
+    Tokens environment() {
+        return environment;
+    }
+
+    ConnectionTestViewModel connectionTest() {
+        return test;
+    }
+
+    TypedTokens typedTokens() {
+        return shown.tokens();
+    }
+
+    /**
+     * Starts to edit a saved server, or a new one if {@code profile} is null. The next save updates that server, even
+     * if its addresses have changed. Tokens typed for another server are cleared.
+     */
+    void edit(@Nullable Profile profile) {
+        shown.select(profile);
+        test.clear();
+        if (attempt != null && attempt.isTest()) {
+            cancel();
+        }
+    }
+
+    /**
+     * Tests the connection to the server in the form, with the tokens that connecting would use. Nothing is saved, and
+     * the typed tokens stay in their fields.
+     */
+    void test(Profile form) {
+        form.target()
+                .ifPresent(
+                        target -> begin(new Attempt(form, target, typedTokens().peek(), true)));
+    }
+
+    /**
+     * Returns what the form should show now that an address has been typed, so that the user does not overwrite a saved
+     * server unknowingly. Returns empty if the form can stay as it is.
+     *
+     * @param form the current content of the fields
+     */
+    Optional<Profile> recognize(Profile form) {
+        return shown.recognize(form, profiles.get());
+    }
+
+    /** Returns another saved server that already has the given server's name, which would make the name ambiguous. */
+    Optional<Profile> otherServerWithName(Target target) {
+        return profiles.get()
+                .named(target.name())
+                .filter(other -> !other.id().equals(target.id()) && !other.id().equals(shown.edited()));
+    }
+
+    /** Saves a server, and stores the typed access tokens where its profile specifies, for example in the keyring. */
+    public void save(Profile profile, Tokens typed) {
+        Profile saved = put(profile);
+        storeTokens(saved.tokens(), saved.id(), typed);
+    }
+
+    /**
+     * Saves the server in the form. If both the name and the addresses or the tunnel have changed, the server is saved as a new one
+     * instead of replacing the edited one.
+     */
+    private Profile put(Profile form) {
+        Profile profile = profiles.get().updated(form, shown.filled()).withTunnelConfirmed(mayStartTunnel(form));
+        String earlier = profiles.get()
+                .at(shown.edited())
+                .filter(before -> before.name().equalsIgnoreCase(profile.name()))
+                .map(Profile::id)
+                .orElse("");
+        change(now -> now.replacing(earlier, profile));
+        shown.saved(form);
+        return profile;
+    }
+
+    private void change(UnaryOperator<Profiles> change) {
+        settings.change(now -> now.with(change.apply(now.profiles())));
+        refresh();
+    }
+
+    /** Reloads the saved servers from the settings. */
+    public void refresh() {
+        profiles.set(settings.current().profiles());
+    }
+
+    /**
+     * Connects to the server in the form. The form is saved first, unless it only repeats what is known about a saved
+     * server or one of its nodes.
+     */
+    void connectToShown(Profile form) {
+        Tokens typed = typedTokens().take();
+        form.target()
+                .filter(target -> typed.isNone() && shown.isAsRecognized(form))
+                .filter(target -> profiles.get().of(target).isPresent())
+                .ifPresentOrElse(
+                        target -> connect(profiles.get().resolve(target), Tokens.NONE), () -> connect(form, typed));
+    }
+
+    /** Connects to a saved server, regardless of what the form shows. */
+    public void open(Profile saved) {
+        // Another console may have removed the server in the meantime.
+        saved.target().ifPresent(this::openUntrusted);
+    }
+
+    /** Saves the server and connects to it. Typed tokens take precedence over all others. */
+    public void connect(Profile profile, Tokens typed) {
+        boolean asks = profile.tokens() == TokenStorage.NONE && !typed.isNone();
+        Profile form = asks ? profile.with(TokenStorage.ASKED) : profile;
+        Profile saved = put(form.usedAt(clock.instant()));
+        saved.target().ifPresent(target -> begin(new Attempt(saved, target, typed, false)));
+    }
+
+    /**
+     * Connects to a server. A saved server uses its stored access tokens, and any other server uses the tokens in
+     * {@code otherwise}.
+     */
+    public void connect(Target target, Tokens otherwise) {
+        profiles.get()
+                .of(target)
+                .ifPresentOrElse(
+                        profile -> {
+                            change(now -> now.with(profile.usedAt(clock.instant())));
+                            begin(new Attempt(profile, target, Tokens.NONE, false));
+                        },
+                        () -> {
+                            cancel();
+                            intents.accept(new Intent.Connect(target.with(otherwise)));
+                        });
+    }
+
+    /**
+     * Connects to a server that the user has not typed, such as one from a link. If that server is not saved, it gets no tokens, and the user must
+     * confirm its tunnel.
+     */
+    public void openUntrusted(Target target) {
+        if (target.tunnel() instanceof Tunnel.None || profiles.get().of(target).isPresent()) {
+            connect(target, Tokens.NONE);
+            return;
+        }
+        Safeguards safeguards = target.safeguards();
+        ProfileMarks marks = new ProfileMarks(ProfileMarks.Colour.NONE, safeguards.production(), safeguards.readOnly());
+        Target named = target.name().equals(target.clientText()) ? target.named(target.id()) : target;
+        Profile unsaved = Profile.of(named, "", marks, TokenStorage.NONE).withTunnelConfirmed(false);
+        askToConfirm(new Prompt.ConfirmTunnel(unsaved, true), () -> connect(named, Tokens.NONE));
+    }
+
+    /** The form does not learn of a confirmation, so the saved server's confirmation counts too. */
+    private boolean mayStartTunnel(Profile profile) {
+        return profile.mayStartTunnel()
+                || profiles.get()
+                        .at(profile.id())
+                        .filter(Profile::mayStartTunnel)
+                        .isPresent();
+    }
+
+    private void askToConfirm(Prompt.ConfirmTunnel question, Runnable then) {
+        cancel();
+        afterConfirmation = then;
+        prompt.set(question);
+    }
+
+    /** Continues with the tunnel that the prompt shows. A saved server remembers the confirmation. */
+    void confirmTunnel() {
+        if (prompt.get() instanceof Prompt.ConfirmTunnel question) {
+            Runnable then = afterConfirmation;
+            cancel();
+            change(now -> now.at(question.server().id())
+                    .map(saved -> now.with(saved.withTunnelConfirmed(true)))
+                    .orElse(now));
+            then.run();
+        }
+    }
+
+    /** Cancels the connection attempt in progress and clears the prompt. */
+    public void cancel() {
+        attempt = null;
+        afterConfirmation = () -> {};
+        prompt.set(new Prompt.None());
+    }
+
+    private void begin(Attempt next) {
+        if (mayStartTunnel(next.profile())) {
+            collectTokens(next);
+        } else {
+            askToConfirm(new Prompt.ConfirmTunnel(next.profile(), false), () -> collectTokens(next));
+        }
+    }
+
+    private void collectTokens(Attempt next) {
+        attempt = next;
+        boolean isEnough = (next.isTest() || next.tokenStorage() != TokenStorage.FILE)
+                && next.typed().isBoth();
+        if (next.tokenStorage().isStored() && !isEnough) {
+            lookUpTokens(next);
+        } else {
+            proceed(next, environment);
+        }
+    }
+
+    private void lookUpTokens(Attempt now) {
+        prompt.set(new Prompt.LookingUpTokens(now.target().name()));
+        whileCurrent(
+                now,
+                () -> tokenStore.find(now.tokenStorage(), now.profile().id()),
+                found -> onLookupResult(now, found));
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private <T> void whileCurrent(Attempt now, Supplier<T> work, Consumer<T> then) {
+        slowWork.execute(() -> {
+            T result = work.get();
+            fx.execute(() -> {
+                if (attempt == now) {
+                    then.accept(result);
+                }
+            });
+        });
+    }
+
+    private void onLookupResult(Attempt now, Lookup found) {
+        switch (found) {
+            case Lookup.Found(Tokens kept) -> proceed(now, environment.overriddenBy(kept));
+            // A test stores nothing, so it needs no new token file.
+            case Lookup.NeedsPassphrase(boolean isNew) when isNew && now.isTest() -> proceed(now, environment);
+            case Lookup.NeedsPassphrase(boolean isNew) ->
+                prompt.set(new Prompt.PassphraseWanted(isNew, Optional.empty()));
+            case Lookup.Failed(Problem problem) -> proceedWithout(now, problem);
+        }
+    }
+
+    /**
+     * Continues after the stored access tokens could not be read, using the typed tokens or those from the environment
+     * variables. If there are none, it shows the error.
+     */
+    private void proceedWithout(Attempt now, Problem problem) {
+        if (now.isTest()) {
+            proceed(now, environment);
+            prompt.set(new Prompt.TestedWithoutTokens(problem));
+        } else if (environment.overriddenBy(now.typed()).isNone()) {
+            attempt = null;
+            prompt.set(new Prompt.NotFound(now.profile(), problem));
+        } else {
+            proceed(now, environment);
+        }
+    }
+
+    private void proceed(Attempt now, Tokens known) {
+        Tokens all = known.overriddenBy(now.typed());
+        if (now.isTest()) {
+            cancel();
+            test.start(now.target().with(all));
+            return;
+        }
+        if (now.tokenStorage() != TokenStorage.NONE && all.isNone()) {
+            attempt = null;
+            prompt.set(new Prompt.TokensWanted(now.profile()));
+            return;
+        }
+        cancel();
+        intents.accept(new Intent.Connect(now.target().with(all)));
+        storeTokens(now.tokenStorage(), now.profile().id(), now.typed());
+    }
+
+    private void storeTokens(TokenStorage storage, String server, Tokens typed) {
+        if (storage.isStored() && !typed.isNone()) {
+            runAndReportProblem(() -> tokenStore.store(storage, server, typed), Prompt.TokensNotStored::new);
+        }
+    }
+
+    private void runAndReportProblem(Supplier<Optional<Problem>> work, Function<Problem, Prompt> words) {
+        slowWork.execute(() -> work.get().ifPresent(problem -> fx.execute(() -> prompt.set(words.apply(problem)))));
+    }
+
+    /** Unlocks the token file and continues the connection attempt. The passphrase array is wiped. */
+    void unseal(char[] passphrase) {
+        Attempt now = attempt;
+        if (now == null || !(prompt.get() instanceof Prompt.PassphraseWanted wanted)) {
+            return;
+        }
+        prompt.set(new Prompt.LookingUpTokens(now.target().name()));
+        whileCurrent(now, () -> tokenStore.open(passphrase), problem -> {
+            if (problem.isPresent()) {
+                prompt.set(new Prompt.PassphraseWanted(wanted.isNew(), problem));
+            } else {
+                lookUpTokens(now);
+            }
+        });
+    }
+
+    /** Asks for confirmation before a server is forgotten, so that an accidental key press cannot delete it. */
+    void askToForget(Profile profile) {
+        cancel();
+        prompt.set(new Prompt.ConfirmForget(profile));
+    }
+
+    /** Forgets the server that the prompt asked about, and deletes its stored tokens. */
+    void forget() {
+        if (prompt.get() instanceof Prompt.ConfirmForget(Profile server)) {
+            cancel();
+            forget(server);
+        }
+    }
+
+    private void forget(Profile profile) {
+        change(now -> now.without(profile.id()));
+        if (profile.tokens().isStored()) {
+            runAndReportProblem(() -> tokenStore.delete(profile.tokens(), profile.id()), Prompt.TokensNotDeleted::new);
+        }
+    }
+
+    /** Imports all the given profiles (saved servers), or imports none and returns the reason. */
+    Optional<Problem> importProfiles(List<Profile> more) {
+        if (!settings.current().profiles().hasRoomFor(more)) {
+            return Optional.of(AppProblem.of("profiles.many", Profiles.MAX));
+        }
+        change(now -> now.withImported(more));
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,106 @@
+package io.ticketing.app.console.pages.connect;
+
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileExchange;
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
+import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
+
+/** Exports saved servers to a file and imports them from one. File I/O runs on a worker thread. */
+final class ProfileFilesPane extends VBox {
+    private final Texts texts;
+    private final ConnectViewModel model;
+    private final Executor worker;
+    private final Executor fx;
+    private final Label note = Labels.paragraph("", "hint");
+
+    ProfileFilesPane(Texts texts, ConnectViewModel model, Executor worker, Executor fx) {
+        super(4);
+        this.texts = texts;
+        this.model = model;
+        this.worker = worker;
+        this.fx = fx;
+        Button take = new Button(texts.text("saved.import"));
+        take.setOnAction(_ -> importProfiles());
+        Button give = new Button(texts.text("saved.export"));
+        give.setOnAction(_ -> exportProfiles());
+        getChildren().addAll(new FlowPane(8, 4, take, give), note);
+    }
+
+    private void exportProfiles() {
+        FileChooser chooser = new FileChooser();
+        chooser.setInitialFileName("ticketing-profiles.json");
+        File to = chooser.showSaveDialog(getScene().getWindow());
+        if (to != null) {
+            List<Profile> profiles = model.profilesProperty().get().all();
+            worker.execute(() -> write(profiles, to.toPath()));
+        }
+    }
+
+    private void importProfiles() {
+        File from = new FileChooser().showOpenDialog(getScene().getWindow());
+        if (from != null) {
+            worker.execute(() -> read(from.toPath()));
+        }
+    }
+
+    private void write(List<Profile> profiles, Path to) {
+        try {
+            WholeFile.writeDocument(to, out -> out.write(ProfileExchange.write(profiles)));
+            showNote(texts.text(
+                    profiles.stream().anyMatch(ProfileFilesPane::hasCommand)
+                            ? "saved.exported.commands"
+                            : "saved.exported",
+                    to));
+        } catch (IOException failed) {
+            showNote(texts.text("saved.failed", AppProblem.ofWriting(failed)));
+        }
+    }
+
+    private void read(Path from) {
+        try {
+            switch (ProfileExchange.read(TextFile.bytes(from, ProfileExchange.MAX_BYTES))) {
+                case ProfileExchange.Read.Found(List<Profile> profiles) ->
+                    fx.execute(() -> note.setText(model.importProfiles(profiles)
+                            .map(why -> texts.text("saved.unreadable", from, why))
+                            .orElseGet(() -> importedNote(profiles))));
+                case ProfileExchange.Read.Unreadable(Problem why) ->
+                    showNote(texts.text("saved.unreadable", from, why));
+            }
+        } catch (UnreadableText unreadable) {
+            showNote(texts.text("saved.unreadable", from, unreadable.problem()));
+        }
+    }
+
+    private static boolean hasCommand(Profile profile) {
+        return profile.access()
+                .tunnel()
+                .value()
+                .filter(Tunnel.Command.class::isInstance)
+                .isPresent();
+    }
+
+    private String importedNote(List<Profile> profiles) {
+        boolean hasTunnels = !profiles.stream().allMatch(Profile::mayStartTunnel);
+        return texts.text(hasTunnels ? "saved.imported.tunnels" : "saved.imported", profiles.size());
+    }
+
+    private void showNote(String words) {
+        fx.execute(() -> note.setText(words));
+    }
+}

@@ -1,0 +1,160 @@
+package io.ticketing.app.console.pages.names;
+
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.EmptyView;
+import io.ticketing.app.console.kit.Ems;
+import io.ticketing.app.console.kit.Inputs;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.View;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameField;
+import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NamesFile;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.collections.FXCollections;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+
+/**
+ * The editor for a server's table of names, which maps key prefixes and addresses to services. It has fields for a new
+ * row or the selected row. Use it only on the JavaFX thread.
+ */
+public final class NamesView extends BorderPane implements View {
+    private static final int FIELDS_PER_ROW = 3;
+
+    private final Texts texts = Texts.forPackageOf(NamesView.class);
+    private final NamesViewModel model;
+    private final LiveTable<NameRow> table =
+            new LiveTable<>("names-table", new NameColumns(), FXCollections.observableArrayList());
+    private final EmptyView empty = new EmptyView(MaterialDesignC.CARD_ACCOUNT_PHONE_OUTLINE, texts, "empty");
+    private final Map<NameField, TextField> fields = new EnumMap<>(NameField.class);
+    private final CheckBox lookup = new CheckBox(texts.text("lookup"));
+    private final Label where = Labels.note("names-file", "hint");
+    private final Label warnings = Labels.note("names-warnings", "warning-line");
+    private final Label problem = Labels.note("names-problem", "problem");
+    private final List<Node> needServer;
+
+    public NamesView(NamesViewModel model) {
+        this.model = model;
+        table.setPlaceholder(empty);
+        table.setAccessibleText(texts.text("title"));
+        table.getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
+            if (row != null) {
+                fields.forEach((field, input) -> input.setText(field.escapedValue(row)));
+            }
+        });
+        Ems.prefHeight(table, 160);
+        table.setMinHeight(USE_PREF_SIZE);
+        VBox.setVgrow(table, Priority.ALWAYS);
+        List<Node> tools = tools();
+        Node form = form();
+        needServer = Stream.concat(tools.stream(), Stream.of(form)).toList();
+        Toolbar toolbar = new Toolbar(Labels.of(texts.text("title"), "view-title"));
+        toolbar.getChildren().addAll(tools);
+        setTop(toolbar);
+        ScrollPane page = Panes.scrolling(new VBox(table, Panes.column("names-editor", 8, warnings, form, where)));
+        page.setFitToHeight(true);
+        page.setMinHeight(0);
+        setCenter(page);
+        Inputs.acceptFiles(this, dropped -> model.open(dropped.getFirst()));
+    }
+
+    private List<Node> tools() {
+        lookup.setId("names-lookup");
+        lookup.setOnAction(_ -> model.allowLookup(lookup.isSelected()));
+        return List.of(
+                Buttons.of("names-open", texts.text("open"), () -> choose(FileChooser::showOpenDialog)
+                        .ifPresent(model::open)),
+                Buttons.of("names-save-as", texts.text("save"), () -> choose(FileChooser::showSaveDialog)
+                        .ifPresent(model::saveAs)),
+                Panes.spacer(),
+                lookup);
+    }
+
+    private Optional<Path> choose(BiFunction<FileChooser, Window, @Nullable File> dialog) {
+        FileChooser chooser = new FileChooser();
+        chooser.setInitialFileName("names.yaml");
+        return Optional.ofNullable(dialog.apply(chooser, getScene().getWindow()))
+                .map(File::toPath);
+    }
+
+    private Node form() {
+        GridPane inputs = new GridPane(8, 8);
+        ColumnConstraints equalShare = new ColumnConstraints();
+        equalShare.setPercentWidth(100.0 / FIELDS_PER_ROW);
+        inputs.getColumnConstraints().addAll(Collections.nCopies(FIELDS_PER_ROW, equalShare));
+        for (NameField field : NameField.values()) {
+            TextField input = new TextField();
+            input.setId("names-" + field.id());
+            input.setPromptText(texts.text("example." + field.id()));
+            input.setOnAction(_ -> put(selected()));
+
+            fields.put(field, input);
+            Label name = Labels.forControl(texts.text("column." + field.id()), input, "hint");
+            inputs.addRow((fields.size() - 1) / FIELDS_PER_ROW, new VBox(2, name, input));
+        }
+        Button add = Buttons.of("names-add", texts.text("add"), MaterialDesignP.PLUS, () -> put(null));
+        Button change = Buttons.of("names-change", texts.text("change"), () -> put(selected()));
+        Button remove = Buttons.of("names-remove", texts.text("remove"), () -> model.remove(selected()));
+        change.disableProperty()
+                .bind(table.getSelectionModel().selectedItemProperty().isNull());
+        remove.disableProperty().bind(change.disableProperty());
+        return new Card(Labels.title(texts.text("entry")), inputs, problem, new FlowPane(8, 4, add, change, remove));
+    }
+
+    private NameRow selected() {
+        return table.getSelectionModel().getSelectedItem();
+    }
+
+    private void put(@Nullable NameRow old) {
+        Map<NameField, String> typed = new EnumMap<>(NameField.class);
+        fields.forEach((field, input) -> typed.put(field, input.getText()));
+        model.put(old, typed, () -> {
+            table.getSelectionModel().clearSelection();
+            fields.values().forEach(TextField::clear);
+        });
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        NamesFile.Content content = model.content();
+        if (!table.getItems().equals(content.rows())) {
+            table.getSelectionModel().clearSelection();
+            table.getItems().setAll(content.rows());
+        }
+        needServer.forEach(part -> part.setDisable(model.target().isEmpty()));
+        empty.showMessage(model.target().isEmpty() ? "unconnected" : "empty");
+        lookup.setSelected(model.isLookupAllowed());
+        where.setText(model.file().map(file -> texts.text("where", file)).orElse(""));
+        warnings.setText(content.warnings().stream().map(Texts::localized).collect(Collectors.joining("\n")));
+        problem.setText(model.problem().map(Texts::localized).orElse(""));
+    }
+}

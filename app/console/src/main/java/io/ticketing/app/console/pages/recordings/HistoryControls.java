@@ -1,0 +1,129 @@
+package io.ticketing.app.console.pages.recordings;
+
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.Clipboards;
+import io.ticketing.app.console.kit.ConsoleDialog;
+import io.ticketing.app.console.kit.Icons;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.platform.time.TimeText;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.protocol.Key;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+
+/**
+ * The controls in the top bar for going back in time: a menu of earlier times at which to show the server, and a button
+ * that copies a link to what is shown.
+ */
+public final class HistoryControls extends HBox {
+    private static final List<Integer> MINUTES = List.of(1, 5, 15, 60);
+
+    private final Texts texts = Texts.forPackageOf(HistoryControls.class);
+    private final HistoryViewModel model;
+    private final MenuButton menu = new MenuButton("", Icons.of(MaterialDesignH.HISTORY));
+
+    /**
+     * Creates the controls, which are hidden while no server is selected.
+     *
+     * @param shown the time that the window shows
+     * @param selected supplies the key that is selected in the window
+     */
+    public HistoryControls(HistoryViewModel model, InstantSource shown, Supplier<Optional<Key>> selected) {
+        super(4);
+        this.model = model;
+        menu.setId("go-back");
+        menu.setOnShowing(_ -> offer());
+        Button link =
+                Buttons.icon("copy-link", texts.text("past.link"), MaterialDesignL.LINK_VARIANT, () -> model.live()
+                        .target()
+                        .ifPresent(target -> {
+                            Clipboards.copy(ProfileLink.write(target, selected.get(), shown.instant()));
+                            model.showLinkCopied();
+                        }));
+        setAlignment(Pos.CENTER_LEFT);
+        setMinWidth(Region.USE_PREF_SIZE);
+        getChildren().addAll(menu, link);
+        managedProperty().bind(visibleProperty());
+        tick();
+    }
+
+    /** Updates the controls, which show whether an earlier state of the server is being loaded. */
+    public void tick() {
+        setVisible(model.live().target().isPresent());
+        menu.setText(texts.text(model.isLoading() ? "past.loading" : "past.back"));
+    }
+
+    private void offer() {
+        menu.getItems().clear();
+        model.reach().ifPresentOrElse(this::offer, () -> add("none", texts.text("past.unavailable"), () -> {})
+                .setDisable(true));
+    }
+
+    private void offer(Duration reach) {
+        for (int minutes : MINUTES) {
+            add(
+                            Integer.toString(minutes),
+                            texts.text("past.minutes", minutes),
+                            () -> goTo(Instant.now().minus(Duration.ofMinutes(minutes))))
+                    .setDisable(reach.toMinutes() < minutes);
+        }
+        Instant oldest = Instant.now().minus(reach);
+        add("oldest", texts.text("past.oldest", Formats.dayAndTime(oldest.toEpochMilli())), () -> goTo(oldest));
+        add("time", texts.text("past.other"), this::askForTime);
+    }
+
+    private MenuItem add(String id, String text, Runnable action) {
+        MenuItem item = new MenuItem(text);
+        item.setId("go-back-" + id);
+        item.setOnAction(_ -> action.run());
+        menu.getItems().add(item);
+        return item;
+    }
+
+    private void askForTime() {
+        ConsoleDialog dialog = new ConsoleDialog(getScene().getWindow(), "go-back-dialog", texts.text("past.back"));
+        TextField typed = new TextField();
+        typed.setId("go-back-typed");
+        Label question = Labels.paragraph(texts.text("past.when"));
+        question.setLabelFor(typed);
+        dialog.setContent(400, new VBox(4, question, typed, Labels.paragraph(texts.text("past.when.hint"), "hint")));
+        Button go = dialog.addDefault("go-back-go", texts.text("past.back"), () -> {
+            dialog.close();
+            moment(typed.getText()).ifPresent(this::goTo);
+        });
+        go.disableProperty().bind(typed.textProperty().map(text -> moment(text).isEmpty()));
+        dialog.addCancel("go-back-cancel", texts.text("past.cancel"));
+        dialog.show(typed);
+    }
+
+    private static Optional<Instant> moment(String typed) {
+        long nowMillis = System.currentTimeMillis();
+        return new TimeText(ZoneId.systemDefault(), nowMillis)
+                .read(typed).stream()
+                        .filter(millis -> millis <= nowMillis)
+                        .mapToObj(Instant::ofEpochMilli)
+                        .findAny();
+    }
+
+    private void goTo(Instant moment) {
+        model.goTo(moment, Optional.empty());
+    }
+}

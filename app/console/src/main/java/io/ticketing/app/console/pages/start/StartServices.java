@@ -1,0 +1,13 @@
+package io.ticketing.app.console.pages.start;
+
+import io.ticketing.app.operations.analysis.serverstatus.StatusBoard;
+import io.ticketing.app.operations.settings.Profile;
+import java.util.function.Consumer;
+
+/**
+ * What the start page needs from outside its own window.
+ *
+ * @param statuses the status of the saved servers, which all windows share
+ * @param openInNewWindow opens another console window that connects to the server
+ */
+public record StartServices(StatusBoard statuses, Consumer<Profile> openInNewWindow) {}

@@ -1,0 +1,98 @@
+package io.ticketing.app.console.pages.start;
+
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.EnumToggleBar;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.pages.connect.ConnectViewModel;
+import io.ticketing.app.console.pages.start.StartViewModel.Page;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.Settings;
+import java.util.List;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+
+/**
+ * The start page. At the first start it explains what a lock is and offers the demo, a connection and the tour. Later it
+ * lists the saved servers with their status. Use it only on the JavaFX thread.
+ */
+public final class StartView extends BorderPane implements View {
+    private final Texts texts = Texts.forPackageOf(StartView.class);
+    private final StartViewModel model;
+    private final ServerList list;
+
+    /** Creates the page with the actions of its buttons. The settings show whether this is the first start. */
+    public StartView(
+            Settings settings,
+            ConnectViewModel servers,
+            StartServices services,
+            Runnable startDemo,
+            Runnable openConnect,
+            Runnable beginTour) {
+        this.model = new StartViewModel(settings, servers.profilesProperty(), services.statuses());
+        Node introduction = introduction(
+                offer("demo", MaterialDesignP.PLAY, startDemo),
+                offer("connect", MaterialDesignL.LAN_CONNECT, openConnect),
+                offer("tour", MaterialDesignM.MAP_MARKER_PATH, beginTour));
+        this.list = new ServerList(
+                model,
+                services,
+                servers::open,
+                openConnect,
+                Buttons.of("start-manage", texts.text("manage"), MaterialDesignL.LAN_CONNECT, openConnect),
+                Buttons.of("start-servers-demo", texts.text("demo.title"), MaterialDesignP.PLAY, startDemo),
+                Buttons.of("start-servers-tour", texts.text("tour.title"), MaterialDesignM.MAP_MARKER_PATH, beginTour));
+        BorderPane.setAlignment(list, Pos.TOP_CENTER);
+        setTop(new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                new EnumToggleBar<>("start-page", page -> texts.text("page." + page), model.pageProperty())));
+        // The page that is not shown is outside the scene, where a change of language would miss it.
+        Retranslation.onLanguageChange(this, () -> List.of(list, introduction).forEach(Retranslation::translateTree));
+        model.pageProperty().subscribe(page -> setCenter(page == Page.SERVERS ? list : introduction));
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        if (model.pageProperty().get() == Page.SERVERS) {
+            list.tick();
+        }
+    }
+
+    /** Shows the introduction instead of the saved servers. */
+    public void showIntroduction() {
+        model.pageProperty().set(Page.INTRODUCTION);
+    }
+
+    private Node introduction(Node... offered) {
+        FlowPane offers = new FlowPane(offered);
+        offers.lookup("#start-demo").getStyleClass().add("accent");
+        offers.getStyleClass().add("start-offers");
+        ScrollPane page = Panes.scrolling(Panes.column(
+                "start-page",
+                0,
+                Labels.paragraph(texts.text("welcome"), "start-title"),
+                Labels.paragraph(texts.text("purpose"), "start-purpose"),
+                new LockPicture(),
+                offers));
+        page.setFitToHeight(true);
+        return page;
+    }
+
+    private Node offer(String name, Ikon icon, Runnable action) {
+        Button button = Buttons.of("start-" + name, texts.text(name + ".title"), icon, action);
+        button.setMaxWidth(Double.MAX_VALUE);
+        return new Card(button, Labels.paragraph(texts.text(name + ".text"), "muted"));
+    }
+}

@@ -1,0 +1,343 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.fx.Ticker;
+import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Theming;
+import io.ticketing.app.console.kit.TruncatedTextTooltip;
+import io.ticketing.app.console.pages.names.NamesViewModel;
+import io.ticketing.app.console.shell.palette.CommandPalette;
+import io.ticketing.app.console.shell.palette.PaletteCommand;
+import io.ticketing.app.console.shell.tour.TourPane;
+import io.ticketing.app.console.status.NoticeLog;
+import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.overview.FindingNotifier;
+import io.ticketing.app.console.views.overview.OverviewViewModel;
+import io.ticketing.app.console.views.overview.alarms.ThresholdsForm;
+import io.ticketing.app.drills.demo.DemoService;
+import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.platform.desktop.DesktopNotifier;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.Settings.Language;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.support.bundle.SupportBundle;
+import io.ticketing.protocol.Key;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import javafx.css.PseudoClass;
+import javafx.scene.Scene;
+import javafx.scene.layout.BorderPane;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The root of the console's window. It assembles the bars and views, and forwards each batch of state changes and each
+ * periodic refresh to them.
+ */
+public final class ConsoleWindow extends BorderPane {
+    private static final PseudoClass PRODUCTION = PseudoClass.getPseudoClass("production");
+
+    private final Texts texts = Texts.forPackageOf(ConsoleWindow.class);
+    private final ConsoleServices services;
+    private final Views views = new Views();
+    private final Navigation navigation;
+    private final Appearance appearance;
+    private final LanguageSwitch languages;
+    private final ServerLayouts layouts;
+    private final NoticeLog noticeLog;
+    private final Notices notices;
+    private final OverviewViewModel overview;
+    private final FindingNotifier findingNotifier;
+    private final CurrentServer server;
+    private final KeyActions actions;
+    private final NamesViewModel names;
+    private final KeysPage keysPage;
+    private final WindowDialogs dialogs;
+    private final TopBar topBar;
+    private final Footer footer;
+    private final TourPane tour;
+    private final CommandPalette palette;
+    private ConsoleState state = ConsoleState.EMPTY;
+
+    /** Creates the window's content, which shows no server until {@link #accept} is first called. */
+    public ConsoleWindow(ConsoleServices given) {
+        Theming.applyBase(given.settings().current().theme());
+        this.services = given.boundTo(() -> state.target());
+        this.navigation = Navigation.create(views, services);
+        this.appearance = new Appearance(services.settings());
+        this.languages = new LanguageSwitch(services.settings(), this);
+        this.layouts = new ServerLayouts(services.settings());
+        this.noticeLog = new NoticeLog(services.clocks().pace(), InstantSource.system());
+        this.notices =
+                new Notices(services.clocks().pace(), services.names(), noticeLog, services.drill()::exitReasons);
+        this.overview = new OverviewViewModel(
+                services.source(),
+                services.alarms(),
+                services.isReplay() ? () -> InjectedFaults.NONE : services.drill()::injectedFaults,
+                services::now,
+                services.names());
+        this.findingNotifier = new FindingNotifier(
+                overview, this::isQuiet, notices::showInWindowOrOnDesktop, () -> open(Views.OVERVIEW));
+        this.topBar = new TopBar(
+                services,
+                views,
+                findingNotifier.badge(),
+                () -> Optional.ofNullable(keys().selectedKeyProperty().get()));
+        this.server = new CurrentServer(layouts, topBar, views, notices);
+        this.actions = new KeyActions(
+                navigation.keys(),
+                () -> state,
+                services.intents(),
+                navigation::prepareAcquire,
+                this::window,
+                services.names(),
+                services.isReplay());
+        this.keysPage = new KeysPage(services, navigation, actions, layouts);
+        this.dialogs = dialogs();
+        // The file of service names gets its own thread, because a shared directory may hang and must not block the
+        // worker.
+        this.names = new NamesViewModel(
+                services.settings(),
+                services.names(),
+                Executors.newSingleThreadExecutor(
+                        Thread.ofVirtual().name("console-names").factory()),
+                services.fx(),
+                problem -> showNotice(Texts.localized(problem)));
+        LiveTable.installNames(this, services.names());
+        views.setViews(new ViewFactory(services, navigation, keysPage, dialogs)
+                .createViews(overview, names, this::beginTour, notices::show));
+        this.tour = new TourPane(services.isReplay() ? List.of() : tourStops().all());
+        this.footer = new Footer(tour, noticeLog, dialogs::openExport);
+        PaletteCommands commands = new PaletteCommands(views, actions, navigation.keys(), this::windowCommands);
+        this.palette = new CommandPalette(this, commands::offer, commands::offerKeys);
+        layOut();
+        views.open(services.isReplay() ? Views.KEYS : Views.START);
+        if (!services.isReplay()) {
+            server.follow(services.servers());
+        }
+        installShortcuts();
+        TruncatedTextTooltip.install(this);
+    }
+
+    private boolean isQuiet() {
+        return services.isReplay() || services.settings().current().alarms().quiet();
+    }
+
+    private WindowDialogs dialogs() {
+        SupportBundleAction support =
+                new SupportBundleAction(SupportBundle.ofThisProgram(), services.worker(), services.fx(), notices::show);
+        return new WindowDialogs(
+                this::window,
+                services.settings(),
+                appearance,
+                languages,
+                views,
+                services.clocks().shown(),
+                support,
+                new ThresholdsForm(services.alarms(), services.settings()),
+                services.fx());
+    }
+
+    private void beginTour() {
+        tour.begin();
+    }
+
+    private TourStops tourStops() {
+        return new TourStops(navigation, keysPage, topBar.bar(), () -> state, services.intents());
+    }
+
+    private List<PaletteCommand> windowCommands(String typed) {
+        List<PaletteCommand> commands = new ArrayList<>(
+                new WindowCommands(dialogs, services.intents(), this::beginTour, services.isReplay()).all());
+        if (services.recordings() instanceof WindowMode.LiveMode mode) {
+            commands.addAll(
+                    new SavedServerCommands(services.servers(), mode.start().openInNewWindow()).offer(typed));
+        }
+        return commands;
+    }
+
+    private void layOut() {
+        getStyleClass().add("console-window");
+        if (services.isReplay()) {
+            getStyleClass().add("past");
+        }
+        setTop(topBar);
+        setLeft(new NavigationBar(views, dialogs, palette::open));
+        setCenter(new ViewContainer(views));
+        setBottom(footer);
+        getChildren().add(tour.frame());
+    }
+
+    /** Installs the shortcuts on the scene, which receives key events even while no node has the focus. */
+    private void installShortcuts() {
+        ShortcutHandler handler = new ShortcutHandler(navigation, keysPage, dialogs, palette, topBar.replay());
+        sceneProperty().addListener((_, _, scene) -> {
+            if (scene != null) {
+                handler.listenTo(scene);
+                appearance.attachTo(scene);
+            }
+        });
+    }
+
+    private @Nullable Window window() {
+        Scene scene = getScene();
+        return scene == null ? null : scene.getWindow();
+    }
+
+    /** Shows the state changes that have arrived since the previous call. */
+    public void accept(Frame frame) {
+        if (state.target().isPresent()
+                && frame.state()
+                        .target()
+                        .filter(state.target().get()::isSameServerAs)
+                        .isEmpty()) {
+            navigation.leaveServer();
+        }
+        state = frame.state();
+        boolean isChosenNow = server.moveTo(state.target());
+        names.moveTo(state.target());
+        if (!services.isReplay()) {
+            services.names().useBuiltIn(state.sandbox() ? DemoService.names() : NameTable.EMPTY);
+        }
+        views.accept(frame);
+        topBar.accept(state);
+        pseudoClassStateChanged(
+                PRODUCTION,
+                state.target()
+                        .filter(target -> target.safeguards().production())
+                        .isPresent());
+        if (!services.isReplay()) {
+            notices.accept(frame);
+        }
+        actions.refresh();
+        if (isChosenNow) {
+            server.openOverviewIfWaiting();
+        }
+        if (!services.isReplay()) {
+            services.recordings().history().ifPresent(history -> history.accept(state));
+        }
+    }
+
+    /** Starts the ticker, and lets it refresh this window. Call it once the window is the root of a scene. */
+    public void refreshWith(Ticker ticker) {
+        ticker.follow(getScene());
+        ticker.onHiddenTick(this::announce);
+        ticker.onTick(this::tick);
+        ticker.start();
+    }
+
+    /** Reports new findings and lost connections. This work goes on while the window is minimised. */
+    private void announce(long nowNanos) {
+        names.tick(services.clocks().paceNanos());
+        notices.tick(nowNanos);
+        findingNotifier.tick(nowNanos);
+    }
+
+    /** Updates everything that depends on the time. */
+    public void tick(long nowNanos) {
+        footer.tick(state, nowNanos);
+        announce(nowNanos);
+        navigation.patterns().followNames();
+        views.tick(nowNanos);
+        topBar.tick(state, overview.situation(), nowNanos);
+        tour.tick();
+    }
+
+    /** Shows a notice in the status bar. Repeated notices are suppressed. */
+    public void showNotice(String notice) {
+        notices.show(notice);
+    }
+
+    /** Shows a notice about an unexpected error, with a button that copies the details. The console keeps running. */
+    public void showError(String line, String details) {
+        notices.showError(texts.text("notice.error", line), details);
+    }
+
+    NoticeLog noticeLog() {
+        return noticeLog;
+    }
+
+    /** Switches the language, and keeps selections, typed text and filters. Call it on the JavaFX thread. */
+    public void switchLanguage(Language language) {
+        languages.switchTo(language);
+    }
+
+    /** Translates the whole window into the current language. */
+    void retranslate() {
+        Retranslation.translateTree(this);
+        views.retranslate();
+        accept(Frame.unchanged(state));
+    }
+
+    /** Applies the theme and size that were chosen in another window. */
+    void applyAppearance() {
+        appearance.applySettings();
+    }
+
+    /** Restores the window's saved position and size. Call it before the stage is shown. */
+    public void restoreBounds(Stage stage) {
+        WindowBounds.restore(stage, layouts.now());
+        layouts.add(new ServerLayouts.Part(
+                layout -> WindowBounds.save(stage, layout), layout -> WindowBounds.restore(stage, layout)));
+    }
+
+    /** Sets the stage, once it is shown. A finding becomes a desktop notification while that stage has no focus. Call it once that window is shown. */
+    public void shownIn(Window window) {
+        notices.owner(window);
+    }
+
+    /** Enables desktop notifications. */
+    public void enableDesktopNotices(DesktopNotifier desktop) {
+        notices.useDesktop(desktop);
+    }
+
+    /** Saves the current layout. Call it while the window is still on the screen. */
+    public void saveLayout() {
+        layouts.saveCurrent();
+    }
+
+    /** Closes an open force-release dialog, so that the window can close. */
+    public void closeDialogs() {
+        actions.closeDialog();
+    }
+
+    /** Opens the view with the given id, as defined in {@link ViewFactory} or {@link LegacyViewIds}. */
+    public void open(String featureId) {
+        views.open(featureId);
+    }
+
+    /** Opens the Keys view and selects the given key. */
+    public void show(Key key) {
+        navigation.navigateTo(new Subject.OfKey(key));
+    }
+
+    /** Opens the view that is open in the other window, if this window has it, and selects the same key. */
+    public void copyViewAndSelection(ConsoleWindow other) {
+        services.names().useBuiltIn(other.services.names().builtIn());
+        keys().selectedKeyProperty().set(other.keys().selectedKeyProperty().get());
+        open(other.views.openId());
+    }
+
+    /** Applies the theme and the language that were chosen while this window was hidden. */
+    public void shownAgain() {
+        applyAppearance();
+        retranslate();
+    }
+
+    public KeysViewModel keys() {
+        return navigation.keys();
+    }
+
+    /** Returns the source of the statistics and diagnosed problems that the views show. */
+    public InsightSource insights() {
+        return services.source();
+    }
+}

@@ -1,0 +1,273 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.console.kit.Icons;
+import io.ticketing.app.console.shell.palette.PaletteCommand;
+import io.ticketing.app.console.views.keys.KeyRow;
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.forcerelease.ForceReleaseController;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.connection.Safeguards;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.StackPane;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+
+/**
+ * The actions on the selected key. A disabled action shows the reason. If the selected key disappears, its actions are
+ * disabled and never apply to a neighboring key.
+ */
+final class KeyActions {
+    private final Texts texts = Texts.forPackageOf(KeyActions.class);
+    private final KeysViewModel keys;
+    private final ForceReleaseController dialogs;
+    private final Supplier<ConsoleState> state;
+    private final Consumer<Intent> intents;
+    private final Consumer<Optional<Key>> prepareAcquire;
+    private final ReadOnlyStringWrapper releaseDisabledReason = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper forceDisabledReason = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper clientDisabledReason = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper acquireDisabledReason = new ReadOnlyStringWrapper("");
+    /** Whether the window shows a recording or an earlier state of the server, where no action is possible. */
+    private final boolean isReplay;
+
+    KeyActions(
+            KeysViewModel keys,
+            Supplier<ConsoleState> state,
+            Consumer<Intent> intents,
+            Consumer<Optional<Key>> prepareAcquire,
+            Supplier<@Nullable Window> window,
+            NameLookup lookup,
+            boolean isReplay) {
+        this.dialogs = new ForceReleaseController(keys, state, intents, window, lookup);
+        this.isReplay = isReplay;
+        this.keys = keys;
+        this.state = state;
+        this.intents = intents;
+        this.prepareAcquire = prepareAcquire;
+        keys.marked().countProperty().addListener((_, _, _) -> refresh());
+        keys.selectedKeyProperty().addListener(_ -> refresh());
+        refresh();
+    }
+
+    /** Recomputes which actions are enabled, and updates an open dialog. */
+    void refresh() {
+        Optional<KeyRow> row = selectedRow();
+        String none = keys.selectedKeyProperty().get() == null ? texts.text("off.none") : "";
+        String never = whyAllDisabled().orElse(none);
+        acquireDisabledReason.set(never);
+        String held = never.isEmpty() ? whyNotHeld(row) : never;
+        boolean ours = row.map(KeyRow::isOurs).orElse(false);
+        releaseDisabledReason.set(held.isEmpty() && !ours ? texts.text("off.notours") : held);
+        clientDisabledReason.set(held);
+        forceDisabledReason.set(areSeveralSelected() && never.isEmpty() && isLive() ? "" : held);
+        dialogs.refresh();
+    }
+
+    private Optional<String> whyAllDisabled() {
+        if (isReplay) {
+            return Optional.of(texts.text("off.recorded"));
+        }
+        return safeguards().readOnly() ? Optional.of(texts.text("off.readonly")) : Optional.empty();
+    }
+
+    private Safeguards safeguards() {
+        return state.get().target().map(Target::safeguards).orElse(Safeguards.NONE);
+    }
+
+    private boolean isLive() {
+        return state.get().link().isLive();
+    }
+
+    /**
+     * Returns why the key cannot be released, or an empty string. Acquiring does not depend on the displayed state, so
+     * these reasons do not apply to it.
+     */
+    private String whyNotHeld(Optional<KeyRow> row) {
+        if (!isLive()) {
+            return texts.text("off.stale");
+        }
+        if (row.isEmpty()) {
+            return texts.text("off.gone");
+        }
+        return row.get().holder() == null ? texts.text("off.free") : "";
+    }
+
+    private Optional<KeyRow> selectedRow() {
+        Key selected = keys.selectedKeyProperty().get();
+        return selected == null ? Optional.empty() : keys.row(selected);
+    }
+
+    void acquire() {
+        if (acquireDisabledReason.get().isEmpty()) {
+            prepareAcquire.accept(Optional.ofNullable(keys.selectedKeyProperty().get()));
+        }
+    }
+
+    void release() {
+        if (releaseDisabledReason.get().isEmpty()) {
+            selectedRow().ifPresent(this::release);
+        }
+    }
+
+    private void release(KeyRow row) {
+        ObservedHolder holder = row.holder();
+        if (holder != null) {
+            intents.accept(new Intent.Release(row.key(), row.state().grantedKeys(), holder.fencingToken()));
+        }
+    }
+
+    /** Sends a typed release at once if the lock is this console's own, and otherwise asks for confirmation. */
+    void releaseTyped(Intent.Release typed) {
+        boolean willBeRefused =
+                state.get().target().isEmpty() || whyAllDisabled().isPresent();
+        if (willBeRefused || typed.isOursIn(state.get())) {
+            intents.accept(typed);
+        } else {
+            dialogs.askAboutTyped(typed.key(), typed.fencingToken());
+        }
+    }
+
+    /** Asks whether to release the selected key, or all selected keys if there are several. */
+    void forceRelease() {
+        if (!forceDisabledReason.get().isEmpty()) {
+            return;
+        }
+        if (areSeveralSelected()) {
+            dialogs.askAboutAll(keys.marked().states());
+        } else {
+            selectedRow().map(KeyRow::state).ifPresent(dialogs::askAbout);
+        }
+    }
+
+    private boolean areSeveralSelected() {
+        return keys.marked().countProperty().get() > 1;
+    }
+
+    /** Selects the key and asks whether to release it, unless the key is no longer held with the given token. */
+    void forceReleaseOf(Key key, long seenToken) {
+        keys.reveal(key);
+        if (selectedRow()
+                .map(KeyRow::holder)
+                .filter(holder -> holder.fencingToken() == seenToken)
+                .isPresent()) {
+            forceRelease();
+        }
+    }
+
+    /** Asks whether to release exactly these keys, each only with the token that holds it in {@code seen}. */
+    void forceReleaseAll(List<ReportedKey> seen) {
+        if (!isReplay) {
+            dialogs.askAboutAll(List.copyOf(seen).stream());
+        }
+    }
+
+    /** Asks whether to release all keys that the holder of this key holds. */
+    void forceReleaseClientOf(ReportedKey key) {
+        if (!isReplay) {
+            dialogs.askAboutClientOf(key);
+        }
+    }
+
+    private void forceReleaseSelectedClient() {
+        if (clientDisabledReason.get().isEmpty()) {
+            selectedRow().map(KeyRow::state).ifPresent(this::forceReleaseClientOf);
+        }
+    }
+
+    /** Closes an open dialog without releasing. */
+    void closeDialog() {
+        dialogs.close();
+    }
+
+    List<MenuItem> menuItems() {
+        return List.of(
+                item(texts.text("action.acquire"), acquireDisabledReason, this::acquire),
+                item(texts.text("action.release"), releaseDisabledReason, this::release),
+                item(texts.text("action.force"), forceDisabledReason, this::forceRelease),
+                item(dialogs.clientActionTitle(), clientDisabledReason, this::forceReleaseSelectedClient));
+    }
+
+    private static MenuItem item(String title, ReadOnlyStringWrapper off, Runnable action) {
+        MenuItem item = new MenuItem(title);
+        item.disableProperty().bind(off.isNotEmpty());
+        item.setOnAction(_ -> action.run());
+        return item;
+    }
+
+    /** Returns the actions as commands for the palette. */
+    List<PaletteCommand> commands() {
+        return List.of(
+                command("action.acquire", "A", acquireDisabledReason, this::acquire),
+                command("action.release", "R", releaseDisabledReason, this::release),
+                command("action.force", "F", forceDisabledReason, this::forceRelease),
+                new PaletteCommand(
+                        dialogs.clientActionTitle(), "", clientDisabledReason.get(), this::forceReleaseSelectedClient));
+    }
+
+    private PaletteCommand command(String name, String shortcut, ReadOnlyStringWrapper off, Runnable action) {
+        return new PaletteCommand(texts.text(name), shortcut, off.get(), action);
+    }
+
+    /** Returns the force-release button for a multiple selection. */
+    Node buttonForSeveral() {
+        return forceButton("action-force-selected");
+    }
+
+    private Node forceButton(String id) {
+        Node force = button(
+                "action.force", MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceDisabledReason, this::forceRelease);
+        force.lookupAll(".button").forEach(node -> {
+            node.setId(id);
+            node.getStyleClass().add("danger-button");
+        });
+        return force;
+    }
+
+    List<Node> buttons() {
+        return List.of(
+                button("action.acquire", MaterialDesignL.LOCK_PLUS_OUTLINE, acquireDisabledReason, this::acquire),
+                button("action.release", MaterialDesignL.LOCK_OPEN_OUTLINE, releaseDisabledReason, this::release),
+                forceButton("action-force"));
+    }
+
+    /** Creates a button in a wrapper. The wrapper carries the tooltip, because a disabled button shows none. */
+    private Node button(String name, Ikon icon, ReadOnlyStringWrapper off, Runnable action) {
+        Button button = new Button(texts.text(name), Icons.of(icon));
+        button.setId(name.replace('.', '-'));
+        button.disableProperty().bind(off.isNotEmpty());
+        button.setOnAction(_ -> action.run());
+        button.accessibleHelpProperty().bind(off);
+        button.setMinWidth(0);
+        StackPane place = new StackPane(button);
+        Tooltip why = new Tooltip();
+        why.textProperty().bind(off);
+        off.addListener((_, _, reason) -> install(place, why, !reason.isEmpty()));
+        install(place, why, !off.get().isEmpty());
+        return place;
+    }
+
+    private static void install(Node place, Tooltip why, boolean wanted) {
+        if (wanted) {
+            Tooltip.install(place, why);
+        } else {
+            Tooltip.uninstall(place, why);
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.views.events.EventsView;
+import io.ticketing.app.console.views.events.EventsViewModel;
+import io.ticketing.app.console.views.keys.KeyFilter;
+import io.ticketing.app.console.views.keys.KeysView;
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.details.DetailsView;
+import io.ticketing.app.console.views.keys.details.DetailsViewModel;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.settings.Layout;
+import io.ticketing.app.operations.settings.Settings.DisplaySettings;
+import io.ticketing.app.operations.settings.SettingsStore;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import javafx.geometry.Orientation;
+import javafx.scene.Node;
+
+/**
+ * The Keys view: the key table, with the events below it and the details of the selected key next to it. Use it only on
+ * the JavaFX thread.
+ */
+final class KeysPage implements View {
+    // These sizes are in pixels at the default text size.
+    private static final double DETAILS_WIDTH = 236;
+    private static final double WIDTH_FOR_EMPTY_DETAILS = 1_100;
+    private static final double HEIGHT_FOR_EVENTS = 480;
+    private static final double HEIGHT_FOR_EMPTY_EVENTS = 660;
+
+    private final SettingsStore settings;
+    private final ServerLayouts layouts;
+    private final SavedColumns columns;
+    private final KeysViewModel model;
+    private final EventsViewModel events;
+    private final EventsView eventsPane;
+    private final KeyActions actions;
+    private final KeysView keys;
+    private final DetailsView details;
+    private final SideSplit tables;
+    private final SideSplit view;
+
+    /**
+     * Creates the page.
+     *
+     * @param actions the actions to offer for the selected key
+     */
+    KeysPage(ConsoleServices services, Navigation navigation, KeyActions actions, ServerLayouts layouts) {
+        this.settings = services.settings();
+        this.layouts = layouts;
+        this.columns = new SavedColumns(layouts);
+        this.model = navigation.keys();
+        this.events =
+                new EventsViewModel(services.recordings().wall(), services.names(), services.worker(), services.fx());
+        this.actions = actions;
+        this.keys = new KeysView(model, services::now, columns, navigation.views()::openConnect);
+        this.details = new DetailsView(
+                new DetailsViewModel(
+                        model,
+                        events,
+                        wanted -> services.intents().accept(new Intent.WatchQueues(wanted)),
+                        services.source()),
+                services.names(),
+                services::now,
+                navigation::showTimelineOfSelectedKey);
+        this.eventsPane = new EventsView(events);
+        this.tables = new SideSplit(Orientation.VERTICAL, 0.7, keys, eventsPane);
+        this.view = new SideSplit(Orientation.HORIZONTAL, 0.75, tables, details);
+        tables.persistIn(layouts, "events");
+        view.persistIn(layouts, "details");
+        keys.setRowActions(actions.menuItems());
+        keys.setMultiSelectionAction(actions.buttonForSeveral());
+        navigation.requests().releaseThrough(actions::releaseTyped);
+        details.setActions(actions.buttons());
+        layouts.add(new ServerLayouts.Part(this::saveTable, this::arrangeTable));
+    }
+
+    /** Hides panes in a small window: first the empty ones, then the events. */
+    private void fitPanes() {
+        double ratio = (double) settings.current().comfort().percent() / DisplaySettings.DEFAULT_PERCENT;
+        boolean hasEvents = !events.isEmpty()
+                || !events.filterProperty().get().isEmpty()
+                || events.pausedProperty().get();
+        tables.showSide(view.getHeight() >= ratio * (hasEvents ? HEIGHT_FOR_EVENTS : HEIGHT_FOR_EMPTY_EVENTS), 0);
+        view.showSide(
+                model.selectedKeyProperty().get() != null || view.getWidth() >= ratio * WIDTH_FOR_EMPTY_DETAILS,
+                ratio * DETAILS_WIDTH);
+    }
+
+    /**
+     * Stores the filter in the layout, but only for a saved server. A filter hides keys, so it must not carry over to
+     * an unrelated server.
+     */
+    private Layout saveTable(Layout layout) {
+        KeyFilter now = model.ownFilter();
+        return layout.with(
+                layouts.profile().isPresent()
+                        ? new Layout.Filter(now.text(), now.contendedOnly(), now.expiredOnly(), now.oursOnly())
+                        : Layout.Filter.NONE);
+    }
+
+    private void arrangeTable(Layout layout) {
+        Layout.Filter filter = layout.filter();
+        keys.arrange(columns);
+        keys.narrow(new KeyFilter(filter.text(), filter.contended(), filter.expired(), filter.ours()));
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        keys.accept(frame);
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        fitPanes();
+        keys.tick(nowNanos);
+        eventsPane.tick(nowNanos);
+        details.tick(nowNanos);
+        actions.refresh();
+    }
+
+    /**
+     * Shows only the given keys, regardless of the filter, and selects the first. A button labeled with the title leads
+     * back to all keys.
+     *
+     * @param keys selects the keys; it is called on a worker thread
+     */
+    void showOnly(String title, Predicate<Key> keys) {
+        model.showOnly(title, keys);
+    }
+
+    /** Pauses or resumes the event list. */
+    void pauseEvents() {
+        events.pausedProperty().set(!events.pausedProperty().get());
+    }
+
+    /** Returns the root node of the page. */
+    Node view() {
+        return view;
+    }
+
+    KeysView keys() {
+        return keys;
+    }
+
+    DetailsView details() {
+        return details;
+    }
+
+    EventsViewModel events() {
+        return events;
+    }
+
+    KeyActions actions() {
+        return actions;
+    }
+
+    @Override
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
+        return keys.exports(now);
+    }
+}

@@ -1,0 +1,127 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.console.views.actions.requests.RequestsView;
+import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.patterns.PatternsView;
+import io.ticketing.app.console.views.patterns.PatternsViewModel;
+import io.ticketing.app.console.views.timeline.TimelineView;
+import io.ticketing.app.console.views.timeline.TimelineViewModel;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.analysis.alarms.Alarm;
+import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Navigates from an item in one view to the view that shows more about it. Use it only on the JavaFX thread. */
+record Navigation(
+        Views views,
+        KeysViewModel keys,
+        NodesViewModel nodes,
+        TimelineView timeline,
+        PatternsView patterns,
+        RequestsView requests,
+        ConsoleServices services) {
+    /** Creates the navigation, together with the models and views that it navigates to. */
+    static Navigation create(Views views, ConsoleServices services) {
+        KeysViewModel keys = new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx());
+        return new Navigation(
+                views,
+                keys,
+                new NodesViewModel(
+                        node -> services.intents().accept(new Intent.ShowReplica(node)), services.isReplay()),
+                new TimelineView(
+                        new TimelineViewModel(services.source(), services::now),
+                        services.names(),
+                        services.clocks().pace(),
+                        views::openConnect,
+                        () -> views.open(Views.KEYS)),
+                new PatternsView(
+                        new PatternsViewModel(services.source(), services.names()),
+                        services.clocks(),
+                        pattern -> {
+                            keys.showOnly(pattern.shown(), pattern::matches);
+                            views.open(Views.KEYS);
+                        },
+                        views::openConnect),
+                new RequestsView(services.intents(), services.names(), services.owners()),
+                services);
+    }
+
+    void navigateTo(Subject subject) {
+        if (subject instanceof Subject.OfKey(Key key)) {
+            keys.reveal(key);
+            views.open(Views.KEYS);
+        } else {
+            showTimeline(subject);
+        }
+    }
+
+    /**
+     * Makes the whole window show the given earlier time, which is on the window's monotonic clock, and selects the key
+     * if there is one.
+     */
+    void showAt(Optional<Key> key, long atNanos) {
+        if (services.recordings() instanceof WindowMode.ReplayMode mode) {
+            mode.model().moveTo(atNanos);
+            key.map(Subject.OfKey::new).ifPresent(this::navigateTo);
+        } else {
+            Instant moment = Instant.now().minusNanos(services.clocks().shownNanos() - atNanos);
+            services.recordings().history().ifPresent(history -> history.goTo(moment, key));
+        }
+    }
+
+    void navigateTo(Alarm alarm) {
+        switch (alarm.about()) {
+            case AlarmSubject.OfKey(Key key) -> navigateTo(new Subject.OfKey(key));
+            case AlarmSubject.OfNode(HostPort client) -> showNode(client);
+            case AlarmSubject.OfServer _ ->
+                views.open(alarm.threshold() instanceof Threshold.LeaderChanges ? "nodes" : "contention");
+        }
+    }
+
+    /**
+     * Shows a cluster's node in the node table. For a single server, it opens the Connect view, which shows the
+     * connection's status.
+     */
+    void showNode(HostPort client) {
+        views.open(nodes.select(client) ? "nodes" : Views.CONNECT);
+    }
+
+    void showTimeline(Subject subject) {
+        timeline.show(subject);
+        views.open("timeline");
+    }
+
+    /** Opens the Patterns view and selects the given pattern. */
+    void showPattern(KeyPattern pattern) {
+        views.open("patterns");
+        patterns.show(pattern);
+    }
+
+    /** Opens the timeline of the selected key. Does nothing if no key is selected. */
+    void showTimelineOfSelectedKey() {
+        Key selected = keys.selectedKeyProperty().get();
+        if (selected != null) {
+            showTimeline(new Subject.OfKey(selected));
+        }
+    }
+
+    void prepareAcquire(Optional<Key> key) {
+        views.open("requests");
+        requests.prepareAcquire(key);
+    }
+
+    /** Clears all selections and forms, because the same key on another server is a different lock. */
+    void leaveServer() {
+        keys.leaveServer();
+        timeline.clear();
+        patterns.clear();
+        requests.clearForms();
+    }
+}

@@ -1,0 +1,172 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.status.LinkFormatter;
+import io.ticketing.app.console.status.NoticeLog;
+import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
+import io.ticketing.app.operations.platform.desktop.DesktopNotifier;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.LeaderChange;
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which changes of the connection, the cluster and the user's requests deserve a notice, and words it. */
+final class Notices {
+    /**
+     * The maximum time for which the notice about a finished request waits for details, such as the next holder. A
+     * reply often arrives just before the state and the events that show its consequences.
+     */
+    private static final long MAX_REQUEST_DELAY_NANOS = 1_000_000_000L;
+
+    private final Texts texts = Texts.forPackageOf(Notices.class);
+    private final RequestStatusFormatter formatter;
+    private final LongSupplier nanoTime;
+    private final NoticeLog log;
+    private final Supplier<Map<HostPort, Problem>> exitReasons;
+    private final Map<Long, Long> heldBack = new HashMap<>();
+    private final ConnectionLosses losses = new ConnectionLosses();
+    private @Nullable Window owner;
+    private DesktopNotifier desktop = DesktopNotifier.NONE;
+    private ConsoleState before = ConsoleState.EMPTY;
+
+    Notices(LongSupplier nanoTime, NameLookup lookup, NoticeLog log, Supplier<Map<HostPort, Problem>> exitReasons) {
+        this.formatter = new RequestStatusFormatter(lookup);
+        this.nanoTime = nanoTime;
+        this.log = log;
+        this.exitReasons = exitReasons;
+    }
+
+    void owner(Window window) {
+        owner = window;
+    }
+
+    void useDesktop(DesktopNotifier notifier) {
+        desktop = notifier;
+    }
+
+    void accept(Frame frame) {
+        ConsoleState now = frame.state();
+        refusalNotice(before.link(), now.link());
+        clusterNotices(before.nodes(), now.nodes());
+        now.requests().forEach(entry -> requestNotice(before.requests(), entry));
+        before = now;
+        losses.update(now, nanoTime.getAsLong());
+        tick(nanoTime.getAsLong());
+    }
+
+    /**
+     * Shows the connection losses that are due, and the delayed request notices whose details have arrived or timed
+     * out.
+     */
+    void tick(long nowNanos) {
+        losses.due(nowNanos).forEach(loss -> show(describe(loss)));
+        if (heldBack.isEmpty()) {
+            return;
+        }
+        before.requests().stream()
+                .filter(entry -> isReadyToShow(entry, nowNanos))
+                .forEach(entry -> {
+                    heldBack.remove(entry.id());
+                    show(texts.text("notice.request", formatter.subjectOf(entry), formatter.of(entry.status())));
+                });
+    }
+
+    private boolean isReadyToShow(RequestEntry entry, long nowNanos) {
+        Long until = heldBack.get(entry.id());
+        return until != null && (!entry.status().isIncomplete() || nowNanos - until >= 0);
+    }
+
+    private void refusalNotice(Link was, Link is) {
+        if (is instanceof Link.Refused refused && !(was instanceof Link.Refused)) {
+            show(texts.text("notice.link.refused", refused.problem()));
+        }
+    }
+
+    private String describe(ConnectionLosses.Loss loss) {
+        return switch (loss) {
+            case ConnectionLosses.Loss.LinkLost lost -> texts.text("notice.link.lost", lost.reason());
+            case ConnectionLosses.Loss.NoLeader none ->
+                texts.text("notice.leaderless", none.why().problem());
+            case ConnectionLosses.Loss.NodeLost lost -> describeNode(lost);
+        };
+    }
+
+    /** For a node of the local cluster, the console may know more than that the connection is lost. */
+    private String describeNode(ConnectionLosses.Loss.NodeLost lost) {
+        Problem exitReason = exitReasons.get().get(lost.id());
+        return exitReason == null
+                ? texts.text("notice.node.lost", lost.name(), lost.reason())
+                : texts.text("notice.node.exited", lost.name(), exitReason);
+    }
+
+    private void clusterNotices(Nodes was, Nodes is) {
+        is.leadership().changes().stream()
+                .limit(1)
+                .filter(change ->
+                        !change.isFirst() && !was.leadership().changes().contains(change))
+                .forEach(this::showLeaderChange);
+        is.divergences()
+                .firstUnacknowledged()
+                .filter(found -> !was.divergences().all().contains(found))
+                .ifPresent(found -> show(
+                        texts.text("notice.differ", NodeState.nameOf(found.one()), NodeState.nameOf(found.other()))));
+    }
+
+    private void showLeaderChange(LeaderChange change) {
+        show(texts.text(
+                change.hasTerm() ? "notice.leader" : "notice.leader.relay",
+                NodeState.nameOf(change.to()),
+                Formats.unsigned(change.term())));
+    }
+
+    private void requestNotice(List<RequestEntry> earlier, RequestEntry entry) {
+        boolean wasRunning = earlier.stream().anyMatch(known -> known.id() == entry.id() && known.isRunning());
+        if (wasRunning && !entry.isRunning()) {
+            heldBack.put(entry.id(), nanoTime.getAsLong() + MAX_REQUEST_DELAY_NANOS);
+        }
+    }
+
+    void show(String text) {
+        logs().forEach(each -> each.add(text));
+    }
+
+    /** Shows a notice about an unexpected error, with details that the user can copy. */
+    void showError(String text, String details) {
+        logs().forEach(each -> each.addError(text, details));
+    }
+
+    /** Returns this window's log, and that of the earlier moment which has taken its place on the stage, if any. */
+    private Stream<NoticeLog> logs() {
+        Stream<NoticeLog> onStage = owner != null && owner.getScene().getRoot() instanceof ConsoleWindow shown
+                ? Stream.of(shown.noticeLog())
+                : Stream.empty();
+        return Stream.concat(Stream.of(log), onStage).distinct();
+    }
+
+    /** Shows a notice in the window if it has the focus, and otherwise as a desktop notification. */
+    void showInWindowOrOnDesktop(String text) {
+        Window over = owner;
+        if (over == null || (over.isFocused() && !(over instanceof Stage stage && stage.isIconified()))) {
+            show(text);
+        } else {
+            String title = before.target().map(new LinkFormatter()::name).orElseGet(() -> texts.text("notice.title"));
+            desktop.show(title, text, () -> show(text));
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.support.bundle.SupportBundle;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import javafx.stage.FileChooser;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a support bundle to a file that the operator chooses, and reports the result. Use it only on the JavaFX
+ * thread.
+ */
+final class SupportBundleAction {
+    private final Texts texts = Texts.forPackageOf(SupportBundleAction.class);
+    private final SupportBundle bundle;
+    private final Executor worker;
+    private final Executor fx;
+    private final Consumer<String> showNotice;
+
+    /**
+     * Creates the command.
+     *
+     * @param worker writes the file
+     * @param fx runs tasks on the JavaFX thread
+     */
+    SupportBundleAction(SupportBundle bundle, Executor worker, Executor fx, Consumer<String> showNotice) {
+        this.bundle = bundle;
+        this.worker = worker;
+        this.fx = fx;
+        this.showNotice = showNotice;
+    }
+
+    /** Opens a file chooser over the given window, and writes the bundle to the chosen file. */
+    void ask(@Nullable Window over) {
+        FileChooser chooser = new FileChooser();
+        chooser.setInitialFileName("ticketing-support.zip");
+        File chosen = chooser.showSaveDialog(over);
+        if (chosen != null) {
+            writeTo(chosen.toPath());
+        }
+    }
+
+    /** Writes the bundle and overwrites an existing file, which the file chooser has already asked about. */
+    void writeTo(Path file) {
+        worker.execute(() -> {
+            String words = written(file);
+            fx.execute(() -> showNotice.accept(words));
+        });
+    }
+
+    private String written(Path file) {
+        try {
+            bundle.replace(file);
+            return texts.text("support.written", file);
+        } catch (IOException failed) {
+            return texts.text("support.failed", file, failed);
+        }
+    }
+}

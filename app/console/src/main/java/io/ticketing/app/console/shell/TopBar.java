@@ -1,0 +1,102 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.pages.connect.ProfileColours;
+import io.ticketing.app.console.pages.recordings.HistoryControls;
+import io.ticketing.app.console.pages.recordings.ReplayBar;
+import io.ticketing.app.console.shell.help.HelpDialog;
+import io.ticketing.app.console.status.ConnectionBar;
+import io.ticketing.app.console.status.RelayBanner;
+import io.ticketing.app.console.views.blocking.waitgraph.WaitBadge;
+import io.ticketing.app.console.views.cluster.nodes.DivergenceBanner;
+import io.ticketing.app.console.views.overview.OverviewSnapshot;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+
+/** The area above every view, which shows the connected server and any warnings. Use it only on the JavaFX thread. */
+final class TopBar extends VBox {
+    private final Texts texts = Texts.forPackageOf(TopBar.class);
+    private final Optional<ReplayBar> replay;
+    private final WaitBadge waits;
+    private final ConnectionBar bar;
+    private final Optional<HistoryControls> historyControls;
+    private final DivergenceBanner banner;
+    private final RelayBanner relay = new RelayBanner();
+
+    /**
+     * Creates the bar.
+     *
+     * @param bell the badge that opens the list of diagnosed problems
+     */
+    TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
+        this.replay = services.recordings() instanceof WindowMode.ReplayMode mode
+                ? Optional.of(new ReplayBar(mode.model(), mode.history(), services.source()))
+                : Optional.empty();
+        this.waits = new WaitBadge(services.source(), () -> views.open("waitgraph"));
+
+        this.historyControls = services.recordings()
+                .history()
+                .map(model -> new HistoryControls(model, services.recordings().wall(), selected));
+        List<Node> tools = new ArrayList<>();
+        historyControls.ifPresent(tools::add);
+        this.banner = new DivergenceBanner(
+                () -> views.open("nodes"), () -> services.intents().accept(new Intent.AcknowledgeDivergences()));
+        tools.add(Buttons.icon(
+                "help",
+                texts.text("help"),
+                MaterialDesignH.HELP_CIRCLE_OUTLINE,
+                () -> HelpDialog.show(
+                        getScene().getWindow(), views.openId(), texts.text("feature." + views.openId()))));
+        this.bar = new ConnectionBar(
+                services.isReplay() ? new Label() : new ServerMenu(services, views),
+                List.of(waits.button(), bell),
+                tools);
+        bar.setReplay(services.isReplay());
+        replay.ifPresent(getChildren()::add);
+        getChildren().addAll(bar, relay, banner);
+    }
+
+    /** Returns the playback controls, which exist only for a recording. */
+    Optional<ReplayBar> replay() {
+        return replay;
+    }
+
+    Node bar() {
+        return bar;
+    }
+
+    /** Gives the bar the color of the saved server. */
+    void paint(Optional<Profile> profile) {
+        bar.paint(ProfileColours.styleOf(profile));
+    }
+
+    void accept(ConsoleState state) {
+        bar.showMarks(state.target());
+        relay.accept(state);
+        banner.accept(state);
+    }
+
+    /**
+     * Updates the bar.
+     *
+     * @param overview what the Overview shows; the bar takes its counts from there, so that the two never disagree
+     */
+    void tick(ConsoleState state, OverviewSnapshot overview, long nowNanos) {
+        replay.ifPresent(ReplayBar::tick);
+        historyControls.ifPresent(HistoryControls::tick);
+        bar.show(state, nowNanos);
+        bar.showCounts(overview.state());
+        waits.tick();
+    }
+}

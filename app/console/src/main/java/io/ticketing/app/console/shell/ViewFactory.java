@@ -1,0 +1,199 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.console.kit.Theming;
+import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.pages.connect.ConnectView;
+import io.ticketing.app.console.pages.names.NamesView;
+import io.ticketing.app.console.pages.names.NamesViewModel;
+import io.ticketing.app.console.pages.recordings.ComparisonView;
+import io.ticketing.app.console.pages.recordings.RecordingsView;
+import io.ticketing.app.console.pages.start.StartView;
+import io.ticketing.app.console.views.actions.ActionsView;
+import io.ticketing.app.console.views.actions.audit.AuditView;
+import io.ticketing.app.console.views.actions.audit.AuditViewModel;
+import io.ticketing.app.console.views.blocking.BlockingRoutes;
+import io.ticketing.app.console.views.blocking.BlockingView;
+import io.ticketing.app.console.views.cluster.ClusterView;
+import io.ticketing.app.console.views.events.EventTabs;
+import io.ticketing.app.console.views.events.EventsViewModel;
+import io.ticketing.app.console.views.events.RecordedEventsView;
+import io.ticketing.app.console.views.learn.LearnView;
+import io.ticketing.app.console.views.overview.OverviewView;
+import io.ticketing.app.console.views.overview.OverviewViewModel;
+import io.ticketing.app.console.views.overview.alarms.AlarmsView;
+import io.ticketing.app.console.views.overview.alarms.AlarmsViewModel;
+import io.ticketing.app.console.views.overview.incident.IncidentFiles;
+import io.ticketing.app.console.views.overview.incident.SaveIncidentPane;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.SettingsStore;
+import io.ticketing.app.operations.settings.names.NamedFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignV;
+
+/** Creates the window's views, each with the tables and charts that it can export. */
+final class ViewFactory {
+    private final Texts texts = Texts.forPackageOf(ViewFactory.class);
+    private final ConsoleServices services;
+    private final Navigation navigation;
+    private final KeysPage keysPage;
+    private final EventsViewModel events;
+    private final WindowDialogs dialogs;
+    private final List<ViewEntry> made = new ArrayList<>();
+
+    ViewFactory(ConsoleServices services, Navigation navigation, KeysPage keysPage, WindowDialogs dialogs) {
+        this.services = services;
+        this.navigation = navigation;
+        this.keysPage = keysPage;
+        this.events = keysPage.events();
+        this.dialogs = dialogs;
+    }
+
+    /**
+     * Creates the views in the order of the navigation bar, omitting those that this kind of window has no use for.
+     * Call it once.
+     */
+    List<ViewEntry> createViews(
+            OverviewViewModel overview, NamesViewModel names, Runnable beginTour, Consumer<String> say) {
+        Runnable connect = navigation.views()::openConnect;
+
+        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, say));
+        add("keys", MaterialDesignK.KEY_VARIANT, keysPage.view(), keysPage);
+        add("patterns", MaterialDesignA.ASTERISK, navigation.patterns());
+        add("blocking", MaterialDesignL.LOCK_CLOCK, blocking(connect));
+
+        add("timeline", MaterialDesignC.CHART_TIMELINE, navigation.timeline());
+        if (services.isReplay()) {
+            add("events", MaterialDesignF.FORMAT_LIST_BULLETED, new RecordedEventsView(events));
+        } else {
+            add("events", MaterialDesignF.FORMAT_LIST_BULLETED, eventTabs());
+        }
+        add(
+                "cluster",
+                MaterialDesignS.SERVER_NETWORK,
+                new ClusterView(
+                        navigation.nodes(),
+                        Optional.of(services.drill()).filter(_ -> !services.isReplay()),
+                        services::now,
+                        services.intents(),
+                        connect));
+
+        if (!services.isReplay()) {
+            add("actions", MaterialDesignS.SWAP_HORIZONTAL, actions());
+        }
+
+        add(
+                "learn",
+                MaterialDesignS.SCHOOL_OUTLINE,
+                new LearnView(
+                        events,
+                        services.worker(),
+                        services.fx(),
+                        services.clocks().pace(),
+                        dialogs.appearance()::isMotionReduced));
+        switch (services.recordings()) {
+            case WindowMode.LiveMode mode -> addLiveOnlyViews(mode, names, beginTour);
+            case WindowMode.ReplayMode past ->
+                add("compare", MaterialDesignC.COMPARE_HORIZONTAL, new ComparisonView(past.model()));
+        }
+        return made;
+    }
+
+    private void addLiveOnlyViews(WindowMode.LiveMode mode, NamesViewModel names, Runnable beginTour) {
+        add("recordings", MaterialDesignR.RECORD_REC, new RecordingsView(mode.model()));
+        ConnectView connect = new ConnectView(services.servers(), services.intents(), services.worker(), services.fx());
+
+        add("connect", MaterialDesignL.LAN_CONNECT, connect);
+        add("names", MaterialDesignA.ACCOUNT, new NamesView(names));
+        Runnable demo = () -> services.switchServer(new Intent.StartSandbox(true));
+        add(
+                "start",
+                MaterialDesignH.HOME,
+                new StartView(
+                        services.settings().current(),
+                        services.servers(),
+                        mode.start(),
+                        demo,
+                        navigation.views()::openConnect,
+                        beginTour));
+    }
+
+    private ActionsView actions() {
+        AuditViewModel audit = new AuditViewModel(services.audit(), services.worker(), services.fx());
+        return new ActionsView(navigation.requests(), new AuditView(audit, dialogs::openExport));
+    }
+
+    private OverviewView overview(OverviewViewModel model, Consumer<String> say) {
+        return new OverviewView(
+                model,
+                new AlarmsView(
+                        new AlarmsViewModel(services.alarms()),
+                        dialogs.thresholds(),
+                        services.clocks().shown(),
+                        navigation::navigateTo,
+                        services.names()),
+                new SaveIncidentPane(
+                        model,
+                        events::inMemory,
+                        new IncidentFiles(
+                                services.documents().resolve("ticketing-incidents"),
+                                services.source(),
+                                services.audit(),
+                                services::saveLastHour),
+                        say),
+                new FindingRoutes(navigation, keysPage, model, services.isReplay())
+                        .destinations(dialogs::openThresholds),
+                (scene, percent) ->
+                        Theming.apply(scene, services.settings().current().theme(), percent),
+                services.clocks().pace());
+    }
+
+    private BlockingView blocking(Runnable connect) {
+        BlockingRoutes routes = new BlockingRoutes(
+                navigation::navigateTo,
+                (key, atNanos) -> navigation.showAt(Optional.of(key), atNanos),
+                services.isReplay() ? Optional.empty() : Optional.of(keysPage.actions()::forceReleaseOf),
+                services.isReplay() ? Optional.empty() : Optional.of(keysPage.actions()::forceReleaseClientOf),
+                connect);
+        return new BlockingView(services.source(), services.names(), services.clocks(), services::now, routes);
+    }
+
+    private EventTabs eventTabs() {
+        SettingsStore settings = services.settings();
+        return new EventTabs(
+                events,
+                services.archive(),
+                settings.current().history(),
+                next -> settings.change(was -> was.withHistory(next)),
+                services.fx());
+    }
+
+    private <V extends Node & View> void add(String id, Ikon icon, V view) {
+        add(id, icon, view, view);
+    }
+
+    private void add(String id, Ikon icon, Node node, View view) {
+        String title = texts.text("feature." + id);
+        made.add(new ViewEntry(
+                id,
+                title,
+                icon,
+                node,
+                view::accept,
+                view::tick,
+                () -> NamedFields.addTo(view.exports(services::now), services.names())));
+    }
+}

@@ -1,0 +1,32 @@
+package io.ticketing.app.console.shell.palette;
+
+/**
+ * A command that the palette offers.
+ *
+ * @param title the text that is displayed and searched
+ * @param shortcut the equivalent keyboard shortcut, or an empty string
+ * @param disabledReason why the command is disabled, or an empty string if it is enabled
+ * @param isKey whether the title is the name of a key, which the command goes to
+ * @param action runs the command on the JavaFX thread
+ */
+public record PaletteCommand(String title, String shortcut, String disabledReason, boolean isKey, Runnable action) {
+    /** Creates a command that is enabled if the reason is empty. */
+    public PaletteCommand(String title, String shortcut, String disabledReason, Runnable action) {
+        this(title, shortcut, disabledReason, false, action);
+    }
+
+    /** Creates an enabled command. */
+    public PaletteCommand(String title, String shortcut, Runnable action) {
+        this(title, shortcut, "", action);
+    }
+
+    /** Creates the command that goes to the key with the given name. */
+    public static PaletteCommand forKey(String name, Runnable action) {
+        return new PaletteCommand(name, "", "", true, action);
+    }
+
+    /** Returns whether the command is enabled. */
+    public boolean isEnabled() {
+        return disabledReason.isEmpty();
+    }
+}

@@ -1,0 +1,79 @@
+package io.ticketing.app.console.shell.preferences;
+
+import io.ticketing.app.console.kit.ConsoleDialog;
+import io.ticketing.app.console.kit.EnumToggleBar;
+import io.ticketing.app.console.kit.Inputs;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.Settings.DisplaySettings;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.layout.GridPane;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dialog for language, size, theme and animations. Each change takes effect at once. Use it only on the JavaFX
+ * thread.
+ */
+public final class PreferencesDialog {
+    private final Texts texts = Texts.forPackageOf(PreferencesDialog.class);
+    private final Consumer<UnaryOperator<Settings>> changes;
+    private final GridPane grid = new GridPane();
+
+    private PreferencesDialog(Consumer<UnaryOperator<Settings>> changes) {
+        this.changes = changes;
+    }
+
+    /**
+     * Opens the dialog.
+     *
+     * @param now the current settings
+     * @param changes receives each change and must apply it at once
+     */
+    public static void show(@Nullable Window owner, Settings now, Consumer<UnaryOperator<Settings>> changes) {
+        new PreferencesDialog(changes).open(owner, now);
+    }
+
+    private void open(@Nullable Window owner, Settings now) {
+        ConsoleDialog dialog = new ConsoleDialog(owner, "preferences", texts.text("title"));
+        grid.getStyleClass().add("form-grid");
+        DisplaySettings settings = now.comfort();
+        add("language", choice("language.", settings.language(), next -> changeDisplaySettings(was -> was.with(next))));
+        add("theme", choice("theme.", now.theme(), next -> changes.accept(was -> was.withTheme(next))));
+        add("size", size(settings.percent()));
+        add("motion", choice("motion.", settings.motion(), next -> changeDisplaySettings(was -> was.with(next))));
+        dialog.setContent(360, grid, Labels.paragraph(texts.text("hint"), "hint"));
+        dialog.addCancel("preferences-close", texts.text("close"));
+        dialog.show();
+    }
+
+    private void changeDisplaySettings(UnaryOperator<DisplaySettings> change) {
+        changes.accept(was -> was.withComfort(change.apply(was.comfort())));
+    }
+
+    private void add(String name, Node control) {
+        grid.addRow(grid.getRowCount(), Labels.forControl(texts.text(name), control), control);
+    }
+
+    private <E extends Enum<E>> Node choice(String stem, E first, Consumer<E> chosen) {
+        ObjectProperty<E> property = new SimpleObjectProperty<>(first);
+        Function<E, String> words = value -> texts.text(stem + value);
+        EnumToggleBar<E> bar = new EnumToggleBar<>("preferences-" + stem.replace(".", ""), words, property);
+        property.addListener((_, _, next) -> chosen.accept(next));
+        return bar;
+    }
+
+    private Node size(int first) {
+        ComboBox<Integer> box = Inputs.list(
+                "preferences-size", DisplaySettings.PERCENTS, first, percent -> texts.text("size.percent", percent));
+        box.valueProperty().addListener((_, _, next) -> changeDisplaySettings(was -> was.with(next.intValue())));
+        return box;
+    }
+}

@@ -1,0 +1,60 @@
+package io.ticketing.app.console.status;
+
+import io.ticketing.app.console.kit.FocusTooltip;
+import io.ticketing.app.console.kit.Icons;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.state.ConsoleState;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+
+/**
+ * The bar at the bottom of the window. It shows notices, the age of the data and the changes per second, and has the
+ * details of the connection in a tooltip.
+ */
+public final class ConsoleStatusBar extends VBox {
+    private final StatusFormatter formatter = new StatusFormatter();
+    private final NoticeLog notices;
+    private final Label warning = Labels.uncut("", "warning-text");
+    private final Label summary = Labels.of("", Labels.CUT_AT_END);
+    private final Tooltip details = FocusTooltip.install(summary);
+    private ConsoleState shown = ConsoleState.EMPTY;
+
+    /** Creates an empty bar with the given button at its end. */
+    public ConsoleStatusBar(NoticeLog notices, Node button) {
+        this.notices = notices;
+        NoticeArea area = new NoticeArea(notices);
+        summary.setId("status-summary");
+        summary.setGraphic(Icons.of(MaterialDesignP.PULSE));
+        warning.setId("status-warning");
+        warning.setGraphic(Icons.of(MaterialDesignA.ALERT, "waiting-icon"));
+        warning.setTooltip(details);
+        hideWhileEmpty(summary);
+        hideWhileEmpty(warning);
+        details.setOnShowing(_ -> details.setText(formatter.details(shown)));
+        HBox bar = new HBox(area.line(), warning, summary, button);
+        bar.getStyleClass().add("console-status");
+        setMinWidth(0);
+        getChildren().addAll(area.list(), bar);
+    }
+
+    private static void hideWhileEmpty(Label label) {
+        label.visibleProperty().bind(label.textProperty().isNotEmpty());
+        label.managedProperty().bind(label.visibleProperty());
+    }
+
+    /** Shows the state at the given time. */
+    public void show(ConsoleState state, long nowNanos) {
+        shown = state;
+        notices.tick();
+        summary.setText(formatter.summary(state, nowNanos));
+        warning.setText(formatter.warning(state));
+        if (details.isShowing()) {
+            details.setText(formatter.details(state));
+        }
+    }
+}

@@ -1,0 +1,316 @@
+package io.ticketing.app.console.views.cluster;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.EmptyView;
+import io.ticketing.app.console.kit.EnumToggleBar;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.views.cluster.drills.DrillBanner;
+import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
+import io.ticketing.app.console.views.cluster.drills.DrillsPane;
+import io.ticketing.app.console.views.cluster.drills.PlanButtons;
+import io.ticketing.app.console.views.cluster.nodes.NodesPane;
+import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
+import io.ticketing.app.drills.cluster.NodeFailure;
+import io.ticketing.app.drills.results.DrillRecord;
+import io.ticketing.app.drills.run.ApplicationStatus;
+import io.ticketing.app.drills.run.DrillPhase;
+import io.ticketing.app.drills.run.DrillProgress;
+import io.ticketing.app.drills.run.Lab;
+import io.ticketing.app.drills.run.LabStatus;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.NodeState;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
+
+/**
+ * Shows the connected server or cluster. For a single server, it shows the server's limits and activity. For a cluster,
+ * it shows a chart of the nodes over time, above either the table of nodes or the drills (failover tests).
+ */
+public final class ClusterView extends BorderPane implements View {
+    /**
+     * The timeline is reset if the displayed time jumps by more than this. A live node reports four times per second,
+     * so such a jump means that data was skipped.
+     */
+    private static final long JUMP_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final List<Integer> LOCAL_CLUSTER_SIZES = List.of(3, 5);
+
+    private final Texts texts = Texts.forPackageOf(ClusterView.class);
+    private final NodesViewModel nodes;
+    private final Optional<DrillViewModel> drills;
+    private final Supplier<ClockMapping> now;
+    private final Consumer<Intent> intents;
+    private final EmptyView nothing = new EmptyView(MaterialDesignS.SERVER_NETWORK, texts, "empty.none");
+    private final FlowPane starts = new FlowPane(8, 8);
+    private final Button stop = Buttons.of("lab-stop", texts.text("stop"), this::stopLab);
+    private final FaultButtons faults;
+    private final AddressRow addresses = new AddressRow();
+    private final Label failures = Labels.note("lab-failures", "problem");
+    private final LanesPane lanes;
+    private final Optional<DrillBanner> banner;
+    private final ServerPane server = new ServerPane();
+    private final NodesPane nodesPane;
+    private final Optional<DrillsPane> drillsPane;
+    private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.STATUS);
+    private final EnumToggleBar<Part> partChoice =
+            new EnumToggleBar<>("cluster", one -> texts.text("part." + one), part);
+    private final MenuButton startMenu = new MenuButton(texts.text("start.menu"));
+    private final ScrollPane page;
+    private ClusterTimeline timeline = new ClusterTimeline();
+    private ConsoleState state = ConsoleState.EMPTY;
+    private long frameNanos;
+    private boolean wasDrilling;
+    private Optional<DrillRecord> newest;
+
+    private enum Part {
+        STATUS,
+        DRILLS
+    }
+
+    /**
+     * Creates the view.
+     *
+     * @param drills the model of drills (failover tests); empty while an earlier time or a recording is shown, where no
+     *     drill can run
+     * @param now supplies the displayed time
+     * @param connect opens the view for choosing a server
+     */
+    public ClusterView(
+            NodesViewModel nodes,
+            Optional<DrillViewModel> drills,
+            Supplier<ClockMapping> now,
+            Consumer<Intent> intents,
+            Runnable connect) {
+        this.nodes = nodes;
+        this.drills = drills;
+        this.now = now;
+        this.intents = intents;
+        this.lanes = new LanesPane(nodes, now);
+        this.faults = new FaultButtons(this::lab, drills.map(PlanButtons::new));
+        this.banner = drills.map(DrillBanner::new);
+        this.newest = newestResult();
+        this.nodesPane = new NodesPane(nodes, () -> now.get().nowNanos());
+        this.drillsPane = drills.map(DrillsPane::new);
+        offerStarts(connect);
+        VBox head = new VBox(new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                partChoice,
+                Panes.spacer(),
+                lanes.spanChoice(),
+                startMenu,
+                stop));
+        banner.ifPresent(head.getChildren()::add);
+        setTop(head);
+        this.page = page();
+        setCenter(page);
+        Stream.of(partChoice, lanes.spanChoice(), startMenu, stop, starts).forEach(ClusterView::collapseWhileHidden);
+        part.addListener(_ -> tick(now.get().nowNanos()));
+        getStyleClass().add("cluster-view");
+        Retranslation.onLanguageChange(this, () -> tick(now.get().nowNanos()));
+        tick(now.get().nowNanos());
+    }
+
+    private ScrollPane page() {
+        VBox content = new VBox(nothing, server, addresses, lanes, faults, failures, nodesPane);
+        drillsPane.ifPresent(content.getChildren()::add);
+        content.getChildren().forEach(ClusterView::collapseWhileHidden);
+        nothing.setMinHeight(USE_PREF_SIZE);
+        Stream.concat(Stream.of(nothing, nodesPane), drillsPane.stream())
+                .forEach(each -> VBox.setVgrow(each, Priority.ALWAYS));
+        ScrollPane scroll = Panes.scrolling(content);
+        scroll.setFitToHeight(true);
+        return scroll;
+    }
+
+    private static void collapseWhileHidden(Node node) {
+        node.managedProperty().bind(node.visibleProperty());
+    }
+
+    private void offerStarts(Runnable connect) {
+        for (int size : LOCAL_CLUSTER_SIZES) {
+            Runnable start = () -> intents.accept(new Intent.StartLocalCluster(size));
+            starts.getChildren().add(Buttons.of("lab-start-" + size, texts.text("start." + size), start));
+            MenuItem item = new MenuItem(texts.text("start." + size));
+            item.setOnAction(_ -> start.run());
+            startMenu.getItems().add(item);
+        }
+        startMenu.setId("lab-start");
+        starts.getChildren().getFirst().getStyleClass().add("accent");
+        starts.getChildren().add(Buttons.of("cluster-connect", texts.text("connect"), connect));
+        starts.setAlignment(Pos.CENTER);
+        nothing.getChildren().add(starts);
+    }
+
+    private Optional<Lab> lab() {
+        return drills.flatMap(DrillViewModel::lab);
+    }
+
+    private Optional<DrillRecord> newestResult() {
+        return drills.flatMap(model -> model.results().stream().findFirst());
+    }
+
+    private void stopLab() {
+        lab().ifPresent(Lab::stop);
+        intents.accept(new Intent.Disconnect());
+    }
+
+    @Override
+    public void showPart(String id) {
+        part.set(id.equals("drill") && drills.isPresent() ? Part.DRILLS : Part.STATUS);
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        long nowNanos = now.get().nowNanos();
+        boolean isOther = !frame.state().target().equals(state.target());
+        if (isOther || frame.newServer() || nowNanos < frameNanos || nowNanos - frameNanos > JUMP_NANOS) {
+            timeline = new ClusterTimeline();
+        }
+        state = frame.state();
+        frameNanos = nowNanos;
+        nodes.accept(frame);
+        drills.ifPresent(model -> model.accept(state));
+        if (isOther) {
+            part.set(lab().isPresent() ? Part.DRILLS : Part.STATUS);
+        }
+        if (nodes.isCluster()) {
+            timeline.accept(frame, nowNanos);
+            followDrills(nowNanos);
+        }
+    }
+
+    private void followDrills(long nowNanos) {
+        Optional<DrillProgress> drill = drills.flatMap(DrillViewModel::running);
+        timeline.setLoaded(
+                lab().isPresent()
+                        || drill.filter(progress -> progress.grants() > 0 && progress.phase() != DrillPhase.CHECKING)
+                                .isPresent(),
+                nowNanos);
+        drill.flatMap(DrillProgress::injection).ifPresent(timeline::mark);
+        lab().ifPresent(there -> there.status().injections().forEach(timeline::mark));
+        // The local cluster's own clients keep running during a drill, but the drill's clients decide its result.
+        drill.map(DrillProgress::gaps)
+                .or(() -> lab().map(there -> there.status().gaps()))
+                .ifPresent(timeline::measured);
+        if (!newest.equals(newestResult())) {
+            newest = newestResult();
+            newest.map(DrillRecord::result).ifPresent(timeline::measured);
+        }
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        followDrills(nowNanos);
+        arrange();
+        banner.ifPresent(DrillBanner::refresh);
+        LabStatus status = lab().map(Lab::status).orElse(LabStatus.NONE);
+        nodes.setExitReasons(status.exitReasons());
+        failures.setText(status.failures().stream()
+                .map(NodeFailure::problem)
+                .map(Texts::localized)
+                .collect(Collectors.joining("\n")));
+        failures.setVisible(!status.failures().isEmpty());
+        ApplicationStatus application = lab().map(Lab::application).orElse(ApplicationStatus.NONE);
+        ShownClients clients =
+                ShownClients.of(application.activity(), nowNanos - lanes.span().toNanos());
+        addresses.show(application.addresses());
+        if (server.isVisible()) {
+            server.show(state.nodes().all().getFirst(), now.get());
+        }
+        if (lanes.isVisible()) {
+            lanes.show(timeline, status, clients, nowNanos);
+        }
+        if (faults.isVisible()) {
+            faults.show(status, state.nodes().leader().map(NodeState::slot).orElse(NodeState.NO_SLOT), clients);
+        }
+        if (nodesPane.isVisible()) {
+            nodesPane.tick(nowNanos);
+        }
+        // The drills are updated even while they are hidden, because that looks for results of other programs.
+        drillsPane.ifPresent(pane -> pane.tick(nowNanos));
+        showLanesWhenADrillStarts();
+    }
+
+    /** A drill disables its form, which would pass the focus to the results and scroll the lanes out of sight. */
+    private void showLanesWhenADrillStarts() {
+        boolean isDrilling = drills.flatMap(DrillViewModel::running).isPresent();
+        if (isDrilling && !wasDrilling && page.isFocusWithin()) {
+            page.requestFocus();
+            page.setVvalue(0);
+        }
+        wasDrilling = isDrilling;
+    }
+
+    private void arrange() {
+        boolean isCluster = nodes.isCluster();
+        boolean isChosen =
+                nodes.isConnected() && !state.isStarting() && state.problem().isEmpty();
+        boolean showsDrills = part.get() == Part.DRILLS || !(isChosen || isCluster);
+        boolean isSingle = isChosen && !isCluster && state.facts().isWelcomed();
+        partChoice.setVisible(drills.isPresent() && (isChosen || isCluster));
+        server.setVisible(isSingle && !showsDrills);
+        startMenu.setVisible(server.isVisible() && drills.isPresent());
+        lanes.setVisible(isCluster);
+        lanes.spanChoice().setVisible(isCluster);
+        nodesPane.setVisible(isCluster && !showsDrills);
+        drillsPane.ifPresent(pane -> pane.setVisible(showsDrills && (isCluster || newest.isPresent())));
+        faults.setVisible(showsDrills && lab().isPresent());
+        faults.setDisable(drills.filter(DrillViewModel::allowsClicks).isEmpty());
+        addresses.setVisible(lab().isPresent());
+        stop.setVisible(lab().isPresent());
+        starts.setVisible(drills.isPresent() && !state.isStarting());
+        nothing.setVisible(!isCluster && !server.isVisible());
+        explain(showsDrills);
+    }
+
+    private void explain(boolean showsDrills) {
+        if (state.problem().isPresent()) {
+            nothing.showMessage(
+                    texts.text("failed"), Texts.localized(state.problem().get()));
+        } else if (state.isStarting()) {
+            nothing.showMessage("empty.starting");
+        } else if (nodes.isConnected()) {
+            nothing.showMessage(showsDrills ? "empty.drills" : "empty.unseen");
+        } else {
+            nothing.showMessage("empty.none");
+        }
+    }
+
+    @Override
+    public List<Exportable> exports(Supplier<ClockMapping> moment) {
+        return Stream.of(
+                        List.<Exportable>of(new Exportable.Chart("cluster-lanes", lanes::drawing)),
+                        nodesPane.exports(moment),
+                        drillsPane.map(pane -> pane.exports(moment)).orElse(List.of()))
+                .flatMap(List::stream)
+                .toList();
+    }
+}

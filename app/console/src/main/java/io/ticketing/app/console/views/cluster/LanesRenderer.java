@@ -1,0 +1,350 @@
+package io.ticketing.app.console.views.cluster;
+
+import io.ticketing.app.console.views.cluster.nodes.NodeRow;
+import io.ticketing.app.drills.application.ClientLanes;
+import io.ticketing.app.drills.application.TimeAxis;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.reports.DrillReportFormatter;
+import io.ticketing.app.drills.run.ClientSpans;
+import io.ticketing.app.operations.output.drawing.DrawingBuilder;
+import io.ticketing.app.operations.output.drawing.ThemeColour;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.NodeState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Draws a cluster over time. From top to bottom it shows markers for faults, leader changes and restarts, a lane
+ * (horizontal band) for each node and for each of the user's clients, the grants, the test clients of a locally started cluster, the time axis and a
+ * legend. Each instance draws once.
+ */
+final class LanesRenderer {
+    /** The following sizes are in ems. */
+    private static final double MARKS = 2.7;
+
+    private static final double LANE = 2.9;
+    private static final double GRANTS = 4.2;
+    private static final double CLIENT = 0.65;
+    private static final double AXIS = 1.8;
+    private static final double LEGEND = 1.8;
+    /** The legend of the user's clients, which takes two lines in a narrow window. */
+    private static final double APPLICATION_LEGEND = 3.2;
+
+    private static final double FACTS = 19;
+
+    private static final double OUTAGE_OPACITY = 0.14;
+    private static final int BARS = 150;
+    private static final int AXIS_STEPS = 6;
+
+    private final Texts texts = Texts.forPackageOf(LanesRenderer.class);
+    private final DrawingBuilder builder;
+    private final ClusterTimeline timeline;
+    private final ClockMapping now;
+    private final long spanNanos;
+    private final double em;
+    private final double left;
+    private final double right;
+    private final double bottom;
+    private final ShownClients application;
+
+    private record Marker(long atNanos, String label, ThemeColour colour) {}
+
+    LanesRenderer(
+            DrawingBuilder builder,
+            ClusterTimeline timeline,
+            ClockMapping now,
+            Duration span,
+            ShownClients application) {
+        this.application = application;
+        this.builder = builder;
+        this.timeline = timeline;
+        this.now = now;
+        this.spanNanos = span.toNanos();
+        this.em = builder.em();
+        this.left = Math.min(FACTS * em, builder.width() * 0.5);
+        this.right = Math.max(left, builder.width() - em);
+        this.bottom =
+                builder.height() - (AXIS + legendHeight(application.clients().size())) * em;
+    }
+
+    /** Returns the required height in ems. */
+    static double height(int nodes, int clients, int applicationClients) {
+        return MARKS
+                + nodes * LANE
+                + applicationClients * ClientLanes.LANE
+                + GRANTS
+                + clients * CLIENT
+                + AXIS
+                + legendHeight(applicationClients);
+    }
+
+    private static double legendHeight(int applicationClients) {
+        return applicationClients == 0 ? LEGEND : LEGEND + APPLICATION_LEGEND;
+    }
+
+    /** Returns how much time must pass before a redraw is worthwhile: one bar of grants, but at most a second. */
+    static long stepNanos(Duration span) {
+        return Math.min(span.toNanos() / BARS, TimeUnit.SECONDS.toNanos(1));
+    }
+
+    void draw(List<NodeRow> rows, List<List<ClientSpans.Span>> clients) {
+        axis();
+        markers();
+        double y = MARKS * em;
+        for (NodeRow row : rows) {
+            facts(row, y);
+            lane(timeline.lane(row.node()), y + 0.55 * em);
+            y += LANE * em;
+        }
+        applicationLanes(y);
+        y += application.clients().size() * ClientLanes.LANE * em;
+        grants(y);
+        clients(clients, y + GRANTS * em);
+        outages(y + 0.7 * em);
+        legend();
+    }
+
+    private void applicationLanes(double y) {
+        if (!application.clients().isEmpty()) {
+            ClientLanes lanes =
+                    new ClientLanes(builder, new TimeAxis(now.nowNanos() - spanNanos, now.nowNanos(), left, right));
+            lanes.draw(application.activity(), application.clients(), y);
+            var _ = lanes.legend(left, bottom + (AXIS + LEGEND) * em);
+        }
+    }
+
+    private void legend() {
+        double y = bottom + (AXIS + LEGEND / 2) * em;
+        double x = left;
+        for (NodeCondition condition : NodeCondition.values()) {
+            fill(condition, x, y - 0.4 * em, 1.4 * em, 0.8 * em);
+            x = legendText(x, y, texts.text("standing." + condition));
+        }
+        builder.box(x, y - 0.4 * em, 1.4 * em, 0.8 * em, ThemeColour.ALARM, OUTAGE_OPACITY);
+        var _ = legendText(x, y, texts.text("legend.outage"));
+    }
+
+    /** Writes the text beside the sample that starts at {@code x}, and returns where the next sample starts. */
+    private double legendText(double x, double y, String text) {
+        builder.text(x + 1.8 * em, y, text, ThemeColour.MUTED);
+        return x + 2.4 * em + builder.widthOf(text);
+    }
+
+    private double x(long nanos) {
+        return Math.clamp(right - (right - left) * (now.nowNanos() - nanos) / spanNanos, left, right);
+    }
+
+    private void axis() {
+        for (int step = 0; step < AXIS_STEPS; step++) {
+            long agoNanos = spanNanos * step / AXIS_STEPS;
+            double x = x(now.nowNanos() - agoNanos);
+            String label = step == 0
+                    ? texts.text("axis.now")
+                    : texts.text("axis.ago", TimeUnit.NANOSECONDS.toSeconds(agoNanos));
+            builder.line(x, MARKS * em, x, bottom, ThemeColour.TRACK);
+            builder.text(
+                    x - builder.widthOf(label) / (step == 0 ? 1 : 2), bottom + AXIS * em / 2, label, ThemeColour.MUTED);
+        }
+    }
+
+    private void caption(double y, String title, ThemeColour colour, String detail) {
+        builder.text(em, y + 0.85 * em, title, colour, left - em);
+        builder.text(em, y + 2.05 * em, detail, ThemeColour.MUTED, left - em);
+    }
+
+    private void facts(NodeRow row, double y) {
+        NodeState node = row.node();
+        String title = texts.text(
+                "lane",
+                node.name(),
+                texts.text("standing." + timeline.lane(node).currentCondition()));
+        String term = Formats.unsigned(node.term());
+        if (!node.hasStatistics()) {
+            caption(y, title, ThemeColour.MUTED, "");
+        } else if (node.isLive()) {
+            caption(
+                    y,
+                    title,
+                    row.leads() ? ThemeColour.HELD : ThemeColour.TEXT,
+                    node.isRelay() ? "" : texts.text("facts.live", term));
+        } else {
+            long heardMillis = now.nowWallMillis()
+                    - TimeUnit.NANOSECONDS.toMillis(
+                            now.nowNanos() - node.facts().statisticsNanos());
+            String heard = Formats.clockTime(heardMillis);
+            caption(y, title, ThemeColour.MUTED, texts.text("facts.last", heard));
+        }
+    }
+
+    private void lane(NodeLane lane, double y) {
+        double height = 1.8 * em;
+        lane.changes().forEach((fromNanos, standing) -> {
+            double from = x(fromNanos);
+            double width = x(Objects.requireNonNullElse(lane.changes().higherKey(fromNanos), now.nowNanos())) - from;
+            if (width > 0) {
+                stretch(standing, from, y, width, height);
+            }
+        });
+    }
+
+    private void fill(NodeCondition standing, double x, double y, double width, double height) {
+        switch (standing) {
+            case LEADS -> builder.box(x, y, width, height, ThemeColour.HELD);
+            case FOLLOWS -> builder.box(x, y, width, height, ThemeColour.TRACK);
+            case CANDIDATE -> builder.box(x, y, width, height, ThemeColour.WAITING, 0.45);
+            case AWAY -> builder.hatch(x, y, width, height, ThemeColour.ALARM);
+            case UNSEEN -> builder.outline(x, y, width, height, ThemeColour.MUTED, true);
+        }
+    }
+
+    private void stretch(NodeCondition standing, double x, double y, double width, double height) {
+        fill(standing, x, y, width, height);
+        String word = texts.text("standing." + standing);
+        if (builder.widthOf(word) + em < width) {
+            if (standing == NodeCondition.AWAY) {
+                builder.box(x, y, builder.widthOf(word) + em, height, ThemeColour.SURFACE);
+            }
+            builder.text(
+                    x + em / 2,
+                    y + height / 2,
+                    word,
+                    standing == NodeCondition.LEADS ? ThemeColour.SURFACE : ThemeColour.TEXT);
+        }
+    }
+
+    private void grants(double y) {
+        int tenths = (int) (spanNanos / ClusterTimeline.TENTH_NANOS / BARS);
+        // Bars are aligned to fixed times, because they would otherwise flicker as the chart scrolls.
+        long first = (Math.floorDiv(ClusterTimeline.tenthOf(now.nowNanos()), tenths) - BARS + 1) * tenths;
+        int[] counts = IntStream.range(0, BARS)
+                .map(bar -> timeline.grants(first + (long) bar * tenths, tenths))
+                .toArray();
+        int max = IntStream.of(counts).max().orElse(0);
+        double base = y + (GRANTS - 0.4) * em;
+        caption(
+                y + em,
+                texts.text("grants"),
+                ThemeColour.TEXT,
+                max == 0 ? texts.text("grants.none") : texts.text("grants.most", Math.ceilDiv(max * 10L, tenths)));
+        builder.line(left, base, right, base, ThemeColour.LINE);
+        for (int bar = 0; bar < BARS; bar++) {
+            if (counts[bar] > 0) {
+                double height = Math.max(2, (GRANTS - 1.9) * em * counts[bar] / max);
+                builder.box(
+                        x((first + (long) bar * tenths) * ClusterTimeline.TENTH_NANOS),
+                        base - height,
+                        0.75 * (right - left) / BARS,
+                        height,
+                        ThemeColour.ACCENT,
+                        0.7);
+            }
+        }
+    }
+
+    private void clients(List<List<ClientSpans.Span>> clients, double y) {
+        if (!clients.isEmpty()) {
+            caption(
+                    y - 0.2 * em,
+                    texts.text("clients", clients.size()),
+                    ThemeColour.TEXT,
+                    texts.text("clients.legend"));
+        }
+        for (int client = 0; client < clients.size(); client++) {
+            for (ClientSpans.Span span : clients.get(client)) {
+                double from = x(span.fromNanos());
+                double height = (span.isServed() ? 0.17 : 0.5) * em;
+                if (x(span.toNanos()) > left) {
+                    builder.box(
+                            from,
+                            y + (client + 0.5) * CLIENT * em - height / 2,
+                            Math.max(2, x(span.toNanos()) - from),
+                            height,
+                            span.isServed() ? ThemeColour.ACCENT : ThemeColour.ALARM,
+                            0.7);
+                }
+            }
+        }
+    }
+
+    private void outages(double labelY) {
+        List<Downtime> all = new ArrayList<>(timeline.outages(now.nowNanos()));
+        timeline.ongoing(now.nowNanos()).ifPresent(all::add);
+        double free = right;
+        for (Downtime outage : all.reversed()) {
+            double from = x(outage.fromNanos());
+            double to = x(outage.toNanos());
+            double width = builder.widthOf(outage.length()) + em;
+            double end = Math.min((from + to + width) / 2, right);
+            if (to > left) {
+                builder.box(
+                        from,
+                        MARKS * em,
+                        Math.max(2, to - from),
+                        bottom - MARKS * em,
+                        ThemeColour.ALARM,
+                        OUTAGE_OPACITY);
+            }
+            if (to > left && end <= free) {
+                builder.box(end - width, labelY - 0.65 * em, width, 1.3 * em, ThemeColour.ALARM);
+                builder.text(end - width + 0.45 * em, labelY, outage.length(), ThemeColour.SURFACE);
+                free = end - width - em;
+            }
+        }
+    }
+
+    private void markers() {
+        markers(0, timeline.faults().stream().flatMap(this::markersOf));
+        Stream<Marker> leaders = timeline.nodes().leadership().changes().stream()
+                .filter(change -> !change.isFirst())
+                .map(change -> new Marker(
+                        change.atNanos(),
+                        texts.text(
+                                timeline.wasElection(change) ? "mark.elected" : "mark.takeover",
+                                NodeState.nameOf(change.to())),
+                        ThemeColour.HELD));
+        Stream<Marker> restarts = timeline.nodes().all().stream()
+                .flatMap(node -> timeline.lane(node).restarts().stream()
+                        .map(at -> new Marker(at, texts.text("mark.restart", node.name()), ThemeColour.MUTED)));
+        markers(1, Stream.concat(leaders, restarts));
+    }
+
+    /** A restart ends by itself, and the node's return has its own marker. */
+    private Stream<Marker> markersOf(Injection fault) {
+        String node = NodeState.nameOf(fault.slot());
+        String action = DrillReportFormatter.LOCALIZED.action(fault.fault());
+        return Stream.concat(
+                Stream.of(new Marker(fault.atNanos(), texts.text("mark.fault", node, action), ThemeColour.ALARM)),
+                fault.undoneNanos().stream()
+                        .filter(_ -> fault.fault() != Fault.SIGTERM)
+                        .mapToObj(at -> new Marker(at, texts.text("mark.undone", node, action), ThemeColour.HELD)));
+    }
+
+    /**
+     * Draws one row of markers. A label appears to the right of its line, and is cut or omitted if it would overlap a
+     * newer label.
+     */
+    private void markers(int row, Stream<Marker> markers) {
+        double y = (0.6 + 1.25 * row) * em;
+        double free = builder.width();
+        for (Marker marker : markers.filter(each -> x(each.atNanos) > left)
+                .sorted(Comparator.comparingLong(Marker::atNanos).reversed())
+                .toList()) {
+            double x = x(marker.atNanos);
+            double start = Math.min(x, right - builder.widthOf(marker.label));
+            builder.line(x, (MARKS - 0.2) * em, x, bottom, marker.colour);
+            if (free - start > 2 * em) {
+                builder.text(start, y, marker.label, marker.colour, free - start);
+                free = start;
+            }
+        }
+    }
+}

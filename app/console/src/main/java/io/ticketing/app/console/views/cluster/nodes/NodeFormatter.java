@@ -1,0 +1,133 @@
+package io.ticketing.app.console.views.cluster.nodes;
+
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.observer.proto.FollowerLag;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+
+/** Formats the cells of the node table. */
+final class NodeFormatter {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final long LARGE_OFFSET_MILLIS = 60_000;
+
+    private final Texts texts;
+
+    NodeFormatter(Texts texts) {
+        this.texts = texts;
+    }
+
+    NodeCellText role(NodeRow row) {
+        Role role = figures(row).getRole();
+        String name = role == Role.UNRECOGNIZED
+                ? texts.text("unknown")
+                : texts.text(row.node().isUnreachableForRelay() ? "role.unreachable" : "role." + role);
+        NodeCellText lines = NodeCellText.of(
+                row.node().isLive() ? name : texts.text("was", name),
+                row.node().isRelay()
+                        ? ""
+                        : texts.text("term", Formats.unsigned(row.node().term())));
+        if (row.hasOlderTerm()) {
+            return lines.marked(NodeCellText.Mark.WARNING, texts.text("term.differs"));
+        }
+        return row.leads() ? lines.marked(NodeCellText.Mark.GOOD, "") : lines;
+    }
+
+    NodeCellText leader(NodeRow row, long nowNanos) {
+        int claimed = row.node().claimedLeader();
+        String since = Formats.duration(
+                (row.node().isLive() ? nowNanos : row.node().facts().statisticsNanos())
+                        - row.node().claimedSinceNanos());
+        NodeCellText lines = claimed < 0
+                ? NodeCellText.of(texts.text("leader.none"), texts.text("leader.since", since))
+                : NodeCellText.of(NodeState.nameOf(claimed), texts.text("leader.since", since));
+        return row.disagreesOnLeader() ? lines.marked(NodeCellText.Mark.WARNING, texts.text("leader.differs")) : lines;
+    }
+
+    NodeCellText index(NodeRow row) {
+        if (row.node().isRelay()) {
+            return NodeCellText.of(texts.text("unknown"), "");
+        }
+        NodeFigures figures = figures(row);
+        NodeCellText lines = NodeCellText.of(
+                Formats.count(figures.getAppliedIndex()),
+                texts.text("commit", Formats.count(figures.getCommitIndex())));
+        return row.differs() ? lines.marked(NodeCellText.Mark.ALARM, texts.text("state.differs")) : lines;
+    }
+
+    private String behind(long entries) {
+        if (entries == 0) {
+            return texts.text("behind.none");
+        }
+        return texts.text("behind", Formats.count(entries));
+    }
+
+    NodeCellText lag(NodeRow row) {
+        return NodeCellText.of(
+                row.behind().isPresent() ? behind(row.behind().getAsLong()) : texts.text("unknown"),
+                row.seenByLeader().map(this::seen).orElse(""));
+    }
+
+    private String seen(FollowerLag lag) {
+        String since = Formats.duration(lag.getSinceContactMillis() * NANOS_PER_MILLI);
+        return lag.getEntries() == 0
+                ? texts.text("seen.none", since)
+                : texts.text("seen", Formats.count(lag.getEntries()), since);
+    }
+
+    NodeCellText load(NodeState node) {
+        return NodeCellText.of(
+                texts.text("operations", Formats.count(Math.round(node.facts().operationsPerSecond()))),
+                texts.text("connections", Formats.count(node.facts().figures().getConnections())));
+    }
+
+    NodeCellText network(NodeState node) {
+        if (node.facts().roundTripNanos() == 0) {
+            return NodeCellText.of(texts.text("unknown"), "");
+        }
+        long offset = node.facts().wallOffsetMillis();
+        NodeCellText lines = NodeCellText.of(
+                Formats.millis(node.facts().roundTripNanos()), texts.text("offset", Formats.count(offset)));
+        return Math.abs(offset) > LARGE_OFFSET_MILLIS
+                ? lines.marked(NodeCellText.Mark.WARNING, texts.text("offset.large"))
+                : lines;
+    }
+
+    NodeCellText link(NodeRow row, long nowNanos) {
+        return row.exitReason()
+                .map(Texts::localized)
+                .map(reason -> NodeCellText.of(texts.text("exited"), reason).marked(NodeCellText.Mark.ALARM, reason))
+                .orElseGet(() -> connection(row.node(), nowNanos));
+    }
+
+    private NodeCellText connection(NodeState node, long nowNanos) {
+        String more = linkDetail(node, nowNanos);
+        NodeCellText lines = NodeCellText.of(
+                texts.text("link." + node.link().getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT)), more);
+        return switch (node.link()) {
+            case Link.Live _ -> lines.marked(NodeCellText.Mark.GOOD, "");
+            case Link.Silent _, Link.Connecting _ -> lines.marked(NodeCellText.Mark.WARNING, more);
+            case Link.Lost _, Link.Refused _ -> lines.marked(NodeCellText.Mark.ALARM, more);
+            case Link.None _, Link.Reading _, Link.NoLeader _ -> lines;
+        };
+    }
+
+    private String linkDetail(NodeState node, long nowNanos) {
+        return switch (node.link()) {
+            case Link.Live _ ->
+                texts.text("age", Formats.duration(nowNanos - node.facts().asOfNanos()));
+            case Link.Connecting connecting -> texts.text("attempt", connecting.attempt());
+            case Link.Silent silent -> texts.text("silent.for", Formats.duration(nowNanos - silent.lastFrameNanos()));
+            case Link.Lost lost ->
+                texts.text("lost.reason", lost.reason(), Formats.seconds(lost.nextTryNanos() - nowNanos));
+            case Link.Refused refused -> Texts.localized(refused.problem());
+            case Link.None _, Link.Reading _, Link.NoLeader _ -> "";
+        };
+    }
+
+    private static NodeFigures figures(NodeRow row) {
+        return row.node().facts().figures();
+    }
+}

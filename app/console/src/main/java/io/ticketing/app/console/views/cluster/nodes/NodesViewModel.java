@@ -1,0 +1,152 @@
+package io.ticketing.app.console.views.cluster.nodes;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.ItemLists;
+import io.ticketing.app.console.kit.LiveRow;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.LeaderChange;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.ObservedLeadership;
+import io.ticketing.app.operations.state.ReplicaState;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the nodes, the leader changes and the selected node. A node stays selected even if the connection to it is
+ * lost. Use this class only on the JavaFX thread.
+ */
+public final class NodesViewModel {
+    private final ObservableList<LiveRow<NodeRow>> lines = FXCollections.observableArrayList();
+    private final ObservableList<LeaderChange> changes = FXCollections.observableArrayList();
+    private final ObjectProperty<@Nullable HostPort> selected = new SimpleObjectProperty<>();
+    private final Consumer<Optional<HostPort>> showReplica;
+    private final boolean isRecorded;
+    private Optional<HostPort> wanted = Optional.empty();
+    private ConsoleState state = ConsoleState.EMPTY;
+    private Map<HostPort, Problem> exitReasons = Map.of();
+
+    /**
+     * Creates a model without nodes.
+     *
+     * @param showReplica receives the node whose keys should be compared with the leader's, or empty for none
+     * @param isRecorded whether the data is recorded, so that the nodes cannot be asked for more
+     */
+    public NodesViewModel(Consumer<Optional<HostPort>> showReplica, boolean isRecorded) {
+        this.showReplica = showReplica;
+        this.isRecorded = isRecorded;
+        selected.addListener(_ -> chooseReplica());
+    }
+
+    /** Returns whether the data is recorded, so that the nodes cannot be asked for more. */
+    boolean isRecorded() {
+        return isRecorded;
+    }
+
+    /** Returns the nodes in the order of the cluster's peer list. */
+    public ObservableList<LiveRow<NodeRow>> lines() {
+        return lines;
+    }
+
+    /** Returns the leader changes, newest first. */
+    public ObservableList<LeaderChange> changes() {
+        return changes;
+    }
+
+    /**
+     * Returns the address of the selected node's observer (monitoring) port; the value is null if no node is selected.
+     */
+    public ObjectProperty<@Nullable HostPort> selectedProperty() {
+        return selected;
+    }
+
+    /** Selects the node with the given client address, if there is one. Returns whether a cluster is shown. */
+    public boolean select(HostPort client) {
+        lines.stream()
+                .filter(line -> line.value().node().endpoint().client().equals(client))
+                .findFirst()
+                .ifPresent(line -> selected.set(line.value().id()));
+        return isCluster();
+    }
+
+    /** Returns the row of the selected node, if there is one. */
+    public Optional<LiveRow<NodeRow>> selectedLine() {
+        return lines.stream()
+                .filter(line -> line.value().id().equals(selected.get()))
+                .findFirst();
+    }
+
+    /** Returns the selected node's keys compared with the leader's, once they have been requested. */
+    public Optional<ReplicaState> replica() {
+        return state.replica().filter(replica -> replica.node().equals(selected.get()));
+    }
+
+    public boolean isCluster() {
+        return state.nodes().isCluster();
+    }
+
+    /** Returns whether a server is selected. */
+    public boolean isConnected() {
+        return state.target().isPresent();
+    }
+
+    public Optional<LiveRow<NodeRow>> leader() {
+        return lines.stream().filter(line -> line.value().leads()).findFirst();
+    }
+
+    /** Returns since when there has been no leader. Returns empty if there is a leader or none has been seen yet. */
+    public Optional<Long> leaderlessSinceNanos() {
+        ObservedLeadership leadership = state.nodes().leadership();
+        boolean without = isCluster() && !leadership.hasLeader() && leadership.leaderlessSinceNanos() != 0;
+        return without ? Optional.of(leadership.leaderlessSinceNanos()) : Optional.empty();
+    }
+
+    /** Updates the nodes and the leader changes from the console's newest state. */
+    @SuppressWarnings("ReferenceEquality") // The value is large, and is the same object while unchanged.
+    public void accept(Frame frame) {
+        if (frame.state().nodes() != state.nodes()) {
+            updateLines(frame.state().nodes());
+            ItemLists.update(changes, frame.state().nodes().leadership().changes());
+        }
+        state = frame.state();
+        if (selected.get() != null && selectedLine().isEmpty()) {
+            selected.set(null);
+        }
+        chooseReplica();
+    }
+
+    /** Sets why nodes of the local cluster have exited by themselves, by the addresses of their observer ports. */
+    public void setExitReasons(Map<HostPort, Problem> reasons) {
+        if (!reasons.equals(exitReasons)) {
+            exitReasons = reasons;
+            updateLines(state.nodes());
+        }
+    }
+
+    private void updateLines(Nodes nodes) {
+        ItemLists.update(lines, LiveRow.updated(lines, NodeRow.of(nodes, exitReasons), NodeRow::id));
+    }
+
+    /**
+     * Requests the selected node's keys, to compare them with the leader's. Nothing is requested if the selected node
+     * is the leader.
+     */
+    private void chooseReplica() {
+        Optional<HostPort> next = selectedLine()
+                .map(LiveRow::value)
+                .filter(row ->
+                        !row.leads() && row.node().isOfCluster() && !row.node().isRefused())
+                .map(row -> row.node().id());
+        if (!next.equals(wanted)) {
+            wanted = next;
+            showReplica.accept(next);
+        }
+    }
+}

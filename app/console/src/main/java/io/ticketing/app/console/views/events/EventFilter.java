@@ -1,0 +1,188 @@
+package io.ticketing.app.console.views.events;
+
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.client.SubjectNames;
+import io.ticketing.app.operations.recording.archive.EventFormatter;
+import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.KeyText;
+import io.ticketing.protocol.MatrixRow;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * A filter that passes the events that match all of its criteria. Lines that mark missed events or outages need only
+ * match the time range, so that an incomplete list never looks complete. The filter is immutable, except for the
+ * results of {@code lookup}, and any thread may use it.
+ *
+ * @param words lower-case words that must each occur somewhere in the event
+ * @param key lower-case text that must occur in one of the event's keys; empty matches all
+ * @param token an unsigned token that must be the event's own, previous or current token
+ * @param node lower-case text that must occur in the name of the reporting node; empty matches all
+ * @param lookup lets the words also match the services and teams of keys and clients
+ */
+record EventFilter(
+        List<String> words,
+        String key,
+        OptionalLong owner,
+        OptionalLong token,
+        Optional<MatrixRow> row,
+        Optional<ObservedEvent.Kind> outcome,
+        String node,
+        EventTimeRange range,
+        NameLookup lookup)
+        implements Predicate<EventLine> {
+    private static final EventFormatter FORMATTER = new EventFormatter();
+
+    /** An inclusive time range on the server's wall clock, in milliseconds since 1970. */
+    record EventTimeRange(long fromMillis, long untilMillis) {
+        boolean contain(long wallMillis) {
+            return wallMillis >= fromMillis && wallMillis <= untilMillis;
+        }
+
+        /** Returns whether the range has an instant in common with the time from a request's arrival to this event. */
+        boolean overlapRequestOf(ReportedEvent event) {
+            return event.wallMillis() >= fromMillis && event.wallMillis() - event.waitedMillis() <= untilMillis;
+        }
+    }
+
+    /** Trims a search text and converts it to lower case, without splitting it into words. */
+    static String normalize(String text) {
+        return text.strip().toLowerCase(Locale.ROOT);
+    }
+
+    /** Splits a search text into normalized words. */
+    static List<String> words(String text) {
+        return Arrays.stream(normalize(text).split("\\s+"))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    /** Returns whether a raw event or a marker passes. */
+    @Override
+    public boolean test(EventLine line) {
+        return range.contain(line.wallMillis())
+                && switch (line) {
+                    case EventLine.Gap _, EventLine.Source _, EventLine.ObservationStart _, EventLine.OfOutage _ ->
+                        true;
+                    case EventLine.OfEvent(ReportedEvent event, String teller) ->
+                        (row.isEmpty() || row.get() == event.row())
+                                && (outcome.isEmpty() || outcome.get() == event.kind())
+                                && hasFields(event, teller)
+                                && words.stream()
+                                        .allMatch(word -> has(event, event.address(), word)
+                                                || within(word, teller)
+                                                || within(
+                                                        word, Outcome.of(event).label()));
+                };
+    }
+
+    /**
+     * Returns whether the row of a request passes. The latest event stands for the earlier ones, so the answer does not
+     * depend on whether they were seen.
+     */
+    boolean passes(EventRow request) {
+        if (request.isMarker()) {
+            return test(request.line());
+        }
+        ReportedEvent event = request.latest();
+        boolean wasQueued = RequestType.wasQueued(event);
+        return range.overlapRequestOf(event)
+                && (row.isEmpty() || row.get() == event.row() || (wasQueued && row.get() == MatrixRow.A4))
+                && (outcome.isEmpty() || hasStep(event, outcome.get()))
+                && hasFields(event, request.node())
+                && words.stream()
+                        .allMatch(word -> has(event, request.client(), word)
+                                || within(word, request.node())
+                                || within(word, request.outcome().label())
+                                || (wasQueued && within(word, FORMATTER.outcome(ObservedEvent.Kind.QUEUED))));
+    }
+
+    /**
+     * Returns a wider filter for events that have not been joined into requests yet. It leaves out what only pairing can
+     * decide: whether a request is still open, and the exact time of its arrival.
+     */
+    EventFilter beforePairing() {
+        List<String> openLabels = Arrays.stream(Outcome.values())
+                .filter(Outcome::isOpen)
+                .map(open -> normalize(open.label()))
+                .toList();
+        long untilMillis = Math.max(range.untilMillis(), range.untilMillis() + RequestPairing.TOLERANCE_MILLIS);
+        return new EventFilter(
+                words.stream().filter(word -> !openLabels.contains(word)).toList(),
+                key,
+                owner,
+                token,
+                row,
+                outcome,
+                node,
+                new EventTimeRange(range.fromMillis(), untilMillis),
+                lookup);
+    }
+
+    /** Returns whether the request whose latest event this is has had an event of the given kind. */
+    private static boolean hasStep(ReportedEvent latest, ObservedEvent.Kind kind) {
+        return kind == latest.kind()
+                || (kind == ObservedEvent.Kind.ACQUIRE_REQUESTED && RequestType.of(latest) == RequestType.ACQUIRE)
+                || (kind == ObservedEvent.Kind.RELEASE_REQUESTED && RequestType.of(latest) == RequestType.RELEASE)
+                || (kind == ObservedEvent.Kind.QUEUED && RequestType.wasQueued(latest));
+    }
+
+    private boolean hasFields(ReportedEvent event, String teller) {
+        return (owner.isEmpty() || owner.getAsLong() == event.owner())
+                && (token.isEmpty() || has(event, token.getAsLong()))
+                && hasKey(event, key)
+                && within(node, teller);
+    }
+
+    private static boolean has(ReportedEvent event, long token) {
+        return event.fencingToken() == token || event.previousToken() == token || event.currentToken() == token;
+    }
+
+    private static boolean hasKey(ReportedEvent event, String wanted) {
+        if (wanted.isEmpty() || event.keys().stream().anyMatch(key -> within(wanted, KeyText.escaped(key)))) {
+            return true;
+        }
+        if (!wanted.contains("\\u{")) {
+            return false;
+        }
+        // The table shows an escape for a letter that no font has, and the user may type what the table shows.
+        String meant = KeyText.ofField(wanted).toLowerCase(Locale.ROOT);
+        return event.keys().stream().anyMatch(key -> within(meant, key.text()));
+    }
+
+    /**
+     * Returns whether the word occurs in the name of a service or team that the event's client or keys belong to. Host
+     * names are not searched, because that would cause a reverse DNS lookup for every client ever seen.
+     */
+    private boolean hasService(ReportedEvent event, String client, String word) {
+        Predicate<Service> fits = service -> within(word, service.name()) || within(word, service.team());
+        return lookup.ofAddress(client).filter(fits).isPresent()
+                || event.keys().stream()
+                        .anyMatch(one -> lookup.ofKey(one.text()).filter(fits).isPresent());
+    }
+
+    private boolean has(ReportedEvent event, String client, String word) {
+        return hasKey(event, word)
+                || (!lookup.isEmpty() && hasService(event, client, word))
+                || within(word, client)
+                || (event.forced() && within(word, event.holderAddress()))
+                || within(word, RequestType.of(event).label())
+                || within(word, FORMATTER.row(event))
+                || within(word, FORMATTER.outcome(event.kind()))
+                || (event.fencingToken() != 0 && within(word, Long.toUnsignedString(event.fencingToken())))
+                || within(word, Long.toUnsignedString(event.owner()))
+                || (word.startsWith("#") && within(word, SubjectNames.name(new Subject.OfOwner(event.owner()))));
+    }
+
+    private static boolean within(String wanted, String whole) {
+        return wanted.isEmpty() || whole.toLowerCase(Locale.ROOT).contains(wanted);
+    }
+}

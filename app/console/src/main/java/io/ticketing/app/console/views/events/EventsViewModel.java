@@ -1,0 +1,164 @@
+package io.ticketing.app.console.views.events;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.operations.columns.EventColumns;
+import io.ticketing.app.operations.output.export.RowSource;
+import io.ticketing.app.operations.output.export.TableSnapshot;
+import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.settings.Settings.EventLimits;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.HistoryEvents;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.Executor;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.StringProperty;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the newest events in memory, together with the filter and the switches that all event tables of a window share.
+ * It only stores the events; each table has an {@link EventList} that pairs and filters them. Use this class only on the
+ * JavaFX thread.
+ */
+public final class EventsViewModel {
+    private final Executor worker;
+    private final Executor fx;
+    private final EventFilterForm form;
+    private final RecentEvents recent = new RecentEvents(EventLimits.DEFAULT.events());
+    private final KeyEventCache last = new KeyEventCache();
+    private final BooleanProperty paused = new SimpleBooleanProperty();
+    private final BooleanProperty raw = new SimpleBooleanProperty();
+    private long pausedAt = Long.MAX_VALUE;
+    private ConsoleState state = ConsoleState.EMPTY;
+    private HistoryEvents earlier = HistoryEvents.NONE;
+
+    /**
+     * Creates a model without events.
+     *
+     * @param wall the clock that relative times in the filter count back from
+     * @param worker searches the events in memory
+     * @param fx runs tasks on the JavaFX thread
+     */
+    public EventsViewModel(InstantSource wall, NameLookup lookup, Executor worker, Executor fx) {
+        this.form = new EventFilterForm(wall, ZoneId.systemDefault(), lookup);
+        this.worker = worker;
+        this.fx = fx;
+        // A new filter searches all events, including those that arrived during the pause.
+        form.filterProperty().addListener((_, _, _) -> notePause());
+        paused.addListener((_, _, _) -> notePause());
+    }
+
+    private void notePause() {
+        pausedAt = paused.get() ? recent.added() : Long.MAX_VALUE;
+    }
+
+    /** Sets the maximum number of lines to keep in memory. */
+    public void setLimit(int events) {
+        recent.limit(events);
+    }
+
+    /** Creates the list for one table, with a row for each raw event or else for each request. */
+    EventList newList(boolean isRaw) {
+        return new EventList(this, isRaw, worker, fx);
+    }
+
+    /** Returns whether there are no events in memory. */
+    public boolean isEmpty() {
+        return recent.size() == 0;
+    }
+
+    /** Returns whether new rows are only counted. The requests that are already listed still get their outcomes. */
+    public BooleanProperty pausedProperty() {
+        return paused;
+    }
+
+    /** Returns the position of the first line that arrived during the pause, or {@link Long#MAX_VALUE} without one. */
+    long pausedAt() {
+        return pausedAt;
+    }
+
+    /** Returns whether the tables show a row for each event, instead of one for each request. */
+    BooleanProperty rawProperty() {
+        return raw;
+    }
+
+    /** Returns the text that events must contain. */
+    public StringProperty filterProperty() {
+        return form.typed(EventFilterForm.Field.TEXT);
+    }
+
+    /** Returns the rule of the specification (such as A4) that events must have followed; null matches all events. */
+    public ObjectProperty<@Nullable MatrixRow> rowProperty() {
+        return form.rowProperty();
+    }
+
+    EventFilterForm form() {
+        return form;
+    }
+
+    EventFilter filter() {
+        return form.filterProperty().get();
+    }
+
+    /** Returns whether events arrive as they happen, so that a request without an outcome is really still open. */
+    boolean isLive() {
+        return state.link().isLive();
+    }
+
+    /** Returns the instant up to which the events are known, given the current instant. */
+    long knownUntilNanos(long nowNanos) {
+        return isLive() ? nowNanos : state.facts().asOfNanos();
+    }
+
+    /** Returns a copy of all lines in memory, oldest first, regardless of the filter. */
+    public List<EventLine> inMemory() {
+        return recent.all();
+    }
+
+    RecentEvents recent() {
+        return recent;
+    }
+
+    /** Returns all raw events in memory that pass the filter, oldest first, for export. */
+    TableSnapshot captured() {
+        List<EventLine> lines = recent.all();
+        EventFilter wanted = filter();
+        return () -> EventColumns.LIVE.sheet(
+                RowSource.of(lines.stream().filter(wanted).toList()));
+    }
+
+    /** Stores the events that have arrived since the previous call. */
+    public void accept(Frame frame) {
+        state = frame.state();
+        if (frame.newServer()) {
+            clear();
+        }
+        recent.add(frame);
+        if (!earlier.equals(state.earlier())) {
+            earlier = state.earlier();
+            if (!earlier.batches().isEmpty()) {
+                recent.addEarlier(state);
+            }
+        }
+    }
+
+    /** Removes all events from memory. */
+    public void clear() {
+        recent.clear();
+        notePause();
+    }
+
+    /**
+     * Returns a key's newest events, with the restarts and leader changes between them, newest first. Only the last
+     * requested key is cached.
+     */
+    public List<EventLine> lastOf(Key key) {
+        return last.of(key, recent);
+    }
+}

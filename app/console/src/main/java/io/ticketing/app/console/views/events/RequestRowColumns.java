@@ -1,0 +1,88 @@
+package io.ticketing.app.console.views.events;
+
+import io.ticketing.app.operations.columns.Column;
+import io.ticketing.app.operations.columns.Columns;
+import io.ticketing.app.operations.columns.EventColumns;
+import io.ticketing.app.operations.output.export.Cell;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.recording.archive.EventFormatter;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.NamedFields;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.KeyText;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** The columns of the table that has one row for each request. */
+final class RequestRowColumns extends Columns<EventRow> {
+    /** Creates the columns. Those for the events on disk also show the date and the reporting node. */
+    RequestRowColumns(boolean isArchived) {
+        shown("time", isArchived ? 184 : 104, (row, _) -> EventColumns.time(row.line(), isArchived))
+                .styled("mono", "time-cell");
+        shown("request", 80, ofEvents((row, _) -> RequestType.of(row.latest()).label()))
+                .optional();
+        EventFormatter formatter = new EventFormatter();
+        field(
+                        "keys",
+                        row -> row.isMarker()
+                                ? Cell.NOTHING
+                                : Cell.keys(row.latest().keys()))
+                .shown("key", 190, ofEvents((row, _) -> formatter.keys(row.latest())))
+                .styled("key-cell")
+                .essential()
+                .cutInMiddle();
+        field("address", row -> Cell.textOrBlank(row.client()))
+                .shown("client", 150, (row, _) -> KeyText.escaped(row.client()))
+                .cutInMiddle();
+        shown("outcome", 120, ofEvents((row, _) -> row.outcome().label()))
+                .styled("outcome-cell")
+                .essential();
+        shown("waited", 76, ofEvents(RequestRowColumns::waited)).alignedRight().essential();
+        shown("held", 76, ofEvents((row, _) -> held(row))).alignedRight().essential();
+        shown("token", 90, ofEvents((row, _) -> token(row.latest())))
+                .styled("mono", "figure")
+                .essential();
+        if (isArchived) {
+            shown("node", 110, (row, _) -> row.node()).optional().cutInMiddle();
+        }
+    }
+
+    /** Returns the row as tab-separated text for the clipboard, including the columns that a narrow table hides. */
+    String line(EventRow row, long nowNanos, NameLookup lookup) {
+        if (row.isMarker()) {
+            return new EventFormatter().line(row.line(), lookup);
+        }
+        return onScreen().stream().map(column -> column.text(row, nowNanos)).collect(Collectors.joining("\t"))
+                + NamedFields.extraColumns(row.latest().keys(), row.client(), lookup);
+    }
+
+    private static Column.Text<EventRow> ofEvents(Column.Text<EventRow> text) {
+        return (row, nowNanos) -> row.isMarker() ? "" : text.of(row, nowNanos);
+    }
+
+    /** A wait that is still running is shown in whole seconds, so that its cell changes only once a second. */
+    private static String waited(EventRow row, long nowNanos) {
+        return switch (row.outcome()) {
+            case WAITING -> {
+                long seconds = Math.max(
+                        0,
+                        TimeUnit.NANOSECONDS.toSeconds(nowNanos - row.latest().atNanos()));
+                yield seconds < 10 ? seconds + " s" : Formats.seconds(TimeUnit.SECONDS.toNanos(seconds));
+            }
+            case GRANTED, TIMED_OUT, DISCONNECTED ->
+                EventFormatter.duration(row.latest().waitedMillis());
+            case PENDING, UNKNOWN, BUSY, RELEASED, FORCED, WRONG_TOKEN, WRONG_KEYS, NOT_HELD, EXPIRED, UNDELIVERED ->
+                "";
+        };
+    }
+
+    private static String held(EventRow row) {
+        return row.outcome() == Outcome.RELEASED || row.outcome() == Outcome.FORCED || row.outcome() == Outcome.EXPIRED
+                ? EventFormatter.duration(row.latest().heldMillis())
+                : "";
+    }
+
+    private static String token(ReportedEvent event) {
+        return event.fencingToken() == 0 ? "" : Formats.unsigned(event.fencingToken());
+    }
+}

@@ -1,0 +1,181 @@
+package io.ticketing.app.console.views.keys;
+
+import io.ticketing.app.console.kit.Clipboards;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.LeaseBar;
+import io.ticketing.app.console.kit.LiveCell;
+import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.operations.columns.KeyColumns;
+import io.ticketing.app.operations.columns.KeyStatus;
+import io.ticketing.app.operations.output.export.Cell;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.observer.ObservedHolder;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.StackPane;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
+
+/** Renders the cells of the key table that show more than text. */
+final class KeyCells {
+    private static final PseudoClass EXPIRED = PseudoClass.getPseudoClass("expired");
+
+    private final Texts texts = Texts.forPackageOf(KeyCells.class);
+
+    private final Supplier<ClockMapping> now;
+    private final Supplier<ConsoleState> state;
+    private final Supplier<NameLookup> names;
+
+    KeyCells(Supplier<ClockMapping> now, Supplier<ConsoleState> state, Supplier<NameLookup> names) {
+        this.now = now;
+        this.state = state;
+        this.names = names;
+    }
+
+    void addTo(LiveTable<KeyRow> table) {
+        table.rowState("released", KeyRow::isGone);
+        table.decorate("ADDRESS", this::markHolder);
+        table.draw("SINCE", this::since);
+        table.decorate(KeysTable.KEY_COLUMN, this::markKey);
+        table.decorate("TOKEN", (cell, _) -> cell.setOnMouseClicked(KeyCells::copy));
+        table.decorate(
+                "WAITERS",
+                (cell, row) ->
+                        cell.icon(row.state().waiters() > 0 ? MaterialDesignC.CLOCK_OUTLINE : null, "waiting-icon"));
+        table.draw("STATE", cell -> (row, nowNanos) -> showStatus(cell, row.status(nowNanos)));
+        table.draw("REMAINING", this::lease);
+    }
+
+    /**
+     * Adds an icon if this console holds the lock, or another icon if the key was requested together with other keys.
+     */
+    private void markKey(LiveCell<KeyRow> cell, KeyRow row) {
+        int together = row.state().setKeys().size();
+        if (row.isOurs()) {
+            cell.icon(MaterialDesignA.ACCOUNT_CHECK, "ours-icon");
+            cell.hint("ours", () -> texts.text("ours"));
+        } else {
+            cell.icon(together > 1 ? MaterialDesignL.LINK_VARIANT : null, "set-icon");
+            cell.hint(together, () -> together > 1 ? texts.text("set.hint", together) : "");
+        }
+    }
+
+    private void markHolder(LiveCell<KeyRow> cell, KeyRow row) {
+        ObservedHolder holder = row.holder();
+        Optional<String> last =
+                holder == null ? Optional.empty() : state.get().inherited().lastAddress(row.key(), holder);
+
+        if (last.isPresent()) {
+            cell.setText(KeyColumns.ALL.lastKnown(last.get(), names.get()));
+            cell.icon(MaterialDesignH.HISTORY, "set-icon");
+            cell.hint(cell.getText(), cell::getText);
+            return;
+        }
+        if (holder != null && holder.presence() == ObservedHolder.Presence.NOT_SEEN) {
+            cell.setText(texts.text("unseen"));
+            cell.icon(MaterialDesignH.HELP_CIRCLE_OUTLINE, "set-icon");
+            cell.hint(holder.presence(), () -> texts.text("unseen.hint"));
+            return;
+        }
+        boolean isGone = holder != null && holder.presence() == ObservedHolder.Presence.GONE;
+        cell.icon(isGone ? MaterialDesignL.LINK_VARIANT_OFF : null, "mark-alarm");
+        cell.hint(isGone, () -> isGone ? texts.text("gone.hint") : "");
+    }
+
+    /**
+     * Renders the time of the grant. The text is computed only once per grant, because the offset between the monotonic
+     * clock and the wall clock varies slightly and the seconds would flicker.
+     */
+    private LiveCell.Renderer<KeyRow> since(LiveCell<KeyRow> cell) {
+        return (row, _) -> {
+            ObservedHolder holder = row.holder();
+            if (holder == null) {
+                cell.setText(null);
+            } else if ((cell.getText() == null || !holder.equals(cell.getUserData()))
+                    && now.get().time(holder.grantedNanos()) instanceof Cell.Time(long wallMillis)) {
+                cell.setUserData(holder);
+                cell.setText(LocalTime.ofInstant(Instant.ofEpochMilli(wallMillis), ZoneId.systemDefault())
+                        .withNano(0)
+                        .format(DateTimeFormatter.ISO_LOCAL_TIME));
+            }
+        };
+    }
+
+    private static void copy(MouseEvent click) {
+        String token = ((Labeled) click.getSource()).getText();
+        if (click.getClickCount() == 1 && click.isStillSincePress() && token != null) {
+            Clipboards.copy(token);
+        }
+    }
+
+    /** Shows the status as an icon, a word and a color. */
+    private void showStatus(LiveCell<KeyRow> cell, KeyStatus status) {
+        cell.setText(nameOf(status));
+        switch (status) {
+            case HELD -> cell.icon(MaterialDesignL.LOCK, "key-held");
+            case EXPIRED -> cell.icon(MaterialDesignT.TIMER_SAND, "key-expired");
+            case RESERVED -> cell.icon(MaterialDesignL.LOCK_CLOCK, "key-reserved");
+            case RELEASED -> cell.icon(MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE, "key-released");
+        }
+    }
+
+    /**
+     * Renders the remaining lease above a shrinking bar. Without a running lease, the cell names the key's status,
+     * because a narrow table has no room for the State column.
+     */
+    private LiveCell.Renderer<KeyRow> lease(LiveCell<KeyRow> cell) {
+        LeaseBar bar = new LeaseBar();
+        Label left = Labels.of("", "lease-left");
+        StackPane countdown = new StackPane(bar, left);
+        countdown.getStyleClass().add("lease-countdown");
+        StackPane.setAlignment(bar, Pos.BOTTOM_RIGHT);
+        return (row, nowNanos) -> {
+            ObservedHolder holder = row.holder();
+            KeyStatus status = row.status(nowNanos);
+            if (holder != null && status == KeyStatus.HELD) {
+                long leftNanos = holder.leaseEndsNanos() - nowNanos;
+                bar.setShare(leftNanos / (holder.leaseMillis() * 1e6));
+                left.setText(Formats.estimated(Formats.seconds(leftNanos), isRelay()));
+            } else {
+                left.setText(nameOf(status));
+            }
+            bar.setVisible(status == KeyStatus.HELD);
+            left.pseudoClassStateChanged(EXPIRED, status == KeyStatus.EXPIRED);
+            cell.setGraphic(countdown);
+            cell.hint(status, () -> explanation(status));
+        };
+    }
+
+    private boolean isRelay() {
+        return state.get().nodes().isRelay();
+    }
+
+    /** Names the status. If a relay knows only the waiters of a key, it does not know whether the key is held. */
+    private String nameOf(KeyStatus status) {
+        return texts.text(status == KeyStatus.RESERVED && isRelay() ? "status.unknown" : "status." + status);
+    }
+
+    private String explanation(KeyStatus status) {
+        return switch (status) {
+            case EXPIRED -> texts.text("expired.hint");
+            case RESERVED -> texts.text(isRelay() ? "unknown.hint" : "reserved.hint");
+            case HELD, RELEASED -> "";
+        };
+    }
+}

@@ -1,0 +1,165 @@
+package io.ticketing.app.console.views.keys;
+
+import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.operations.columns.KeyColumns;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.Layout;
+import io.ticketing.protocol.Key;
+import java.util.function.Supplier;
+import javafx.collections.ListChangeListener;
+import javafx.scene.Node;
+import javafx.scene.control.TableRow;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.input.ScrollEvent;
+import org.jspecify.annotations.Nullable;
+
+/** The table of keys. The selection follows the key instead of the row index, and the model does the sorting. */
+final class KeysTable extends LiveTable<KeyRow> {
+    /** The id of the only column that the operator cannot hide. */
+    static final String KEY_COLUMN = "KEY";
+
+    private final KeysViewModel model;
+
+    private final MarkingGestures marking;
+
+    private boolean restoring;
+    private boolean restoreDue;
+    private boolean focusDue;
+    private boolean scrollDue;
+
+    KeysTable(KeysViewModel model, Supplier<ClockMapping> now, ColumnPreferences preferences) {
+        super("keys-table", KeyColumns.ALL, model.shown(), KeyRow::state, () -> now.get()
+                .nowNanos());
+        this.model = model;
+        this.marking = new MarkingGestures(model);
+        marking.addTo(this);
+        rowState("marked", row -> row.isMarked);
+        new KeyCells(now, model::state, this::names).addTo(this);
+        arrange(preferences);
+        fitter().onDrag(preferences::setWidth);
+        sortBy(model::sortBy, KeysViewModel.CONTENDED_FIRST, true);
+        followSelection();
+        holdOrderWhileUsed();
+        model.onReveal(() -> {
+            focusDue = true;
+            scrollDue = true;
+            requestLayout();
+        });
+    }
+
+    /** Applies the saved visibility and width of the columns. */
+    void arrange(ColumnPreferences preferences) {
+        KeyColumns.ALL.onScreen().forEach(column -> {
+            Layout.Column chosen = preferences.of(column.id());
+            fitter().setWanted(column.id(), chosen.visible() || column.id().equals(KEY_COLUMN));
+            fitter().setDraggedWidth(column.id(), chosen.width());
+        });
+    }
+
+    private void followSelection() {
+        addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ESCAPE) {
+                model.selectedKeyProperty().set(null);
+            }
+        });
+        getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
+            if (!restoring && !restoreDue && !model.shown().isSwapping() && row != null) {
+                model.selectedKeyProperty().set(row.key());
+                marking.movedTo(row);
+            }
+        });
+        model.selectedKeyProperty().addListener((_, _, _) -> {
+            if (!restoreDue) {
+                restoreSelection();
+            }
+        });
+        model.shown().addListener((ListChangeListener<KeyRow>) _ -> {
+            restoreDue = true;
+            requestLayout();
+        });
+    }
+
+    /**
+     * Restores the selection after the layout, because the skin must have seen the new order before a row can be
+     * selected.
+     */
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        if (restoreDue) {
+            restoreSelection();
+            restoreDue = false;
+        }
+        reveal();
+    }
+
+    /**
+     * Performs a pending focus or scroll request. A key may be requested before the table is shown or before its row
+     * exists.
+     */
+    private void reveal() {
+        if (focusDue) {
+            focusDue = false;
+            requestFocus();
+        }
+        if (scrollDue && !getSelectionModel().isEmpty()) {
+            scrollDue = false;
+            scrollTo(Math.max(0, getSelectionModel().getSelectedIndex() - rowsInSight() / 2));
+        }
+    }
+
+    private int rowsInSight() {
+        return (int) Math.ceil(getHeight() / getFixedCellSize());
+    }
+
+    /**
+     * Selects the selected key's row again after sorting has moved it, or clears the table's selection if the row is
+     * not shown.
+     */
+    private void restoreSelection() {
+        restoring = true;
+        try {
+            Key selected = model.selectedKeyProperty().get();
+            int index = model.shown().indexOfKey(selected);
+            if (index < 0) {
+                getSelectionModel().clearSelection();
+            } else if (getSelectionModel().getSelectedIndex() != index
+                    || getSelectionModel().getSelectedItem() != model.shown().get(index)) {
+                getSelectionModel().clearAndSelect(index);
+                getFocusModel().focus(index);
+            }
+        } finally {
+            restoring = false;
+        }
+    }
+
+    private void holdOrderWhileUsed() {
+        addEventFilter(
+                MouseEvent.MOUSE_MOVED, event -> pointAt(event.getPickResult().getIntersectedNode()));
+        addEventFilter(
+                ScrollEvent.SCROLL, event -> pointAt(event.getPickResult().getIntersectedNode()));
+        addEventHandler(MouseEvent.MOUSE_EXITED, _ -> pointAt(null));
+        addEventFilter(KeyEvent.KEY_PRESSED, _ -> model.pinnedRows()
+                .hold(getSelectionModel().getSelectedIndex() + rowsInSight()));
+    }
+
+    private void pointAt(@Nullable Node node) {
+        if (node == null) {
+            model.pinnedRows().pointAt(PinnedRows.NO_ROW);
+            model.pinnedRows().hold(0);
+        } else if (node instanceof TableRow<?> row && !row.isEmpty()) {
+            model.pinnedRows().pointAt(row.getIndex());
+            model.pinnedRows().hold(row.getIndex() + rowsInSight());
+        } else {
+            pointAt(node.getParent());
+        }
+    }
+
+    @Nullable
+    KeyRow selectedRow() {
+        Key selected = model.selectedKeyProperty().get();
+        return selected == null ? null : model.row(selected).orElse(null);
+    }
+}

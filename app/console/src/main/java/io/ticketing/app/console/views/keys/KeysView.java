@@ -1,0 +1,345 @@
+package io.ticketing.app.console.views.keys;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.Clipboards;
+import io.ticketing.app.console.kit.EmptyView;
+import io.ticketing.app.console.kit.Ems;
+import io.ticketing.app.console.kit.Fonts;
+import io.ticketing.app.console.kit.Inputs;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.MissingObserverPort;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.ReadOnlyIntegerProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.scene.text.Font;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+
+/** Shows the filter and the live table of keys. */
+public final class KeysView extends BorderPane {
+    private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
+    // In a narrower view, the Columns menu and then the unused filter buttons give their space to the filter field.
+    private static final double MENU_TEXT_EMS = 66;
+    private static final double CHIPS_EMS = 42;
+
+    /** The width of the filter field that its icons and padding take from the prompt. */
+    private static final double FILTER_FRAME_EMS = 5;
+
+    private final Texts texts = Texts.forPackageOf(KeysView.class);
+    private final KeysViewModel model;
+    private final KeysTable table;
+    private final TextField filterField = Inputs.filter("key-filter", texts.text("filter.prompt"));
+    private final ToggleButton contended = new ToggleButton(texts.text("filter.contended"));
+    private final ToggleButton expired = new ToggleButton(texts.text("filter.expired"));
+    private final ToggleButton ours = new ToggleButton(texts.text("filter.ours"));
+    private final ToggleButton gone = new ToggleButton(texts.text("filter.gone"));
+    private final List<ToggleButton> switches = List.of(contended, expired, gone, ours);
+    private final Tooltip filterHint = new Tooltip(texts.text("filter.hint"));
+    private final Tooltip filterProblem = new Tooltip();
+    private final Runnable connect;
+    private final EmptyView empty;
+    private final LoadingProgress loading = new LoadingProgress();
+    private boolean isShowingFilter;
+
+    /**
+     * Creates the view.
+     *
+     * @param connect runs when the user presses the button that is shown while no server is chosen
+     */
+    public KeysView(KeysViewModel model, Supplier<ClockMapping> now, ColumnPreferences columns, Runnable connect) {
+        this.model = model;
+        this.table = new KeysTable(model, now, columns);
+
+        this.connect = connect;
+        this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
+        empty.setButton(texts.text("empty.none.button"), connect);
+        getStyleClass().add("keys-view");
+        setTop(new VBox(bar(columns), new ScopeBar(model)));
+        table.setMinHeight(0);
+        setCenter(table);
+        table.setPlaceholder(empty);
+        // The total is updated after the batch of changes is delivered. If the server then refuses the connection, no
+        // further batch arrives that would update the message.
+        model.totalProperty().addListener(_ -> explainEmptiness(model.state()));
+        table.setAccessibleText(texts.text("title"));
+
+        table.setContextMenu(menu(List.of()));
+        bindFilter();
+    }
+
+    private Toolbar bar(ColumnPreferences columns) {
+        Label count = Labels.uncut("", "count");
+        Retranslation.bind(
+                count.textProperty(),
+                () -> texts.text(
+                        "count",
+                        Formats.count(model.passingProperty().get()),
+                        Formats.count(model.totalProperty().get())),
+                model.passingProperty(),
+                model.totalProperty());
+
+        HBox chips = new HBox(contended, expired, gone, ours);
+        gone.setId("filter-gone");
+        contended.setTooltip(new Tooltip(texts.text("filter.contended.hint")));
+        expired.setTooltip(new Tooltip(texts.text("filter.expired.hint")));
+        gone.setTooltip(new Tooltip(texts.text("filter.gone.hint")));
+        ours.setTooltip(new Tooltip(texts.text("filter.ours.hint")));
+        chips.getStyleClass().add("chips");
+        chips.setMinWidth(Region.USE_PREF_SIZE);
+        switches.forEach(chip -> hideWhenNarrow(chip, CHIPS_EMS, chip.selectedProperty()));
+        hideWhenNarrow(count, CHIPS_EMS, filterField.textProperty().isNotEmpty());
+        StackPane amount = new StackPane(count);
+        loading.visibleProperty().subscribe(isLoading -> amount.getChildren().setAll(isLoading ? loading : count));
+
+        // The toolbar must not wrap when the details open, because the row that was clicked would move.
+        Ems.prefWidth(filterField, 90);
+        Retranslation.bind(
+                filterField.promptTextProperty(),
+                this::prompt,
+                filterField.widthProperty(),
+                filterField.fontProperty());
+        filterField.setTooltip(filterHint);
+        ColumnsMenu menu = new ColumnsMenu(table.fitter(), columns);
+        menu.contentDisplayProperty()
+                .bind(Bindings.createObjectBinding(
+                        () -> isAtLeast(MENU_TEXT_EMS) ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY,
+                        widthProperty(),
+                        filterField.fontProperty()));
+        return new Toolbar(Labels.of(texts.text("title"), "view-title"), filterField, chips, amount, menu);
+    }
+
+    private String prompt() {
+        String full = texts.text("filter.prompt");
+        Font font = filterField.getFont();
+        boolean fits = Fonts.width(full, font) + FILTER_FRAME_EMS * font.getSize() <= filterField.getWidth();
+        return fits ? full : texts.text("filter.prompt.short");
+    }
+
+    private boolean isAtLeast(double ems) {
+        return getWidth() >= ems * filterField.getFont().getSize();
+    }
+
+    private void hideWhenNarrow(Node part, double belowEms, ObservableValue<Boolean> stays) {
+        part.visibleProperty()
+                .bind(Bindings.createBooleanBinding(
+                        () -> stays.getValue() || isAtLeast(belowEms),
+                        stays,
+                        widthProperty(),
+                        filterField.fontProperty()));
+        part.managedProperty().bind(part.visibleProperty());
+    }
+
+    private void bindFilter() {
+        filterField.textProperty().addListener((_, _, _) -> readFilter());
+        switches.forEach(chip -> chip.selectedProperty().addListener((_, _, _) -> readFilter()));
+        model.filterProperty().addListener((_, _, filter) -> showFilter(filter));
+    }
+
+    private void readFilter() {
+        if (!isShowingFilter) {
+            model.filterProperty()
+                    .set(new KeyFilter(
+                            filterField.getText(),
+                            contended.isSelected(),
+                            expired.isSelected(),
+                            ours.isSelected(),
+                            gone.isSelected()));
+        }
+    }
+
+    private void showFilter(KeyFilter filter) {
+        isShowingFilter = true;
+        if (!filterField.getText().equals(filter.text())) {
+            filterField.setText(filter.text());
+        }
+        contended.setSelected(filter.contendedOnly());
+        expired.setSelected(filter.expiredOnly());
+        ours.setSelected(filter.oursOnly());
+        gone.setSelected(filter.goneOnly());
+        isShowingFilter = false;
+        showProblem(filter.problem());
+    }
+
+    private void showProblem(String problem) {
+        filterField.pseudoClassStateChanged(WRONG, !problem.isEmpty());
+        filterProblem.setText(texts.text("filter.problem", problem));
+        filterField.setTooltip(problem.isEmpty() ? filterHint : filterProblem);
+    }
+
+    /** Applies the saved visibility and width of the columns. */
+    public void arrange(ColumnPreferences columns) {
+        table.arrange(columns);
+    }
+
+    /** Applies the given filter, and removes any restriction to the keys that another view asked for. */
+    public void narrow(KeyFilter filter) {
+        model.leaveScope();
+        model.filterProperty().set(filter);
+    }
+
+    /** Puts the given actions into the context menu, above the items for selecting and copying. */
+    public void setRowActions(List<MenuItem> actions) {
+        table.setContextMenu(menu(actions));
+    }
+
+    private ContextMenu menu(List<MenuItem> actions) {
+        ContextMenu menu = new ContextMenu();
+        menu.getItems().addAll(actions);
+        if (!actions.isEmpty()) {
+            menu.getItems().add(new SeparatorMenuItem());
+        }
+        menu.getItems()
+                .addAll(
+                        selectAllItem(),
+                        new SeparatorMenuItem(),
+                        copyItem("copy.key", row -> KeyText.forField(row.key())),
+                        copyItem("copy.token", row -> holderNumber(row, ObservedHolder::fencingToken)),
+                        copyItem("copy.owner", row -> holderNumber(row, ObservedHolder::owner)));
+        return menu;
+    }
+
+    private MenuItem selectAllItem() {
+        MenuItem item = new MenuItem(texts.text("select.all"));
+        item.setOnAction(_ -> model.markAll());
+        return item;
+    }
+
+    /** Shows the given control below the table while several rows are selected. */
+    public void setMultiSelectionAction(Node action) {
+        ReadOnlyIntegerProperty marked = model.marked().countProperty();
+        Label count = Labels.of("");
+        count.setId("keys-selected");
+        Retranslation.bind(count.textProperty(), () -> texts.text("select.count", marked.get()), marked);
+        Toolbar bar = new Toolbar(count, Panes.spacer(), action);
+        marked.addListener((_, _, rows) -> {
+            setBottom(rows.intValue() > 1 ? bar : null);
+            // The language may have changed while the bar was not part of the window.
+            Retranslation.translateTree(bar);
+        });
+    }
+
+    private MenuItem copyItem(String name, Function<KeyRow, String> value) {
+        MenuItem item = new MenuItem(texts.text(name));
+        item.setOnAction(_ -> {
+            KeyRow row = table.selectedRow();
+            if (row != null) {
+                Clipboards.copy(value.apply(row));
+            }
+        });
+        return item;
+    }
+
+    private static String holderNumber(KeyRow row, Function<ObservedHolder, Long> value) {
+        ObservedHolder holder = row.holder();
+        return holder == null ? "" : Formats.unsigned(value.apply(holder));
+    }
+
+    /** Returns the export of the keys that pass the filter, in display order. */
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
+        return List.of(new Exportable.Table("keys", () -> model.sheet(now.get())));
+    }
+
+    /** Shows the key changes that have arrived since the previous call. */
+    public void accept(Frame frame) {
+        model.accept(frame);
+        boolean stale = !(frame.state().link() instanceof Link.Live) && !model.isEmpty();
+        table.setStale(stale);
+        explainEmptiness(frame.state());
+    }
+
+    private void explainEmptiness(ConsoleState state) {
+        if (state.target().isEmpty()) {
+            empty.showMessage("empty.none");
+            empty.setButton(texts.text("empty.none.button"), connect);
+        } else if (model.totalProperty().get() > 0) {
+            empty.showMessage(nameForHiddenKeys(state.link()));
+            empty.setButton(texts.text("empty.filtered.button"), () -> narrow(KeyFilter.NONE));
+        } else {
+            empty.setButton("", connect);
+            explainNoKeys(state);
+        }
+    }
+
+    /**
+     * Returns the resource key of the message for a table whose keys are all filtered out. While no current data
+     * arrives from the server, the message must not suggest that no key is contended or held.
+     */
+    private String nameForHiddenKeys(Link link) {
+        if (!link.isLive()) {
+            return "empty.stale";
+        }
+        boolean isOnlyScope = model.filterProperty().get().equals(KeyFilter.NONE)
+                && model.scopeProperty().get() != null;
+        return isOnlyScope ? "empty.scope" : "empty.filtered";
+    }
+
+    /**
+     * Explains why the table has no keys. The message claims that no key is held only if current data arrives from the
+     * server and no received keys are still being sorted.
+     */
+    private void explainNoKeys(ConsoleState state) {
+        switch (state.link()) {
+            case Link.Live _ when !model.isEmpty() -> empty.showMessage("empty.wait");
+            case Link.Live _ -> empty.showMessage("empty.calm");
+            case Link.Refused refused ->
+                empty.showMessage(texts.text("empty.unseen.title"), texts.text("empty.blind.text", refused.problem()));
+            case Link.Lost lost ->
+                empty.showMessage(
+                        texts.text("empty.unseen.title"),
+                        MissingObserverPort.adviceFor(state)
+                                .map(advice -> texts.text("empty.unobserved.text", lost.reason(), advice))
+                                .orElseGet(() -> texts.text("empty.unseen.text", lost.reason())));
+            case Link.NoLeader _ ->
+                empty.showMessage(
+                        texts.text("empty.leaderless.title"),
+                        texts.text(
+                                "empty.leaderless.text",
+                                state.nodes().missingLeader().orElseThrow().problem()));
+            case Link.None _, Link.Connecting _, Link.Silent _, Link.Reading _ -> empty.showMessage("empty.wait");
+        }
+    }
+
+    /** Updates the countdowns. */
+    public void tick(long nowNanos) {
+        model.tick();
+        loading.show(model);
+        table.render(nowNanos);
+    }
+
+    public void focusFilter() {
+        filterField.requestFocus();
+        filterField.selectAll();
+    }
+
+    public boolean isTableFocused() {
+        return table.isFocused();
+    }
+}

@@ -1,0 +1,112 @@
+package io.ticketing.app.console.views.keys.details;
+
+import io.ticketing.app.console.kit.CopyLabel;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.LeaseBar;
+import io.ticketing.app.console.kit.NamedValue;
+import io.ticketing.app.operations.columns.KeyColumns;
+import io.ticketing.app.operations.columns.KeyStatus;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.KeyText;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/**
+ * Shows the holder of a key: its address, its token and lease, its connection, and the keys that
+ * were granted together with this one. A row without a value is left out.
+ */
+final class HolderPane extends VBox {
+    private final Texts texts;
+    private final NameLookup lookup;
+    private final Label address = Labels.paragraph("", "holder-address");
+    private final Label doubt = Labels.note("holder-doubt", "hint");
+    private final CopyLabel token;
+    private final Label lease = Labels.uncut("");
+    private final LeaseBar leaseBar = new LeaseBar();
+    private final Label length = Labels.uncut("");
+    private final Label granted = Labels.uncut("");
+    private final Label ends = Labels.uncut("");
+    private final CopyLabel owner;
+    private final Label connection = Labels.uncut("");
+    private final NamedValue connectionRow;
+    private final Label set = Labels.paragraph("", "mono");
+    private final NamedValue setRow;
+    private boolean isEstimate;
+
+    HolderPane(Texts texts, NameLookup lookup) {
+        this.lookup = lookup;
+        this.texts = texts;
+        this.owner = new CopyLabel(texts.text("copy"), "mono");
+        this.token = new CopyLabel(texts.text("copy"), "mono");
+        this.connectionRow = new NamedValue(texts.text("connection"), connection);
+        this.setRow = new NamedValue(texts.text("set"), set);
+        getStyleClass().add("holder-facts");
+        leaseBar.setMaxWidth(Double.MAX_VALUE);
+        getChildren()
+                .addAll(
+                        address,
+                        doubt,
+                        new NamedValue(texts.text("token"), token),
+                        new NamedValue(texts.text("lease"), lease),
+                        leaseBar,
+                        new NamedValue(texts.text("length"), length),
+                        new NamedValue(texts.text("granted"), granted),
+                        new NamedValue(texts.text("ends"), ends),
+                        new NamedValue(texts.text("owner"), owner),
+                        connectionRow,
+                        setRow);
+    }
+
+    /** Shows what does not change with time. The times of day are set only here, so that they cannot flicker. */
+    void show(ReportedKey state, ObservedHolder holder, boolean isRelay, ClockMapping now) {
+        isEstimate = isRelay;
+        owner.show(Formats.unsigned(holder.owner()), Formats.unsigned(holder.owner()));
+        token.show(Formats.unsigned(holder.fencingToken()), Formats.unsigned(holder.fencingToken()));
+        length.setText(Formats.leaseSeconds(holder.leaseMillis()));
+        granted.setText(Formats.clockTime(now.wallMillisAt(holder.grantedNanos())));
+        ends.setText(Formats.estimated(Formats.clockTime(now.wallMillisAt(holder.leaseEndsNanos())), isEstimate));
+        connection.setText(Formats.unsigned(holder.connection()));
+        set.setText(state.setKeys().stream()
+                .filter(other -> !other.equals(state.key()))
+                .map(KeyText::escaped)
+                .collect(Collectors.joining("\n")));
+        setRow.setVisible(!set.getText().isEmpty());
+    }
+
+    /**
+     * Updates the address and the countdown.
+     *
+     * @param lastAddress the holder's last known address, if the server no longer knows it
+     */
+    void tick(ObservedHolder holder, Optional<String> lastAddress, KeyStatus status, ClockMapping now) {
+        address.setText(lastAddress
+                .map(last -> KeyColumns.ALL.lastKnown(last, lookup))
+                .orElseGet(() -> lookup.client(holder.address())));
+        doubt.setText(doubtAbout(holder, lastAddress.isPresent()));
+        connectionRow.setVisible(doubt.getText().isEmpty());
+        long leftNanos = holder.leaseEndsNanos() - now.nowNanos();
+        boolean expired = status == KeyStatus.EXPIRED;
+        leaseBar.setShare(expired ? 0 : leftNanos / (holder.leaseMillis() * 1e6));
+        lease.setText(
+                expired ? texts.text("lease.expired") : Formats.estimated(Formats.seconds(leftNanos), isEstimate));
+    }
+
+    /** Returns why the holder may not be connected, or an empty string if it is. */
+    private String doubtAbout(ObservedHolder holder, boolean isAddressInDoubt) {
+        if (isAddressInDoubt && !holder.address().isEmpty()) {
+            return texts.text("connection.other", lookup.client(holder.address()));
+        }
+        return switch (holder.presence()) {
+            case CONNECTED -> "";
+            case GONE -> texts.text("connection.gone");
+            case NOT_SEEN -> texts.text("connection.unseen");
+        };
+    }
+}

@@ -1,0 +1,185 @@
+package io.ticketing.app.console.views.keys.forcerelease;
+
+import io.ticketing.app.console.kit.ConsoleDialog;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.views.keys.KeyRow;
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.LiveKeys;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.release.ForceReleaseRequest;
+import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the dialogs that release other clients' locks, one at a time, and keeps the open dialog up to date. Work that
+ * scans many keys runs on the worker thread. Use this class only on the JavaFX thread.
+ */
+public final class ForceReleaseController {
+    private final Texts texts = Texts.forPackageOf(ForceReleaseController.class);
+    private final KeysViewModel keys;
+    private final Supplier<ConsoleState> state;
+    private final Consumer<Intent> intents;
+    private final Supplier<@Nullable Window> window;
+    private final NameLookup lookup;
+    private @Nullable LiveReleaseDialog dialog;
+    private Optional<Target> dialogTarget = Optional.empty();
+
+    public ForceReleaseController(
+            KeysViewModel keys,
+            Supplier<ConsoleState> state,
+            Consumer<Intent> intents,
+            Supplier<@Nullable Window> window,
+            NameLookup lookup) {
+        this.keys = keys;
+        this.state = state;
+        this.intents = intents;
+        this.window = window;
+        this.lookup = lookup;
+    }
+
+    /**
+     * Opens the force-release dialog for one key. The dialog releases only the token that holds the key in
+     * {@code seen}.
+     */
+    public void askAbout(ReportedKey seen) {
+        context().ifPresent(context -> ForceReleaseModel.of(keys.liveKeys().corrected(seen))
+                .ifPresent(model -> open(new ForceReleaseDialog(model, context, () -> askAboutClientOf(seen)))));
+    }
+
+    /**
+     * Opens the force-release dialog for several keys. The dialog releases only the tokens that hold the keys in
+     * {@code seen}. The stream is consumed on the worker thread.
+     */
+    public void askAboutAll(Stream<ReportedKey> seen) {
+        prepare(_ -> SeenLock.allOf(seen), ReleaseListDialog.Origin.SEEN);
+    }
+
+    /** Opens the dialog for all keys of the client that holds the given key. */
+    public void askAboutClientOf(ReportedKey seen) {
+        ObservedHolder then = seen.holder();
+        if (then == null) {
+            return;
+        }
+        prepare(
+                now -> {
+                    // The server may have learned or lost the holder's address since the key was seen.
+                    ObservedHolder holder = SeenLock.of(seen)
+                            .flatMap(lock -> lock.holderIn(now.state(lock.key())))
+                            .orElse(then);
+                    return SeenLock.allOf(now.heldBy(now.clientOf(seen.key(), holder))
+                            .sorted(Comparator.comparing(ReportedKey::key)));
+                },
+                ReleaseListDialog.Origin.SEEN);
+    }
+
+    /** Returns the menu label for {@link #askAboutClientOf}. */
+    public String clientActionTitle() {
+        return texts.text("client.action");
+    }
+
+    /** Opens the dialog for a key and a token that the operator typed. */
+    public void askAboutTyped(Key key, long fencingToken) {
+        SeenLock typed = new SeenLock(key, fencingToken);
+        Optional<ReportedKey> seen = keys.row(key).map(KeyRow::state);
+        if (state.get().link().isLive() && typed.holderIn(seen).isPresent()) {
+            askAbout(seen.orElseThrow());
+        } else {
+            prepare(_ -> List.of(typed), ReleaseListDialog.Origin.TYPED);
+        }
+    }
+
+    private void prepare(Function<LiveKeys, List<SeenLock>> choice, ReleaseListDialog.Origin origin) {
+        context()
+                .ifPresent(context -> keys.examine(now -> {
+                    Runnable opening = opening(choice.apply(now), now, origin, context);
+                    return () -> {
+                        // In the meantime, the user may have switched servers or opened another dialog.
+                        if (context().map(ReleaseContext::server).equals(Optional.of(context.server()))) {
+                            opening.run();
+                        }
+                    };
+                }));
+    }
+
+    /**
+     * Builds the list of locks on the worker thread. Returns a task for the JavaFX thread that opens the dialog or, if
+     * there are no locks or too many, shows an error.
+     */
+    private Runnable opening(
+            List<SeenLock> locks, LiveKeys now, ReleaseListDialog.Origin origin, ReleaseContext context) {
+        Optional<Problem> tooMany = ForceReleaseRequest.checkLimit(locks.size());
+        if (tooMany.isPresent()) {
+            return () -> refuse(Texts.localized(tooMany.get()));
+        }
+        if (locks.isEmpty()) {
+            return () -> refuse(texts.text(state.get().link().isLive() ? "list.none" : "list.stale"));
+        }
+        ReleaseList list = ReleaseList.of(locks, now);
+        return () -> open(new ReleaseListDialog(list, origin, context));
+    }
+
+    private void refuse(String why) {
+        ConsoleDialog message = new ConsoleDialog(window.get(), "force-refused", texts.text("title"));
+        Label text = Labels.note("force-refusal");
+        text.setText(why);
+        message.setContent(420, text);
+        message.addClose();
+        message.show();
+    }
+
+    /** Returns the context for a new dialog, or empty if no server is selected or a dialog is already open. */
+    private Optional<ReleaseContext> context() {
+        return openDialog().isPresent()
+                ? Optional.empty()
+                : state.get().target().map(server -> new ReleaseContext(server, keys, lookup, intents, window.get()));
+    }
+
+    private Optional<LiveReleaseDialog> openDialog() {
+        return Optional.ofNullable(dialog).filter(known -> known.question().isShowing());
+    }
+
+    private void open(LiveReleaseDialog next) {
+        dialog = next;
+        dialogTarget = state.get().target();
+        next.update(state.get());
+        next.show();
+        keys.examine(next::examineKeys);
+    }
+
+    /**
+     * Updates the open dialog. The dialog closes if another server is shown, because its locks belong to the previous
+     * server.
+     */
+    public void refresh() {
+        if (!state.get().target().equals(dialogTarget)) {
+            close();
+        }
+        openDialog().ifPresent(open -> {
+            open.update(state.get());
+            keys.examineThrottled(open::examineKeys);
+        });
+    }
+
+    /** Closes the open dialog without releasing any more locks. */
+    public void close() {
+        openDialog().ifPresent(open -> open.question().close());
+        dialog = null;
+    }
+}

@@ -1,0 +1,172 @@
+package io.ticketing.app.console.views.keys.forcerelease;
+
+import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.NamedValue;
+import io.ticketing.app.console.pages.names.ContactPane;
+import io.ticketing.app.console.views.keys.LiveKeys;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.release.ForceReleaseRequest;
+import io.ticketing.app.operations.action.release.HolderState;
+import io.ticketing.app.operations.action.release.HolderStates;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+
+/**
+ * Asks for confirmation before it releases one lock of another client. While it is open, it follows the key and warns
+ * if the holder changes.
+ */
+final class ForceReleaseDialog implements LiveReleaseDialog {
+    private static final double TEXT_WIDTH = 520;
+
+    private final Texts texts = Texts.forPackageOf(ForceReleaseDialog.class);
+    private final Label sentence = Labels.note("force-sentence");
+    private final Label holder = Labels.note("force-holder");
+    private final Label warning = Labels.note("force-standing", "problem", "force-standing");
+    private final Label next = Labels.note("force-next");
+    private final NamedValue nextRow = new NamedValue(texts.text("next"), next);
+    private final ReleaseConfirmation confirmation;
+    private final Button wholeClient;
+    private final ReleaseContext context;
+    private final ForceReleaseModel opened;
+    private final String address;
+    private ForceReleaseModel model;
+    private HolderState holderState;
+
+    /**
+     * Creates the dialog.
+     *
+     * @param askForClient opens the dialog for all locks of the same client
+     */
+    ForceReleaseDialog(ForceReleaseModel opened, ReleaseContext context, Runnable askForClient) {
+        this.opened = opened;
+        this.model = opened;
+        this.context = context;
+        this.address = context.keys().liveKeys().addressOf(opened.lock().key(), opened.seen());
+        this.holderState = HolderStates.among(Stream::empty).of(opened.seen());
+        this.confirmation =
+                new ReleaseConfirmation(List.of(opened.lock()), context.server(), context.owner(), this::release);
+        this.wholeClient = confirmation.addButton("force-client", () -> {
+            confirmation.close();
+            askForClient.run();
+        });
+        wholeClient.setVisible(false);
+    }
+
+    private void release(ForceReleaseRequest request) {
+        confirmation.close();
+        context.intents().accept(new Intent.ForceRelease(request));
+    }
+
+    @Override
+    public ReleaseConfirmation question() {
+        return confirmation;
+    }
+
+    @Override
+    public void show() {
+        ContactPane contact = new ContactPane(context.lookup());
+        contact.show(address, opened.lock().key());
+        sentence.setText(texts.text("sentence", ReleaseConfirmation.nameOf(context.server())));
+        render();
+        confirmation.show(TEXT_WIDTH, sentence, facts(), holder, contact, warning);
+    }
+
+    private Node facts() {
+        Label others = Labels.paragraph(
+                opened.lock().otherKeys().stream().map(KeyText::escaped).collect(Collectors.joining(", ")), "mono");
+        NamedValue set = new NamedValue(texts.text("set"), others);
+        set.setVisible(!others.getText().isEmpty());
+        Card facts = new Card();
+        facts.setId("force-facts");
+        facts.getChildren()
+                .addAll(
+                        new NamedValue(
+                                texts.text("column.key"),
+                                Labels.paragraph(KeyText.escaped(opened.lock().key()), "details-key")),
+                        set,
+                        new NamedValue(texts.text("column.holder"), Labels.paragraph(who(address))),
+                        new NamedValue(
+                                texts.text("column.token"),
+                                Labels.uncut(Formats.unsigned(opened.seen().fencingToken()), "mono")),
+                        nextRow);
+        return facts;
+    }
+
+    @Override
+    public void update(ConsoleState state) {
+        ForceReleaseModel current = model.with(
+                context.keys().liveKeys().state(opened.lock().key()).orElse(null),
+                state.link().isLive());
+        if (!current.equals(model)) {
+            model = current;
+            render();
+            confirmation.fit();
+        }
+    }
+
+    @Override
+    public Runnable examineKeys(LiveKeys keys) {
+        ObservedHolder now =
+                opened.lock().holderIn(keys.state(opened.lock().key())).orElse(opened.seen());
+        HolderState state = HolderStates.among(keys::states).of(now);
+        long locks = keys.heldBy(keys.clientOf(opened.lock().key(), now))
+                .filter(key -> key.key().equals(key.grantedKeys().first()))
+                .count();
+        return () -> showClient(state, locks);
+    }
+
+    private void showClient(HolderState state, long locks) {
+        boolean changesSize = state != holderState || wholeClient.isVisible() != (locks > 1);
+        holderState = state;
+        wholeClient.setText(texts.text("client.all", locks));
+        wholeClient.setVisible(locks > 1);
+        if (changesSize) {
+            render();
+            confirmation.fit();
+        }
+    }
+
+    private void render() {
+        next.setText(nextWaiterText());
+        nextRow.setVisible(model.isAllowed());
+        holder.setText(model.isAllowed() ? texts.text("holder." + holderState) : "");
+        warning.setText(warningText());
+        confirmation.setPossible(model.isAllowed());
+    }
+
+    private String who(String client) {
+        return client.isEmpty() ? texts.text("somebody") : context.lookup().client(client);
+    }
+
+    private String nextWaiterText() {
+        if (model.waiters() == 0) {
+            return texts.text("next.nobody");
+        }
+        return model.next()
+                .map(first -> who(first.address()))
+                .orElseGet(() -> texts.text("next.unseen", model.waiters()));
+    }
+
+    private String warningText() {
+        return switch (model.compareHolder()) {
+            case ForceReleaseModel.HolderComparison.Same _ -> "";
+            case ForceReleaseModel.HolderComparison.Unseen _ -> texts.text("stale");
+            case ForceReleaseModel.HolderComparison.Gone _ -> texts.text("gone");
+            case ForceReleaseModel.HolderComparison.HeldByOther other ->
+                texts.text(
+                        "changed",
+                        who(other.holder().address()),
+                        Formats.unsigned(other.holder().fencingToken()));
+        };
+    }
+}

@@ -1,0 +1,77 @@
+package io.ticketing.app.console.views.keys.forcerelease;
+
+import io.ticketing.app.console.views.keys.LiveKeys;
+import io.ticketing.app.operations.action.release.HolderClient;
+import io.ticketing.app.operations.action.release.HolderState;
+import io.ticketing.app.operations.action.release.HolderStates;
+import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The locks that a force-release dialog lists, with the state of each when the keys were last examined. The locks and
+ * their tokens never change. This record is immutable and is built on the worker thread.
+ *
+ * @param counts the number of locks that are still held, grouped by whether the holder appears to be alive
+ * @param clients the number of distinct clients that hold the locks
+ * @param keys the number of keys that the locks cover, which exceeds the number of locks if some locks cover several
+ *     keys
+ */
+record ReleaseList(List<Row> rows, Map<HolderState, Long> counts, long clients, int keys) {
+    /**
+     * One lock of the list.
+     *
+     * @param address the holder's last known address; may be empty
+     * @param holder whether the holder appears to be alive, or empty if the key is not held with the lock's token
+     */
+    record Row(SeenLock lock, String address, Optional<HolderState> holder) {}
+
+    static ReleaseList of(List<SeenLock> locks, LiveKeys now) {
+        return of(locks.stream().map(lock -> new Row(lock, "", Optional.empty())), now);
+    }
+
+    /** Returns the same locks with their current state. */
+    ReleaseList at(LiveKeys now) {
+        return of(rows.stream(), now);
+    }
+
+    private static ReleaseList of(Stream<Row> before, LiveKeys now) {
+        HolderStates states = HolderStates.among(now::states);
+        Set<HolderClient> clients = new HashSet<>();
+        List<Row> rows = new ArrayList<>();
+        before.forEachOrdered(row -> {
+            Optional<ObservedHolder> holder =
+                    row.lock().holderIn(now.state(row.lock().key()));
+            Key key = row.lock().key();
+            Optional<ObservedHolder> located =
+                    holder.filter(known -> !now.addressOf(key, known).isEmpty());
+            located.ifPresent(known -> clients.add(now.clientOf(key, known)));
+            String address = located.map(known -> now.addressOf(key, known)).orElse(row.address());
+            rows.add(new Row(row.lock(), address, holder.map(states::of)));
+        });
+        return new ReleaseList(
+                List.copyOf(rows),
+                rows.stream()
+                        .flatMap(row -> row.holder().stream())
+                        .collect(Collectors.groupingBy(state -> state, Collectors.counting())),
+                clients.size(),
+                rows.stream().mapToInt(row -> row.lock().keys().size()).sum());
+    }
+
+    List<SeenLock> locks() {
+        return rows.stream().map(Row::lock).toList();
+    }
+
+    /** Returns how many of the locks are still held with their tokens. */
+    long held() {
+        return counts.values().stream().mapToLong(Long::longValue).sum();
+    }
+}

@@ -1,0 +1,218 @@
+package io.ticketing.app.console.views.keys.forcerelease;
+
+import io.ticketing.app.console.kit.Ems;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.console.pages.names.ContactPane;
+import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
+import io.ticketing.app.console.views.keys.LiveKeys;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.release.ForceReleaseRequest;
+import io.ticketing.app.operations.action.release.HolderState;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.collections.FXCollections;
+import javafx.scene.control.Label;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists exact pairs of key and token, shows whether their holders have disconnected, and asks once whether to release
+ * them all. It then shows the outcome for each lock.
+ */
+final class ReleaseListDialog implements LiveReleaseDialog {
+    private static final double WIDTH = 720;
+    private static final double ROW_HEIGHT = 24;
+    private static final int MAX_ROWS_IN_SIGHT = 8;
+
+    /** Where the tokens come from. */
+    enum Origin {
+        /**
+         * The tokens come from the console's key table, so they can be trusted only while the console is receiving
+         * current data.
+         */
+        SEEN,
+        /** The operator typed the tokens. This must also work for a server whose keys cannot be observed. */
+        TYPED
+    }
+
+    private final Texts texts = Texts.forPackageOf(ReleaseListDialog.class);
+    private final ReleaseListFormatter formatter = new ReleaseListFormatter();
+    private final Label sentence = Labels.note("force-sentence");
+    private final Label holders = Labels.note("force-holder");
+    private final Label warning = Labels.note("force-standing", "problem", "force-standing");
+    private final ReleaseContext context;
+    private final Origin origin;
+    private final ReleaseConfirmation confirmation;
+    private final LiveTable<Integer> table;
+    private volatile ReleaseList list;
+    private boolean isLive;
+
+    /** The id of the newest request before the release button was pressed. */
+    private long lastIdBefore;
+
+    /** The status of the release, or null until the release button is pressed. */
+    private @Nullable RequestStatus outcome;
+
+    ReleaseListDialog(ReleaseList list, Origin origin, ReleaseContext context) {
+        this.list = list;
+        this.origin = origin;
+        this.context = context;
+        this.confirmation = new ReleaseConfirmation(list.locks(), context.server(), context.owner(), this::release);
+        this.table = new LiveTable<>(
+                "force-locks",
+                new ReleaseListColumns(context.lookup()),
+                FXCollections.observableArrayList(
+                        rowIndexes().sorted(Comparator.comparing(this::riskAt)).toList()),
+                this::line,
+                () -> 0);
+    }
+
+    private Stream<Integer> rowIndexes() {
+        return IntStream.range(0, list.rows().size()).boxed();
+    }
+
+    /**
+     * Returns the sort key of a row. Locks whose holders may be alive come first, where the operator cannot miss them.
+     */
+    private HolderState riskAt(int place) {
+        return list.rows().get(place).holder().orElse(HolderState.GONE);
+    }
+
+    private ReleaseListColumns.Line line(int place) {
+        return new ReleaseListColumns.Line(list.rows().get(place), isLive, outcomeAt(place));
+    }
+
+    private Optional<RequestStatus> outcomeAt(int place) {
+        return outcome instanceof RequestStatus.Batch batch
+                ? Optional.of(batch.releases().get(place).status())
+                : Optional.ofNullable(outcome);
+    }
+
+    private void release(ForceReleaseRequest request) {
+        context.intents().accept(new Intent.ForceRelease(request));
+        if (request.locks().size() == 1) {
+            // The console reports the outcome of a single request in a notice.
+            confirmation.close();
+            return;
+        }
+        outcome = new RequestStatus.Running();
+        confirmation.stopAsking();
+        render();
+        confirmation.fit();
+    }
+
+    @Override
+    public ReleaseConfirmation question() {
+        return confirmation;
+    }
+
+    @Override
+    public void show() {
+        table.getStyleClass().add("keys-table");
+        table.setAccessibleText(texts.text("list.table"));
+        Ems.prefHeight(table, ROW_HEIGHT * (Math.min(list.rows().size(), MAX_ROWS_IN_SIGHT) + 1.5));
+        ContactPane contact = new ContactPane(context.lookup());
+        ReleaseList.Row first = list.rows().getFirst();
+        if (list.clients() == 1) {
+            contact.show(first.address(), first.lock().key());
+        }
+        render();
+        confirmation.show(WIDTH, sentence, holders, contact, table, warning);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The status is large, and is the same object while unchanged.
+    @Override
+    public void update(ConsoleState state) {
+        boolean wasLive = isLive;
+        RequestStatus before = outcome;
+        isLive = state.link().isLive();
+        if (before == null) {
+            lastIdBefore = state.requests().isEmpty()
+                    ? lastIdBefore
+                    : state.requests().getFirst().id();
+        } else {
+            state.requests().stream()
+                    .filter(entry -> entry.id() > lastIdBefore && entry.kind() == RequestEntry.Kind.FORCE_RELEASE_BATCH)
+                    .filter(entry ->
+                            entry.key().equals(list.rows().getFirst().lock().key()))
+                    .findFirst()
+                    .filter(entry -> entry.status() != before)
+                    .ifPresent(this::takeOutcome);
+        }
+        if (wasLive != isLive || before != outcome) {
+            render();
+        }
+    }
+
+    /**
+     * Stores the request's status. When the request has finished, the locks that were not released move to the top,
+     * because they need the operator's attention.
+     */
+    private void takeOutcome(RequestEntry entry) {
+        outcome = entry.status();
+        if (!entry.isRunning()) {
+            table.getItems()
+                    .setAll(rowIndexes()
+                            .sorted(Comparator.comparing(this::isReleased))
+                            .toList());
+            table.scrollTo(0);
+        }
+    }
+
+    private boolean isReleased(int place) {
+        return outcomeAt(place).filter(RequestStatus.Released.class::isInstance).isPresent();
+    }
+
+    @Override
+    public Runnable examineKeys(LiveKeys keys) {
+        ReleaseList next = list.at(keys);
+        return () -> {
+            list = next;
+            render();
+        };
+    }
+
+    private void render() {
+        List<String> before = displayedTexts();
+        RequestStatus known = outcome;
+        if (known == null) {
+            sentence.setText(formatter.question(list, context.server()));
+            holders.setText(isLive ? formatter.holders(list) : "");
+            warning.setText(disabledReason().orElseGet(() -> isLive ? "" : texts.text("list.blind")));
+            confirmation.setPossible(disabledReason().isEmpty());
+        } else {
+            sentence.setText(new RequestStatusFormatter(context.lookup()).of(known));
+            holders.setText(texts.text("list.audited", ReleaseConfirmation.nameOf(context.server())));
+            warning.setText("");
+        }
+        table.render(0);
+        if (!displayedTexts().equals(before)) {
+            confirmation.fit();
+        }
+    }
+
+    private List<String> displayedTexts() {
+        return List.of(sentence.getText(), holders.getText(), warning.getText());
+    }
+
+    /** Returns why the release button is disabled, or empty if it is enabled. */
+    private Optional<String> disabledReason() {
+        if (context.server().safeguards().readOnly()) {
+            return Optional.of(texts.text("list.readonly"));
+        }
+        if (origin == Origin.TYPED) {
+            return Optional.empty();
+        }
+        if (!isLive) {
+            return Optional.of(texts.text("list.stale"));
+        }
+        return list.held() == 0 ? Optional.of(texts.text("list.none")) : Optional.empty();
+    }
+}

@@ -1,0 +1,116 @@
+package io.ticketing.app.console.views.learn;
+
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.protocol.MatrixRow;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows the rules of the specification as buttons: the table for acquires, the table for releases, and below them other
+ * causes such as an expiry. A highlighted rule also gets a mark, so that color is not the only cue.
+ */
+final class MatrixGrid extends VBox {
+    private static final PseudoClass LIT = PseudoClass.getPseudoClass("lit");
+    private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
+
+    private final Texts texts = Texts.forPackageOf(MatrixGrid.class);
+    private final Map<MatrixRow, Button> rows = new EnumMap<>(MatrixRow.class);
+    private final Map<MatrixRow, Label> counts = new EnumMap<>(MatrixRow.class);
+    private final Map<MatrixRow, Label> marks = new EnumMap<>(MatrixRow.class);
+
+    MatrixGrid(Consumer<MatrixRow> clicked) {
+        getStyleClass().add("matrix-grid");
+        add("acquire", EnumSet.range(MatrixRow.A1, MatrixRow.A5), clicked);
+        add("release", EnumSet.range(MatrixRow.R1, MatrixRow.R4), clicked);
+        add("causes", EnumSet.range(MatrixRow.EXPIRY, MatrixRow.DISCONNECT), clicked);
+    }
+
+    private void add(String table, Set<MatrixRow> ofTable, Consumer<MatrixRow> clicked) {
+        getChildren().add(Labels.paragraph(texts.text("table." + table), "matrix-heading"));
+        ofTable.forEach(row -> getChildren().add(button(row, clicked)));
+    }
+
+    private Button button(MatrixRow row, Consumer<MatrixRow> clicked) {
+        Label mark = Labels.of("", "matrix-mark");
+        Label count = Labels.uncut("", "matrix-count");
+        VBox line = new VBox(
+                new HBox(
+                        6,
+                        Labels.uncut(texts.text("row." + row + ".id"), "matrix-id"),
+                        wrappingLabel(row, ".state", "matrix-state"),
+                        mark,
+                        count),
+                new HBox(
+                        6,
+                        wrappingLabel(row, ".does", "matrix-does"),
+                        Labels.uncut(texts.text("row." + row + ".reply"), "matrix-reply")));
+        line.getStyleClass().add("matrix-line");
+        Button button = new Button("", line);
+        button.setId("row-" + row);
+        button.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+        button.getStyleClass().add("matrix-row");
+        button.setMaxWidth(Double.MAX_VALUE);
+        Retranslation.bind(
+                button.accessibleTextProperty(),
+                () -> String.join(
+                        ", ",
+                        texts.text("row." + row + ".id"),
+                        texts.text("row." + row + ".state"),
+                        texts.text("row." + row + ".does")));
+        // Bind the height, because a button does not measure its graphic again after the text in it has wrapped.
+        button.setMinWidth(0);
+        button.setPrefWidth(0);
+        line.prefWidthProperty().bind(button.widthProperty());
+        button.minHeightProperty().bind(line.heightProperty());
+        button.prefHeightProperty().bind(line.heightProperty());
+        button.setOnAction(_ -> clicked.accept(row));
+        rows.put(row, button);
+        counts.put(row, count);
+        marks.put(row, mark);
+        return button;
+    }
+
+    private Label wrappingLabel(MatrixRow row, String part, String style) {
+        Label label = Labels.paragraph(texts.text("row." + row + part), style);
+        HBox.setHgrow(label, Priority.ALWAYS);
+        return label;
+    }
+
+    void count(MatrixRow row, long count) {
+        label(row, counts).setText(count == 0 ? "" : Formats.count(count));
+    }
+
+    /** Highlights these rules of the specification and no others. */
+    void highlight(Collection<MatrixRow> fired) {
+        rows.forEach((row, button) -> {
+            boolean lit = fired.contains(row);
+            button.pseudoClassStateChanged(LIT, lit);
+            label(row, marks).setText(lit ? "→" : "");
+        });
+    }
+
+    /** Marks the rule of the specification that the events are filtered by, or none if {@code chosen} is null. */
+    void choose(@Nullable MatrixRow chosen) {
+        rows.forEach((row, button) -> button.pseudoClassStateChanged(CHOSEN, row == chosen));
+    }
+
+    private static Label label(MatrixRow row, Map<MatrixRow, Label> labels) {
+        return Objects.requireNonNull(labels.get(row));
+    }
+}

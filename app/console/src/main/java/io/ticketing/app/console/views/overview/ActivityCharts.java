@@ -1,0 +1,293 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.kit.Charts;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.statistics.activity.Activity;
+import io.ticketing.app.operations.analysis.statistics.activity.Marker;
+import io.ticketing.app.operations.output.drawing.Drawing;
+import io.ticketing.app.operations.output.drawing.DrawingBuilder;
+import io.ticketing.app.operations.output.drawing.LineChart;
+import io.ticketing.app.operations.output.drawing.ThemeColour;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.ServerFacts;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The overview's charts of server activity, such as waiters and grants, with descriptions of their markers. The charts
+ * cover the part of the last hour that has data. They end with the newest complete time interval, so that they change
+ * only once per point. This class is immutable.
+ */
+public final class ActivityCharts {
+    private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** The maximum distance, as a fraction of the chart's width, at which the pointer selects a marker. */
+    private static final double NEAR = 0.025;
+
+    private final Texts texts = Texts.forPackageOf(ActivityCharts.class);
+    private final OverviewSnapshot snapshot;
+    private final long fromNanos;
+    private final long untilNanos;
+    private final List<Note> notes;
+
+    /** What a chart shows. */
+    public enum Metric {
+        WAITING(ThemeColour.WAITING),
+        WAIT(ThemeColour.WAITING),
+        HELD(ThemeColour.HELD),
+        GRANTS(ThemeColour.ACCENT),
+        REFUSALS(ThemeColour.EXPIRED);
+
+        private final ThemeColour colour;
+
+        Metric(ThemeColour colour) {
+            this.colour = colour;
+        }
+
+        /** Returns the title in the current language. */
+        public String title() {
+            return Texts.forPackageOf(Metric.class).text("metric." + this);
+        }
+    }
+
+    /** The kinds of marker, in the order of the legend. */
+    private enum MarkerSymbol {
+        // The bundled font has all of these signs, so they appear on every system.
+        FINDING("↓", ThemeColour.ALARM),
+        LEADER("◊", ThemeColour.ACCENT),
+        RESTART("↑", ThemeColour.ALARM),
+        FORCED("×", ThemeColour.TEXT),
+        ELSEWHERE("•", ThemeColour.MUTED);
+
+        private final String shape;
+        private final ThemeColour colour;
+
+        MarkerSymbol(String shape, ThemeColour colour) {
+            this.shape = shape;
+            this.colour = colour;
+        }
+    }
+
+    /** A marker with its description and, if it has one, its key. */
+    public record Note(LineChart.Marker marker, String description, Optional<Key> key) {}
+
+    /** Chooses the span of the charts, and collects their markers. */
+    public ActivityCharts(OverviewSnapshot snapshot) {
+        this.snapshot = snapshot;
+        Series any = series(Metric.WAITING);
+        int first = any.unobservedAtStart();
+        boolean hasData = first < any.values().size();
+        long nowNanos = snapshot.now().nowNanos();
+        this.untilNanos = hasData ? Math.min(nowNanos, any.nanosAt(any.values().size())) : nowNanos;
+        this.fromNanos =
+                hasData ? Math.min(any.nanosAt(first + 1), untilNanos - any.slotNanos()) : nowNanos - MINUTE_NANOS;
+        // Each point stands at the end of its time interval, so the data begins one interval before the first point.
+        long oldestMillis = snapshot.now().wallMillisAt(fromNanos - any.slotNanos());
+        this.notes = Stream.concat(
+                        snapshot.insight().activity().markers().stream().map(this::note),
+                        snapshot.allFindings().stream()
+                                .filter(finding -> finding.severity().isAtLeast(Severity.WARNING)
+                                        && finding.kind() != FindingKind.RESTART)
+                                .map(this::note))
+                .filter(note -> note.marker().wallMillis() >= oldestMillis)
+                .sorted(Comparator.comparingLong(note -> note.marker().wallMillis()))
+                .toList();
+    }
+
+    private Note note(Marker marker) {
+        return switch (marker) {
+            case Marker.NewLeader leader ->
+                note(leader.atNanos(), MarkerSymbol.LEADER, texts.text("note.leader", leader.node()), Optional.empty());
+            case Marker.Restart restart ->
+                note(
+                        restart.atNanos(),
+                        MarkerSymbol.RESTART,
+                        texts.text(restart.keptLocks() ? "note.restart.kept" : "note.restart"),
+                        Optional.empty());
+            case Marker.ForcedRelease forced ->
+                note(
+                        forced.atNanos(),
+                        forced.isCertain() ? MarkerSymbol.FORCED : MarkerSymbol.ELSEWHERE,
+                        texts.text(
+                                forced.isCertain() ? "note.forced" : "note.elsewhere",
+                                snapshot.lookup().key(forced.key()),
+                                snapshot.lookup().client(forced.address())),
+                        Optional.of(forced.key()));
+        };
+    }
+
+    private Note note(Finding finding) {
+        String about = (snapshot.formatter().title(finding) + " " + KeyText.escaped(finding.subject())).strip();
+        return note(
+                finding.sinceNanos(),
+                MarkerSymbol.FINDING,
+                texts.text("note.finding", about),
+                finding.keys().stream().findFirst());
+    }
+
+    private Note note(long atNanos, MarkerSymbol symbol, String words, Optional<Key> key) {
+        return new Note(
+                new LineChart.Marker(snapshot.now().wallMillisAt(atNanos), symbol.shape, symbol.colour),
+                String.join(" ", symbol.shape, snapshot.time(atNanos), words),
+                key);
+    }
+
+    /** Returns the complete time intervals of a metric. The newest interval is included only until there is a line. */
+    private Series series(Metric metric) {
+        Series all = seriesUpToNow(metric);
+        Series complete = all.completeAt(snapshot.insight().statisticsNanos());
+        return complete.values().size() - complete.unobservedAtStart() < 2 ? all : complete;
+    }
+
+    private Series seriesUpToNow(Metric metric) {
+        Activity activity = snapshot.insight().activity();
+        return switch (metric) {
+            case WAITING -> activity.waiting();
+            case WAIT -> activity.waitSeconds();
+            case HELD -> activity.held();
+            case GRANTS -> activity.grants();
+            case REFUSALS -> activity.refusals();
+        };
+    }
+
+    private long fromMillis() {
+        return snapshot.now().wallMillisAt(fromNanos);
+    }
+
+    private long untilMillis() {
+        return snapshot.now().wallMillisAt(untilNanos);
+    }
+
+    /** Returns whether these charts have the same points and markers as the other charts, and so need no redrawing. */
+    boolean looksLike(ActivityCharts other) {
+        return Stream.of(Metric.values()).allMatch(metric -> series(metric).equals(other.series(metric)))
+                && placeholder().equals(other.placeholder())
+                && descriptions().equals(other.descriptions());
+    }
+
+    private List<String> descriptions() {
+        return notes.stream().map(Note::description).toList();
+    }
+
+    /** Returns the text that a chart shows in place of its axes while there are too few points for a line. */
+    Optional<String> placeholder() {
+        Series any = series(Metric.WAITING);
+        if (any.values().size() - any.unobservedAtStart() >= 2) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                texts.text(snapshot.diagnosis().scope().isLoadingHistory() ? "chart.loading" : "chart.empty"));
+    }
+
+    /** Returns the chart of a metric, including the markers. */
+    public LineChart chart(Metric metric) {
+        ClockMapping now = snapshot.now();
+
+        return new LineChart(
+                series(metric).samples(now),
+                fromMillis(),
+                untilMillis(),
+                metric.colour,
+                notes.stream().map(note -> withinChart(note.marker())).toList(),
+                metric == Metric.WAIT ? LineChart.Style.SECONDS : LineChart.Style.COUNTS);
+    }
+
+    /** Moves a marker from just before the first point or just after the last point onto the chart's edge. */
+    private LineChart.Marker withinChart(LineChart.Marker marker) {
+        return new LineChart.Marker(
+                Math.clamp(marker.wallMillis(), fromMillis(), untilMillis()), marker.sign(), marker.colour());
+    }
+
+    /**
+     * Returns the metric's current value, or NaN while no current data arrives from the server. The numbers of waiters
+     * and held keys match those in the top bar, and the other metrics come from the chart's newest time interval.
+     */
+    public double now(Metric metric) {
+        if (!snapshot.state().link().isLive()) {
+            return Double.NaN;
+        }
+        ServerFacts facts = snapshot.state().facts();
+        if (facts.statisticsNanos() == 0 || (metric != Metric.WAITING && metric != Metric.HELD)) {
+            List<Double> values = series(metric).values();
+            return values.isEmpty() ? Double.NaN : values.getLast();
+        }
+        return metric == Metric.WAITING
+                ? facts.figures().getWaiters()
+                : facts.figures().getHeld();
+    }
+
+    /** Formats a value of the metric. An unknown value becomes a dash. */
+    public static String formatValue(Metric metric, double value) {
+        if (Double.isNaN(value)) {
+            return "–";
+        }
+        if (metric == Metric.WAIT) {
+            return value == 0 ? Formats.count(0) : Formats.duration(Math.round(value * TimeUnit.SECONDS.toNanos(1)));
+        }
+        boolean isRate = metric == Metric.GRANTS || metric == Metric.REFUSALS;
+        return isRate && value > 0 && value < 10 ? Formats.decimal(value) : Formats.count(Math.round(value));
+    }
+
+    /** Returns the legend, which gives the time span of the charts and explains their markers. */
+    public String legend() {
+        long minutes = Math.ceilDiv(untilNanos - fromNanos, MINUTE_NANOS);
+        String span = minutes > 1 ? texts.text("legend", minutes) : texts.text("legend.minute");
+        Stream<String> signs = Stream.of(MarkerSymbol.values())
+                .filter(symbol ->
+                        notes.stream().anyMatch(note -> note.marker().sign().equals(symbol.shape)))
+                // A line must not break between a symbol and its meaning.
+                .map(sign ->
+                        String.join(" ", sign.shape, texts.text("sign." + sign)).replace(' ', '\u00a0'));
+        return Stream.concat(Stream.of(span), signs).collect(Collectors.joining("   "));
+    }
+
+    /** Returns how far back the charts reach, but at least a minute. */
+    public long spanNanos() {
+        return Math.max(MINUTE_NANOS, snapshot.now().nowNanos() - fromNanos);
+    }
+
+    /** Returns the markers, oldest first. */
+    public List<Note> notes() {
+        return notes;
+    }
+
+    Optional<Note> noteNear(long wallMillis) {
+        ToLongFunction<Note> distance =
+                note -> Math.abs(withinChart(note.marker()).wallMillis() - wallMillis);
+        return notes.stream()
+                .min(Comparator.comparingLong(distance))
+                .filter(note -> distance.applyAsLong(note) <= NEAR * (untilMillis() - fromMillis()));
+    }
+
+    long nanosAt(long wallMillis) {
+        return snapshot.now().nowNanos()
+                + TimeUnit.MILLISECONDS.toNanos(wallMillis - snapshot.now().nowWallMillis());
+    }
+
+    /** Returns all charts stacked vertically, for export. */
+    Drawing drawing() {
+        double title = 2 * Charts.EM;
+        double each = 14 * Charts.EM;
+        return Charts.over(legend(), fromMillis(), untilMillis(), Charts.WIDTH, Metric.values().length * each, page -> {
+            double top = 0;
+            for (Metric metric : Metric.values()) {
+                DrawingBuilder builder = new DrawingBuilder(page.width(), each - title, page.em());
+                chart(metric).draw(builder);
+                page.text(0, top + title / 2, metric.title(), ThemeColour.TEXT);
+                page.put(builder.build(), 0, top + title);
+                top += each;
+            }
+        });
+    }
+}

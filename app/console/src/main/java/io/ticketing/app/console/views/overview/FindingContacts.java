@@ -1,0 +1,61 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.Service;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Determines whom to contact about a finding (a diagnosed problem). Any thread may use this class. */
+public final class FindingContacts {
+    private static final int MAX_NAMED = 3;
+
+    private FindingContacts() {}
+
+    /**
+     * Returns a line that names the first few clients involved in a finding (a diagnosed problem), or an empty string
+     * if there are none.
+     */
+    public static String line(Finding finding, NameLookup lookup) {
+        Texts texts = Texts.forPackageOf(FindingContacts.class);
+        List<String> all = addresses(finding);
+        String some = all.stream().limit(MAX_NAMED).map(lookup::client).collect(Collectors.joining(", "));
+        if (all.isEmpty()) {
+            return "";
+        }
+        return all.size() > MAX_NAMED ? texts.text("clients.some", some) : texts.text("clients", all.size(), some);
+    }
+
+    /**
+     * Returns the clients' hosts. Because a program uses several ports, ports are included only if there are few
+     * clients and some share a host.
+     */
+    static List<String> addresses(Finding finding) {
+        List<ClientSnapshot> clients = finding.clients();
+        List<String> hosts =
+                clients.stream().map(ClientSnapshot::host).distinct().sorted().toList();
+        if (hosts.size() == clients.size() || clients.size() > MAX_NAMED) {
+            return hosts;
+        }
+        return clients.stream()
+                .map(client -> client.address().isEmpty() ? client.host() : client.address())
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Returns the services that the clients involved in a finding (a diagnosed problem) belong to, followed by the
+     * service of the finding's first key.
+     */
+    public static List<Service> services(Finding finding, NameLookup lookup) {
+        return Stream.concat(
+                        finding.clients().stream().flatMap(client -> lookup.ofAddress(client.address()).stream()),
+                        finding.keys().stream().limit(1).flatMap(key -> lookup.ofKey(key.text()).stream()))
+                .distinct()
+                .limit(MAX_NAMED)
+                .toList();
+    }
+}

@@ -1,0 +1,88 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.Icons;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.platform.words.Texts;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+
+/**
+ * Reports findings (diagnosed problems) that are warnings or critical, with a badge and with notices, whichever
+ * view is open. Use it only on the JavaFX thread.
+ */
+public final class FindingNotifier {
+    private final Texts texts = Texts.forPackageOf(FindingNotifier.class);
+    private final OverviewViewModel model;
+    private final BooleanSupplier isQuiet;
+    private final Consumer<String> showNotice;
+    private final FontIcon icon = Icons.of(MaterialDesignA.ALERT);
+    private final Button badge;
+    private FindingAnnouncer announcer = new FindingAnnouncer();
+    private @Nullable OverviewSnapshot shown;
+
+    /**
+     * Creates a notifier for the model's findings (diagnosed problems).
+     *
+     * @param isQuiet returns whether notices are turned off
+     * @param showNotice shows a notice
+     * @param open opens the view of the findings
+     */
+    public FindingNotifier(
+            OverviewViewModel model, BooleanSupplier isQuiet, Consumer<String> showNotice, Runnable open) {
+        this.model = model;
+        this.isQuiet = isQuiet;
+        this.showNotice = showNotice;
+        this.badge = Buttons.badge("alarm-badge", texts.text("badge.hint"), MaterialDesignA.ALERT, open);
+        badge.setGraphic(icon);
+        model.target().addListener((_, _, _) -> announcer = new FindingAnnouncer());
+    }
+
+    /**
+     * Returns the badge that shows the number of active warnings and critical problems. It is hidden while there are
+     * none.
+     */
+    public Node badge() {
+        return badge;
+    }
+
+    /** Updates the badge and announces newly diagnosed problems. */
+    @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
+    public void tick(long nowNanos) {
+        model.refresh();
+        OverviewSnapshot snapshot = model.situation();
+        if (snapshot == shown) {
+            return;
+        }
+        shown = snapshot;
+        List<Finding> urgent = snapshot.diagnosis().active().stream()
+                .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
+                .toList();
+        badge.setText(urgent.isEmpty() ? "" : texts.text("badge", urgent.size()));
+        urgent.stream().findFirst().map(Finding::severity).ifPresent(worst -> {
+            SeverityStyles.mark(badge, worst);
+            icon.setIconCode(SeverityStyles.icon(worst));
+        });
+        List<Finding> due = announcer.due(urgent, nowNanos).stream()
+                .filter(finding -> !snapshot.isLastSeen(finding))
+                .toList();
+        if (!due.isEmpty() && !isQuiet.getAsBoolean()) {
+            showNotice.accept(notice(due, snapshot.formatter()));
+        }
+    }
+
+    private String notice(List<Finding> due, FindingFormatter formatter) {
+        Finding first = due.getFirst();
+        String one = texts.text(
+                "notice", formatter.title(first), formatter.severity(first.severity()), formatter.summary(first));
+        return due.size() == 1 ? one : texts.text("notice.many", one, due.size() - 1);
+    }
+}

@@ -1,0 +1,88 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.kit.Icons;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.protocol.HostPort;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.layout.FlowPane;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+
+/** Lists each node with its role, or the single server. Each entry is a link to its node. */
+final class NodesLine extends FlowPane {
+    private final Texts texts = Texts.forPackageOf(NodesLine.class);
+    private final OverviewRoutes routes;
+    private List<Entry> shown = List.of();
+
+    private record Entry(HostPort client, String label, boolean isLive, boolean awaitsLogin) {}
+
+    NodesLine(OverviewRoutes routes) {
+        this.routes = routes;
+        getStyleClass().add("nodes-line");
+    }
+
+    /** Returns the width of all entries in one line, so that they wrap only if the window is too narrow. */
+    @Override
+    protected double computePrefWidth(double height) {
+        return getChildren().stream()
+                .mapToDouble(link -> Math.ceil(link.prefWidth(-1) + getHgap()))
+                .sum();
+    }
+
+    void show(ConsoleState state) {
+        Nodes nodes = state.nodes();
+        List<Entry> next = nodes.all().stream()
+                .map(node -> new Entry(
+                        node.endpoint().client(),
+                        texts.text("node." + role(node, nodes), name(node, state)),
+                        node.isReachable(),
+                        nodes.awaitsLogin(node)))
+                .toList();
+        if (!next.equals(shown)) {
+            shown = next;
+            getChildren().setAll(next.stream().map(this::link).toList());
+        }
+    }
+
+    /**
+     * Returns the node's name. A single server is named by the client address that the user connected to, because the
+     * server's stored history contains only its observer (monitoring) port.
+     */
+    private static String name(NodeState node, ConsoleState state) {
+        return state.target()
+                .filter(_ -> state.nodes().all().size() == 1 && !state.nodes().isCluster())
+                .map(Target::clientText)
+                .orElse(node.name());
+    }
+
+    private static String role(NodeState node, Nodes nodes) {
+        if (!node.isReachable()) {
+            return nodes.awaitsLogin(node) ? "login" : "unseen";
+        }
+        if (!nodes.isCluster() || nodes.leader().isEmpty()) {
+            return "answers";
+        }
+        return nodes.leader().get().id().equals(node.id()) ? "leads" : "follows";
+    }
+
+    private Node link(Entry entry) {
+        Hyperlink link = new Hyperlink(entry.label(), icon(entry));
+        link.setOnAction(_ -> routes.node().accept(entry.client()));
+        return link;
+    }
+
+    private static Node icon(Entry entry) {
+        if (entry.awaitsLogin()) {
+            return Icons.of(MaterialDesignC.CIRCLE_OUTLINE);
+        }
+        return entry.isLive()
+                ? Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good")
+                : Icons.of(MaterialDesignA.ALERT, "mark-alarm");
+    }
+}

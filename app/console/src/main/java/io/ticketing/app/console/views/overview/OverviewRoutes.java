@@ -1,0 +1,27 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The navigation callbacks of the overview. Call them on the JavaFX thread.
+ *
+ * @param keys shows the keys that match a predicate under a title, regardless of the filter
+ * @param step performs the action recommended for a diagnosed problem, except for showing the affected keys
+ * @param isPossible returns whether such an action can currently be performed in this window
+ * @param node shows the node with the given client address
+ * @param moment goes to the given time of the window's monotonic clock, and selects the key if there is one
+ * @param thresholds opens the editor for alarm thresholds
+ */
+public record OverviewRoutes(
+        BiConsumer<String, Predicate<Key>> keys,
+        Consumer<NextStep> step,
+        Predicate<NextStep> isPossible,
+        Consumer<HostPort> node,
+        BiConsumer<Optional<Key>, Long> moment,
+        Runnable thresholds) {}

@@ -1,0 +1,118 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.alarms.Alarm;
+import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Everything that the overview shows for one moment. It is immutable, except for the results of {@code lookup}.
+ *
+ * @param diagnosis the findings (diagnosed problems), together with the threshold alarms that no finding explains
+ * @param faults the faults that this console deliberately causes in the server
+ */
+public record OverviewSnapshot(
+        ConsoleState state,
+        InsightSnapshot insight,
+        AlarmsSnapshot alarms,
+        Diagnosis diagnosis,
+        InjectedFaults faults,
+        ClockMapping now,
+        NameLookup lookup) {
+    private static final long UNAMBIGUOUS_NANOS = TimeUnit.HOURS.toNanos(12);
+
+    /** Formats a local monotonic time as a clock time, and includes the date if it is long ago. */
+    public String time(long nanos) {
+        long millis = now.wallMillisAt(nanos);
+        return now.nowNanos() - nanos < UNAMBIGUOUS_NANOS
+                ? Formats.clockTime(millis)
+                : Formats.dateTime(Instant.ofEpochMilli(millis));
+    }
+
+    /** Returns the active alarms, followed by the ended ones. */
+    public List<Alarm> allAlarms() {
+        return Stream.concat(alarms.current().stream(), alarms.ended().stream()).toList();
+    }
+
+    /**
+     * Returns the active findings (diagnosed problems). Those confirmed by current data come before those based only on
+     * the last data received.
+     */
+    public List<Finding> activeFindings() {
+        return diagnosis.active().stream()
+                .sorted(Comparator.comparing(this::isLastSeen))
+                .toList();
+    }
+
+    /** Returns the active findings (diagnosed problems), followed by the ended ones. */
+    public List<Finding> allFindings() {
+        return Stream.concat(activeFindings().stream(), diagnosis.ended().stream())
+                .toList();
+    }
+
+    /** Returns a formatter that describes findings (diagnosed problems) as of this snapshot's time. */
+    public FindingFormatter formatter() {
+        return new FindingFormatter(lookup, now);
+    }
+
+    /**
+     * Returns whether current data about the keys is arriving. It checks the connection as well as the diagnosis,
+     * because the diagnosis learns of a lost connection slightly later.
+     */
+    boolean seesKeys() {
+        return diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+                && state.link().isLive();
+    }
+
+    /**
+     * Returns whether a finding (a diagnosed problem) was active when data about the keys stopped arriving, so that it
+     * is unknown whether it still is.
+     */
+    boolean isLastSeen(Finding finding) {
+        boolean isAboutNodes = finding.nextStep() instanceof NextStep.ShowNodes
+                || finding.nextStep() instanceof NextStep.CheckConnection;
+        return finding.isActive() && !isAboutNodes && !seesKeys();
+    }
+
+    /**
+     * Formats when a finding (a diagnosed problem) started, with a note if it has ended or is based only on the last
+     * data received.
+     */
+    public String when(Finding finding) {
+        Texts texts = Texts.forPackageOf(OverviewSnapshot.class);
+        String when = formatter().period(finding);
+        if (!finding.isActive()) {
+            return texts.text("when.over", when);
+        }
+        return isLastSeen(finding)
+                ? texts.text("when.seen", when, time(diagnosis.scope().toNanos()))
+                : when;
+    }
+
+    /**
+     * Returns the advice for a finding (a diagnosed problem), or an empty string if the finding has ended and the
+     * advice would be to release a lock.
+     */
+    public String advice(Finding finding) {
+        boolean advisesRelease = Set.of(FindingKind.HANGING_HOLDER, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT)
+                .contains(finding.kind());
+        return !finding.isActive() && advisesRelease ? "" : formatter().advice(finding);
+    }
+}

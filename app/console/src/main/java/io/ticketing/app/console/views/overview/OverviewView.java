@@ -1,0 +1,193 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.fx.FxBridge;
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.views.overview.alarms.AlarmsView;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.platform.words.Texts;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
+
+/**
+ * The first view of a server. It lists the findings (diagnosed problems), with the charts of the last hour next to or
+ * below them.
+ */
+public final class OverviewView extends BorderPane implements View {
+    /** The minimum width and height of the view, in ems, at which the charts fit next to the list of problems. */
+    private static final double WIDE_EMS = 88;
+
+    private static final double HIGH_EMS = 48;
+    private static final int CHART_COLUMNS = 3;
+    private static final double TILE_EMS = 20;
+
+    private final Texts texts = Texts.forPackageOf(OverviewView.class);
+    private final OverviewViewModel model;
+    private final NodesLine nodes;
+    private final FindingPace pace = new FindingPace();
+    private final Headline headline = new Headline();
+    private final FindingList activeList;
+    private final FindingList ended;
+    private final ChartsPane charts;
+    private final AlarmsView alarms;
+    private final Hyperlink alarmsSwitch = new Hyperlink();
+    private final VBox content;
+    private final ScrollPane scroll;
+    private @Nullable OverviewSnapshot shown;
+
+    /**
+     * Creates the view.
+     *
+     * @param dress applies the console's theme to the scene of the full-screen wall display, scaled by the given
+     *     percentage
+     * @param paceNanos the window's real clock, which keeps running while a recording is paused
+     */
+    public OverviewView(
+            OverviewViewModel model,
+            AlarmsView alarms,
+            Node saveIncident,
+            OverviewRoutes routes,
+            ObjIntConsumer<Scene> dress,
+            LongSupplier paceNanos) {
+        this.model = model;
+        this.alarms = alarms;
+        this.nodes = new NodesLine(routes);
+        this.charts = new ChartsPane(model.situation(), routes, TILE_EMS);
+        this.activeList = new FindingList("findings-standing", routes, paceNanos);
+        this.ended = new FindingList(
+                "findings-ended",
+                routes,
+                paceNanos,
+                new VBox(Labels.title(texts.text("ended")), Labels.paragraph(texts.text("ended.hint"), "hint")));
+        this.content = new VBox(headline, activeList, charts, ended, alarmsSwitch, alarms);
+        this.scroll = Panes.scrolling(content);
+        getStyleClass().add("overview");
+        Toolbar bar = new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                nodes,
+                Panes.spacer(),
+                Buttons.of(
+                        "overview-wall",
+                        texts.text("wall"),
+                        MaterialDesignF.FULLSCREEN,
+                        () -> WallDisplay.show(getScene().getWindow(), model, routes, dress)),
+                Buttons.of("overview-thresholds", texts.text("thresholds"), MaterialDesignT.TUNE, routes.thresholds()),
+                saveIncident);
+        bar.getStyleClass().add("overview-bar");
+        setTop(bar);
+        layOut();
+    }
+
+    private void layOut() {
+        content.getStyleClass().add("overview-content");
+        content.setMinSize(0, USE_PREF_SIZE);
+        alarms.setVisible(false);
+        alarms.managedProperty().bind(alarms.visibleProperty());
+        alarmsSwitch.setId("overview-alarms");
+        alarmsSwitch.setOnAction(_ -> showAlarms(!alarms.isVisible()));
+        scroll.setId("overview-scroll");
+        scroll.setFitToHeight(true);
+        setCenter(scroll);
+        // Sizes change during a layout pass, and nodes that are moved then would not be laid out again.
+        layoutBoundsProperty().addListener((_, _, _) -> FxBridge.later(this::placeCharts));
+        charts.widthProperty().addListener((_, _, _) -> FxBridge.later(this::placeCharts));
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        alarms.accept(frame);
+        model.accept(frame);
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
+    public void tick(long nowNanos) {
+        model.refresh();
+        OverviewSnapshot snapshot = model.situation();
+        if (snapshot != shown) {
+            shown = snapshot;
+            nodes.show(snapshot.state());
+            headline.show(Verdict.coarse(snapshot));
+            charts.show(snapshot);
+            nameAlarmsSwitch();
+        }
+        if (pace.isDue(snapshot, model.isPaused())) {
+            activeList.show(snapshot.activeFindings(), snapshot);
+            ended.show(snapshot.diagnosis().ended(), snapshot);
+        }
+        placeCharts();
+        alarms.tick(nowNanos);
+    }
+
+    /**
+     * Positions the charts. They fill the view while no problems are listed, and otherwise move next to or below the
+     * active problems.
+     */
+    private void placeCharts() {
+        double em = alarmsSwitch.getFont().getSize();
+        boolean hasFindings = activeList.isVisible() || ended.isVisible();
+        boolean isBeside = hasFindings && getWidth() >= WIDE_EMS * em && getHeight() >= HIGH_EMS * em;
+        if (isBeside && getRight() == null) {
+            content.getChildren().remove(charts);
+            setRight(charts);
+        } else if (!isBeside && getRight() != null) {
+            setRight(null);
+            content.getChildren().add(content.getChildren().indexOf(ended), charts);
+        }
+        Priority growth = hasFindings ? Priority.NEVER : Priority.ALWAYS;
+        if (VBox.getVgrow(charts) != growth) {
+            VBox.setVgrow(charts, growth);
+        }
+        charts.fit(isBeside ? 1 : CHART_COLUMNS);
+    }
+
+    private void showAlarms(boolean isShown) {
+        alarms.setVisible(isShown);
+        nameAlarmsSwitch();
+        if (isShown) {
+            applyCss();
+            layout();
+            scroll.setVvalue(scroll.getVmax());
+        }
+    }
+
+    private void nameAlarmsSwitch() {
+        alarmsSwitch.setText(texts.text(alarms.isVisible() ? "alarms.hide" : "alarms.show"));
+    }
+
+    @Override
+    public void showPart(String formerId) {
+        showAlarms(true);
+    }
+
+    @Override
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
+        Exportable findings = new Exportable.Table("findings", () -> {
+            OverviewSnapshot snapshot = model.situation();
+            return () -> new FindingColumns(snapshot.formatter()).sheet(snapshot.allFindings(), snapshot.now());
+        });
+        Exportable charts =
+                new Exportable.Chart("overview-chart", () -> new ActivityCharts(model.situation()).drawing());
+        return Stream.of(List.of(findings), alarms.exports(now), List.of(charts))
+                .flatMap(List::stream)
+                .toList();
+    }
+}

@@ -1,0 +1,122 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.alarms.AlarmSource;
+import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableValue;
+
+/**
+ * Holds the snapshot of the server's condition that the overview, the full-screen wall display, the notices and
+ * the incident report share. Use it only on the JavaFX thread.
+ */
+public final class OverviewViewModel {
+    private final InsightSource source;
+    private final AlarmSource alarms;
+    private final Supplier<InjectedFaults> faults;
+    private final Supplier<ClockMapping> now;
+    private final NameLookup lookup;
+    private final ReadOnlyObjectWrapper<Optional<Target>> target = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private ConsoleState state = ConsoleState.EMPTY;
+    private OverviewSnapshot snapshot;
+    private Locale language = Locale.getDefault();
+    private long refreshedNanos;
+    private boolean isPaused;
+
+    /** Creates the model without a server. {@code now} supplies the displayed time. */
+    public OverviewViewModel(
+            InsightSource source,
+            AlarmSource alarms,
+            Supplier<InjectedFaults> faults,
+            Supplier<ClockMapping> now,
+            NameLookup lookup) {
+        this.source = source;
+        this.alarms = alarms;
+        this.faults = faults;
+        this.now = now;
+        this.lookup = lookup;
+        this.snapshot = read();
+    }
+
+    /** Returns the current snapshot of the server's condition, which is the same object until something changes. */
+    public OverviewSnapshot situation() {
+        return snapshot;
+    }
+
+    /** Returns the displayed server. */
+    public ObservableValue<Optional<Target>> target() {
+        return target.getReadOnlyProperty();
+    }
+
+    void accept(Frame frame) {
+        state = frame.state();
+        target.set(state.target());
+        refresh();
+    }
+
+    /** Returns whether the displayed time stood still between the last two refreshes, as in a paused replay. */
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Builds a new snapshot if the data behind it has changed. Otherwise the call is cheap. */
+    public void refresh() {
+        long nowNanos = now.get().nowNanos();
+        isPaused = nowNanos == refreshedNanos;
+        refreshedNanos = nowNanos;
+        if (!isCurrent() || (isPaused && !isSnapshotExactlyAt(nowNanos))) {
+            update();
+        }
+    }
+
+    /**
+     * Returns whether the snapshot matches the newest data exactly. While a replay is paused, the data for that moment
+     * arrives in several pieces, and no later update would correct a snapshot built from only some of them.
+     */
+    @SuppressWarnings("ReferenceEquality") // The values are large, and are the same objects while unchanged.
+    private boolean isSnapshotExactlyAt(long nowNanos) {
+        return snapshot.now().nowNanos() == nowNanos
+                && snapshot.state() == state
+                && snapshot.insight().activity() == source.newest().activity();
+    }
+
+    /** Builds a new snapshot unconditionally. */
+    public void update() {
+        language = Locale.getDefault();
+        snapshot = read();
+    }
+
+    /**
+     * Returns whether the snapshot is recent enough. Statistics and the diagnosis are computed once per second, which
+     * is as fast as anyone can read them.
+     */
+    @SuppressWarnings("ReferenceEquality") // The diagnosis is large, and is the same object while unchanged.
+    private boolean isCurrent() {
+        InsightSnapshot insight = source.newest();
+        return language.equals(Locale.getDefault())
+                && insight.statisticsNanos() == snapshot.insight().statisticsNanos()
+                && insight.diagnosis() == snapshot.insight().diagnosis()
+                && alarms.newest().activeCount() == snapshot.alarms().activeCount()
+                && state.link().equals(snapshot.state().link())
+                && state.target().equals(snapshot.state().target())
+                && faults.get().equals(snapshot.faults());
+    }
+
+    private OverviewSnapshot read() {
+        InsightSnapshot insight = source.newest();
+        AlarmsSnapshot newest = alarms.newest();
+        Diagnosis diagnosis = state.target().isPresent() ? insight.diagnosisWith(newest) : Diagnosis.NONE;
+        return new OverviewSnapshot(state, insight, newest, diagnosis, faults.get(), now.get(), lookup);
+    }
+}

@@ -1,0 +1,44 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.operations.analysis.findings.Severity;
+import java.util.Locale;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
+
+/**
+ * Maps each severity of a problem, and each level of the server's overall assessment, to an icon and to a pseudo-class
+ * that sets the color.
+ */
+final class SeverityStyles {
+    private SeverityStyles() {}
+
+    static Ikon icon(Severity severity) {
+        return switch (severity) {
+            case CRITICAL -> MaterialDesignA.ALERT_OCTAGON;
+            case WARNING -> MaterialDesignA.ALERT;
+            case NOTICE -> MaterialDesignI.INFORMATION_OUTLINE;
+        };
+    }
+
+    static Ikon icon(Verdict.VerdictLevel level) {
+        return switch (level) {
+            case CRITICAL -> icon(Severity.CRITICAL);
+            case WARNING -> icon(Severity.WARNING);
+            case UNKNOWN -> MaterialDesignH.HELP_CIRCLE_OUTLINE;
+            case CALM -> MaterialDesignC.CHECK_CIRCLE;
+        };
+    }
+
+    /** Sets the pseudo-class that is named after the constant, and clears those of the enum's other constants. */
+    static <E extends Enum<E>> void mark(Node node, E constant) {
+        for (E each : constant.getDeclaringClass().getEnumConstants()) {
+            node.pseudoClassStateChanged(
+                    PseudoClass.getPseudoClass(each.name().toLowerCase(Locale.ROOT)), each.equals(constant));
+        }
+    }
+}

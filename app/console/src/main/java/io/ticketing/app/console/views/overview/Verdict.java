@@ -1,0 +1,125 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.Link;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The overall assessment of the server, in the current language. This record is immutable.
+ *
+ * @param headline a few words
+ * @param scope sentences on what was examined and what could not be
+ * @param fault sentences on the faults that this console causes in the server; empty if there are none
+ */
+public record Verdict(VerdictLevel level, String headline, String scope, String fault) {
+    private static final long MIN_OBSERVATION_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Texts texts = Texts.forPackageOf(Verdict.class);
+
+    /** The level of the server's overall assessment, which determines its icon and color. */
+    public enum VerdictLevel {
+        CRITICAL,
+        WARNING,
+        /** The console cannot determine the server's condition. */
+        UNKNOWN,
+        /** Everything is being observed, and nothing needs action. */
+        CALM
+    }
+
+    public static Verdict of(OverviewSnapshot snapshot) {
+        return of(snapshot, snapshot.formatter()::scope);
+    }
+
+    /** Returns the assessment for the screen, whose text changes only once a minute while nothing happens. */
+    static Verdict coarse(OverviewSnapshot snapshot) {
+        return of(snapshot, snapshot.formatter()::coarseScope);
+    }
+
+    private static Verdict of(OverviewSnapshot snapshot, Function<DiagnosisScope, String> formatScope) {
+        VerdictLevel level = tone(snapshot);
+        return new Verdict(level, headline(level, snapshot), scope(snapshot, formatScope), fault(snapshot.faults()));
+    }
+
+    private static VerdictLevel tone(OverviewSnapshot snapshot) {
+        Diagnosis diagnosis = snapshot.diagnosis();
+        if (count(diagnosis, Severity.CRITICAL) > 0) {
+            return VerdictLevel.CRITICAL;
+        }
+        if (diagnosis.needsAttention() || snapshot.faults().any()) {
+            return VerdictLevel.WARNING;
+        }
+        DiagnosisScope scope = diagnosis.scope();
+        boolean hasLooked = scope.toNanos() - scope.fromNanos() >= MIN_OBSERVATION_NANOS;
+        return snapshot.seesKeys() && hasLooked && !scope.isLoadingHistory() ? VerdictLevel.CALM : VerdictLevel.UNKNOWN;
+    }
+
+    private static String headline(VerdictLevel level, OverviewSnapshot snapshot) {
+        Diagnosis diagnosis = snapshot.diagnosis();
+        if (diagnosis.needsAttention()) {
+            return Stream.of(Severity.values())
+                    .filter(severity -> count(diagnosis, severity) > 0)
+                    .map(severity -> texts.text("count." + severity.id(), count(diagnosis, severity)))
+                    .collect(Collectors.joining(", "));
+        }
+        if (snapshot.faults().any()) {
+            return texts.text(snapshot.faults().isDrillRunning() ? "verdict.drill" : "verdict.fault");
+        }
+        if (level == VerdictLevel.UNKNOWN) {
+            if (snapshot.state().link() instanceof Link.None) {
+                return texts.text("verdict.unconnected");
+            }
+            if (!snapshot.seesKeys()) {
+                return texts.text("verdict.unknown");
+            }
+            return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.begun");
+        }
+        if (!diagnosis.active().isEmpty()) {
+            return texts.text("verdict.notices", diagnosis.active().size());
+        }
+        return texts.text(diagnosis.ended().isEmpty() ? "verdict.calm" : "verdict.calm.again");
+    }
+
+    private static long count(Diagnosis diagnosis, Severity severity) {
+        return diagnosis.active().stream()
+                .filter(finding -> finding.severity() == severity)
+                .count();
+    }
+
+    private static String scope(OverviewSnapshot snapshot, Function<DiagnosisScope, String> formatScope) {
+        Diagnosis diagnosis = snapshot.diagnosis();
+        List<String> sentences = new ArrayList<>();
+        if (snapshot.state().link() instanceof Link.None) {
+            return texts.text("scope.connect");
+        }
+        if (diagnosis.scope().observationState() != DiagnosisScope.ObservationState.NO_SERVER) {
+            sentences.add(formatScope.apply(diagnosis.scope()));
+        }
+        if (diagnosis.active().stream().noneMatch(finding -> finding.kind() == FindingKind.UNREACHABLE)) {
+            if (snapshot.state().link() instanceof Link.Lost lost) {
+                sentences.add(Texts.localized(lost.reason()));
+            } else if (snapshot.state().link() instanceof Link.Refused refused) {
+                sentences.add(Texts.localized(refused.problem()));
+            }
+        }
+        if (diagnosis.leftOut() > 0) {
+            sentences.add(texts.text("scope.unlisted", diagnosis.leftOut()));
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static String fault(InjectedFaults faults) {
+        if (faults.isDrillRunning()) {
+            return texts.text("fault.drill");
+        }
+        return faults.any() ? texts.text("fault.lab", String.join(", ", faults.named())) : "";
+    }
+}

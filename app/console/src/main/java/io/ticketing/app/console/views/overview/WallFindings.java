@@ -1,0 +1,86 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/**
+ * Shows as many findings (diagnosed problems) as fit on the full-screen wall display, and lists the rest in one line,
+ * because nobody scrolls a wall display.
+ */
+final class WallFindings extends VBox {
+    private static final int MAX_CARDS = 6;
+    private static final int FEW = 3;
+
+    private final Texts texts = Texts.forPackageOf(WallFindings.class);
+    private final FindingOrder order = new FindingOrder();
+    private final List<FindingText> cards =
+            Stream.generate(FindingText::new).limit(MAX_CARDS).toList();
+    private final Label rest = Labels.of("", "strip-title", Labels.CUT_AT_END);
+    private List<String> titles = List.of();
+
+    WallFindings() {
+        getStyleClass().add("finding-list");
+        setMinHeight(0);
+        rest.setId("wall-rest");
+        for (FindingText card : cards) {
+            card.getStyleClass().addAll("card", "finding-card");
+            card.setVisible(false);
+            card.managedProperty().bind(card.visibleProperty());
+        }
+        managedProperty().bind(visibleProperty());
+        getChildren().addAll(cards);
+        getChildren().add(rest);
+    }
+
+    void show(OverviewSnapshot snapshot) {
+        List<Finding> findings = order
+                .arrange(snapshot.activeFindings(), false, snapshot.now().nowNanos())
+                .stream()
+                .map(FindingOrder.Entry::finding)
+                .toList();
+        for (int i = 0; i < Math.min(MAX_CARDS, findings.size()); i++) {
+            cards.get(i).show(findings.get(i), snapshot, cards.get(i));
+        }
+        FindingFormatter formatter = snapshot.formatter();
+        titles = findings.stream()
+                .map(finding -> (formatter.title(finding) + " " + KeyText.escaped(finding.subject())).strip())
+                .toList();
+        setVisible(!findings.isEmpty());
+        // With few problems listed, the charts get the remaining space. With many, the list takes all the space that
+        // the charts can spare.
+        boolean areFew = findings.size() <= FEW;
+        setPrefHeight(areFew ? USE_COMPUTED_SIZE : 0);
+        setVgrow(this, areFew ? Priority.NEVER : Priority.ALWAYS);
+    }
+
+    /**
+     * Shows as many cards as fit. Call it from the periodic refresh, because a change during a layout pass would not
+     * reach the parents.
+     */
+    void fit() {
+        int count = 0;
+        double height = 0;
+        while (count < Math.min(MAX_CARDS, titles.size())) {
+            height += cards.get(count).prefHeight(getWidth()) + getSpacing();
+            double needed = height + (count + 1 < titles.size() ? rest.prefHeight(-1) : -getSpacing());
+            if (count > 0 && titles.size() > FEW && needed > getHeight()) {
+                break;
+            }
+            count++;
+        }
+        for (int i = 0; i < MAX_CARDS; i++) {
+            cards.get(i).setVisible(i < count);
+        }
+        List<String> others = titles.subList(count, titles.size());
+        rest.setText(others.isEmpty() ? "" : texts.text("wall.rest", others.size(), String.join(" · ", others)));
+        rest.setManaged(!others.isEmpty());
+    }
+}

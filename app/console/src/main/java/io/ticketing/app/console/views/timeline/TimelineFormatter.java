@@ -1,0 +1,240 @@
+package io.ticketing.app.console.views.timeline;
+
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.client.SubjectNames;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.series.Gap;
+import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
+import io.ticketing.app.operations.analysis.statistics.timeline.WallClockJump;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.NamedFields;
+import io.ticketing.observer.ClientAddress;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Formats the texts of a timeline: its bars (holds and waits), the periods that were not observed, and its time range.
+ */
+final class TimelineFormatter {
+    private static final String SEPARATOR = "  ·  ";
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    private final Texts texts;
+    private final NameLookup lookup;
+
+    TimelineFormatter(Texts texts, NameLookup lookup) {
+        this.lookup = lookup;
+        this.texts = texts;
+    }
+
+    /** The two lines that describe what the pointer is over. */
+    record Details(String summary, String facts) {}
+
+    String name(Lane lane) {
+        return switch (lane.kind()) {
+            case ADDRESS -> lookup.client(lane.name());
+            case OWNER -> texts.text("owner", lane.name());
+            case KEY -> lookup.key(Key.of(lane.name()));
+            case PREFIX -> lane.name().isEmpty() ? texts.text("lane.others") : KeyText.escaped(lane.name()) + "*";
+        };
+    }
+
+    /** Returns the possible labels of a bar in a lane, longest first. */
+    List<String> labels(LockSpan bar, Lane lane, long nowNanos) {
+        String duration = Formats.duration(Bars.end(bar, nowNanos) - bar.fromNanos());
+        String what = texts.text("bar." + bar.kind(), duration);
+        String more = lane.kind() == Lane.Kind.PREFIX ? keys(bar) : remark(bar, nowNanos);
+        return List.of(joined(what, more), what, duration);
+    }
+
+    private String remark(LockSpan bar, long nowNanos) {
+        if (Bars.isExpired(bar, nowNanos)) {
+            return texts.text("bar.expired");
+        }
+        if (Bars.isOpen(bar) && bar.leaseEndsNanos().isPresent()) {
+            return texts.text("bar.lease", Formats.seconds(bar.leaseEndsNanos().getAsLong() - nowNanos));
+        }
+        return "";
+    }
+
+    /** Returns the possible labels of a hold in the line of all holders, longest first. */
+    List<String> holderLabels(LockSpan hold) {
+        String client = client(hold);
+        String host = KeyText.escaped(Subject.hostOf(hold.address()).host());
+        return List.of(
+                joined(client, token(hold)),
+                client,
+                lookup.clientName(hold.address()).orElse(host));
+    }
+
+    /** Returns the possible labels of work past a lease, longest first. */
+    List<String> overrunLabels(LockSpan hold) {
+        return List.of(texts.text("bar.overrun", overrun(hold)), "+" + overrun(hold));
+    }
+
+    private static String overrun(LockSpan hold) {
+        return Formats.duration(hold.lateReleaseNanos().orElseThrow() - Bars.startOfOverrun(hold));
+    }
+
+    String shortHolds(int count) {
+        return texts.text("bar.short", count);
+    }
+
+    /** Describes a hold or a wait in full, with exact times. */
+    Details details(LockSpan bar, TimelineViewModel model) {
+        long end = Bars.end(bar, model.nowNanos());
+        String key = model.isSubjectAKey() && bar.keys().size() == 1 ? "" : keys(bar);
+        String summary = texts.text("details." + bar.kind(), client(bar), Formats.duration(end - bar.fromNanos()));
+        String times = texts.text(
+                bar.beginSeen() ? "times" : "times.unseen",
+                Formats.timeOfDay(model.wallAt(bar.fromNanos())),
+                Formats.timeOfDay(model.wallAt(end)));
+        String lease = bar.leaseEndsNanos().isPresent()
+                ? texts.text(
+                        "lease",
+                        Formats.timeOfDay(model.wallAt(bar.leaseEndsNanos().getAsLong())))
+                : "";
+        return new Details(
+                joined(summary, outcome(bar), key),
+                joined(times, lease, token(bar), texts.text("owner", Formats.unsigned(bar.owner()))));
+    }
+
+    private String client(LockSpan bar) {
+        return bar.address().isEmpty()
+                ? texts.text("owner", Formats.unsigned(bar.owner()))
+                : lookup.client(bar.address());
+    }
+
+    private String token(LockSpan bar) {
+        return bar.fencingToken() == 0 ? "" : texts.text("token", Formats.unsigned(bar.fencingToken()));
+    }
+
+    private String keys(LockSpan bar) {
+        return bar.keys().stream().map(lookup::key).collect(Collectors.joining(" + "));
+    }
+
+    private static String joined(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(SEPARATOR));
+    }
+
+    /** Formats a bar as a tab-separated line for the clipboard. */
+    String line(LockSpan span, TimelineViewModel model) {
+        long end = Bars.end(span, model.nowNanos());
+        return String.join(
+                        "\t",
+                        texts.text("kind." + span.kind()),
+                        span.keys().stream().map(KeyText::escaped).collect(Collectors.joining(" + ")),
+                        Formats.unsigned(span.fencingToken()),
+                        Formats.unsigned(span.owner()),
+                        ClientAddress.withoutName(span.address()),
+                        Formats.timeOfDay(model.wallAt(span.fromNanos())),
+                        Formats.timeOfDay(model.wallAt(end)),
+                        Long.toString((end - span.fromNanos()) / 1_000),
+                        outcome(span))
+                + NamedFields.extraColumns(span.keys(), span.address(), lookup);
+    }
+
+    private String outcome(LockSpan span) {
+        return span.lateReleaseNanos().isPresent()
+                ? texts.text("outcome.late", overrun(span))
+                : texts.text("outcome." + span.outcome());
+    }
+
+    String name(Subject subject) {
+        return SubjectNames.name(subject, lookup);
+    }
+
+    String holdersTitle() {
+        return texts.text("holders");
+    }
+
+    String waitersTitle(boolean isOfKey) {
+        return isOfKey ? texts.text("waiters") : texts.text("waiters.own");
+    }
+
+    String lanesTitle(boolean isOfKey) {
+        return isOfKey ? texts.text("lanes.clients") : texts.text("lanes.keys");
+    }
+
+    /** Returns which rows are in sight, or an empty string if all are. */
+    String rowsShown(int skipped, int shown, int all) {
+        if (all == 0) {
+            return texts.text("rows.none");
+        }
+        return shown == all ? "" : texts.text("rows", skipped + 1, skipped + shown, all);
+    }
+
+    String legend(Mark mark) {
+        return texts.text("legend." + mark);
+    }
+
+    String peak(int highest) {
+        return highest == 0 ? texts.text("peak.none") : texts.text("peak", highest);
+    }
+
+    /** Describes the number of waiters at the given time. */
+    Details waitersAt(long nanos, TimelineViewModel model) {
+        return nanos < model.line().fromNanos()
+                ? new Details(
+                        unseen(),
+                        model.line().leftOut() == 0
+                                ? texts.text("unseen.why")
+                                : texts.text("unseen.evicted", model.line().leftOut()))
+                : new Details(
+                        texts.text("waiters.at", model.depth().at(nanos), Formats.timeOfDay(model.wallAt(nanos))), "");
+    }
+
+    /** Explains how to use the timeline. */
+    Details hint() {
+        return new Details(texts.text("hint"), texts.text("hint.keys"));
+    }
+
+    String loading() {
+        return texts.text("loading");
+    }
+
+    String now() {
+        return texts.text("now");
+    }
+
+    String forced() {
+        return texts.text("forced");
+    }
+
+    String unseen() {
+        return texts.text("unseen");
+    }
+
+    String gap(Gap gap) {
+        return gap.missed() == 0 ? texts.text("gap.outage") : texts.text("gap", gap.missed());
+    }
+
+    Details details(Gap gap) {
+        return new Details(gap(gap), gap.missed() == 0 ? texts.text("gap.outage.why") : texts.text("gap.why"));
+    }
+
+    String length(Span span) {
+        return texts.text("span", Formats.duration(span.lengthNanos()));
+    }
+
+    /** Returns a warning if the time range contains times that a clock change affects, and otherwise an empty string. */
+    String clockWarning(TimelineSnapshot line, Span span) {
+        return line.clockJump()
+                .filter(jump -> jump.atNanos() - span.beginNanos() > 0)
+                .map(set -> clockSet(set, line))
+                .orElse("");
+    }
+
+    private String clockSet(WallClockJump jump, TimelineSnapshot line) {
+        long wall = line.wallMillis() + (jump.atNanos() - line.toNanos()) / NANOS_PER_MILLI;
+        return texts.text(
+                jump.byMillis() > 0 ? "clock.ahead" : "clock.back",
+                Formats.timeOfDay(wall),
+                Formats.seconds(Math.abs(jump.byMillis()) * NANOS_PER_MILLI));
+    }
+}

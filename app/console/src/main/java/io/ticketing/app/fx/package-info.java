@@ -1,5 +1,0 @@
-/** The only bridge from the console's state to the JavaFX thread. */
-@NullMarked
-package io.ticketing.app.fx;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The Cluster view: nodes and grants over time, buttons that inject faults into local nodes, and the tabs for nodes and
- * for drills (failover tests).
- */
-@NullMarked
-package io.ticketing.app.ui.cluster;
-
-import org.jspecify.annotations.NullMarked;

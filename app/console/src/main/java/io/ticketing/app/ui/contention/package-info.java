@@ -1,7 +1,0 @@
-/**
- * Shows which keys are contended and who is affected: waiters, waits, holds, refusals and expiries over a time window.
- */
-@NullMarked
-package io.ticketing.app.ui.contention;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The details pane of the selected key: its holder, wait queue, latest events and actions. */
-@NullMarked
-package io.ticketing.app.ui.details;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The form, progress and results of drills, which measure what clients experience when a node fails. */
-@NullMarked
-package io.ticketing.app.ui.drill;
-
-import org.jspecify.annotations.NullMarked;

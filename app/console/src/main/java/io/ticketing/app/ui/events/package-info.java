@@ -1,5 +1,0 @@
-/** The list of requests and outcomes, live and from the archive on disk. */
-@NullMarked
-package io.ticketing.app.ui.events;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Exports the tables and charts of all views to files. */
-@NullMarked
-package io.ticketing.app.ui.export;
-
-import org.jspecify.annotations.NullMarked;

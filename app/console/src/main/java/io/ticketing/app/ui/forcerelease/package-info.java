@@ -1,5 +1,0 @@
-/** The dialogs that release other clients' locks. They release only the locks that they show. */
-@NullMarked
-package io.ticketing.app.ui.forcerelease;
-
-import org.jspecify.annotations.NullMarked;

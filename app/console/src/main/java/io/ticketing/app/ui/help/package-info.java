@@ -1,5 +1,0 @@
-/** The "?" dialog, which explains the purpose and the terms of each view. */
-@NullMarked
-package io.ticketing.app.ui.help;
-
-import org.jspecify.annotations.NullMarked;

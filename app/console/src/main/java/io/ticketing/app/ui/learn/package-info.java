@@ -1,8 +1,0 @@
-/**
- * The Learn view, which plays lessons and scenarios as a picture of a lock, and shows which rules of the specification
- * apply.
- */
-@NullMarked
-package io.ticketing.app.ui.learn;
-
-import org.jspecify.annotations.NullMarked;

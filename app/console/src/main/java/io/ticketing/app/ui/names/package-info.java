@@ -1,7 +1,0 @@
-/**
- * Shows whom to contact about a key or a client, and edits the table that maps key prefixes and addresses to services.
- */
-@NullMarked
-package io.ticketing.app.ui.names;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Shows which node leads, how far the others lag, and which nodes led before. */
-@NullMarked
-package io.ticketing.app.ui.nodes;
-
-import org.jspecify.annotations.NullMarked;

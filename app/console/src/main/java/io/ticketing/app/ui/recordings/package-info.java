@@ -1,5 +1,0 @@
-/** Makes, replays and compares recordings, and shows a server as it was at an earlier time. */
-@NullMarked
-package io.ticketing.app.ui.recordings;
-
-import org.jspecify.annotations.NullMarked;

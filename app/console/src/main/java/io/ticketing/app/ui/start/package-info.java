@@ -1,5 +1,0 @@
-/** The start page, which the console shows before it connects to a server. */
-@NullMarked
-package io.ticketing.app.ui.start;
-
-import org.jspecify.annotations.NullMarked;

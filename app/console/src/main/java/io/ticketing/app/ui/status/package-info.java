@@ -1,5 +1,0 @@
-/** The bars above and below the views, which show the server, the state of the connection to it, and notices. */
-@NullMarked
-package io.ticketing.app.ui.status;
-
-import org.jspecify.annotations.NullMarked;

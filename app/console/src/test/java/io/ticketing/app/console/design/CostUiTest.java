@@ -1,0 +1,124 @@
+package io.ticketing.app.console.design;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.waiter;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.LayoutFaults;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.settings.AlarmSettings;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.Settings.Theme;
+import io.ticketing.app.operations.settings.SettingsFile;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.SnapshotProgress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.TableCell;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the whole window where it saves work or time. {@code ./bench idle} measures the savings. */
+@ExtendWith(UiRobot.class)
+class CostUiTest {
+    private Stage stage;
+    private ConsoleFixture console;
+
+    @BeforeEach
+    void connect(@TempDir Path directory) {
+        Path settings = directory.resolve("s.json");
+        // The default thresholds raise only notices, which never reach the desktop.
+        AlarmSettings alarms = AlarmSettings.DEFAULT.withEverywhere(List.of("waiters>5"));
+        assertThat(new SettingsFile(settings).save(Settings.DEFAULT.withAlarms(alarms)))
+                .isEmpty();
+        // The test has its own stage, because a minimised one cannot be restored without a window manager.
+        stage = onFx(Stage::new);
+        console = onFx(() -> new ConsoleFixture(stage, settings, Theme.LIGHT, 1024, 700));
+        console.connectAndAwaitKeys();
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        console.close();
+    }
+
+    @Test
+    void aMinimisedWindowStillSendsDesktopNotifications() {
+        List<String> notified = new CopyOnWriteArrayList<>();
+        UiRobot.settle();
+        onFx(Executors.callable(() -> {
+            console.window.enableDesktopNotices((_, text, _) -> notified.add(text));
+            stage.setIconified(true);
+        }));
+        long now = System.nanoTime();
+
+        console.network.snapshot(held(
+                "order:1",
+                1,
+                now + 60 * SECOND,
+                IntStream.range(0, 6).mapToObj(owner -> waiter(owner + 2, now)).toList()));
+
+        await().until(() -> !notified.isEmpty());
+        assertThat(onFx(stage::isIconified)).isTrue();
+    }
+
+    @Test
+    void aLargeTableShowsItsFirstRowsAndItsProgressUntilAllKeysHaveArrived() throws Exception {
+        ReportedKey first = held("order:1", 1, System.nanoTime() + 60 * SECOND);
+
+        console.network.progress.accept(new SnapshotProgress(List.of(first), 42_000, 100_000));
+
+        await().until(() -> onFx(() -> console.window.keys().shown().size() == 1 && progress() != null));
+        UiRobot.settle();
+        assertThat(onFx(() -> ((Label) progress()).getText())).contains("42,000 of 100,000");
+        assertThat(onFx(() -> LayoutFaults.in(console.window))).isEmpty();
+        Screenshots.take("keys-loading", console.window);
+
+        console.network.snapshot(first, held("order:2", 2, System.nanoTime() + 60 * SECOND));
+
+        await().until(() -> onFx(() -> console.window.keys().shown().size() == 2 && progress() == null));
+    }
+
+    @Test
+    void aChangedCellDoesNotMakeTheTableRebuildItsRows() {
+        console.network.snapshot(held("order:1", 1, System.nanoTime() + 60 * SECOND));
+        await().until(() -> onFx(() -> console.window.keys().shown().size() == 1));
+        UiRobot.settle();
+
+        assertThat(onFx(() -> {
+                    TableCell<?, ?> cell =
+                            (TableCell<?, ?>) console.window.lookup("#keys-table .table-row-cell:filled .table-cell");
+                    cell.getTableRow().layout();
+                    cell.setText("changed");
+                    return cell.getTableRow().isNeedsLayout();
+                }))
+                .isFalse();
+    }
+
+    @Test
+    void theOverviewIsNotCachedAsOneImage() {
+        console.open("overview");
+
+        assertThat(onFx(() ->
+                        console.window.lookup("#overview-scroll > .viewport").isCache()))
+                .isFalse();
+    }
+
+    private Node progress() {
+        return console.window.lookup("#keys-loading");
+    }
+}

@@ -1,0 +1,157 @@
+package io.ticketing.app.console.design;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.granted;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.waiter;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.Bundles;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.Settings.Language;
+import io.ticketing.protocol.Key;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Tests that the language can be switched without a restart, and that nothing else changes. */
+@ExtendWith(UiRobot.class)
+class LanguageUiTest {
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
+    }
+
+    @BeforeEach
+    void connect() {
+        console.connect();
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        long now = System.nanoTime();
+        console.network.snapshot(
+                held("order:1", 12, now + 60 * SECOND, List.of(waiter(8, now - SECOND))),
+                held("stock:A", 1_234_567, now + 60 * SECOND));
+        console.network.script(granted(1, "order:1", 12), granted(2, "stock:A", 1_234_567));
+        console.network.sendStatistics(13, 1_204);
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        switchLanguage(Language.SYSTEM);
+        console.close();
+    }
+
+    @Test
+    void thePaletteLeadsToGermanAndBack(FxRobot robot) throws Exception {
+        palette(robot, "german");
+        await().until(() -> "Schlüssel".equals(onFx(() -> view(robot, "keys").getText())));
+
+        palette(robot, "englisch");
+        await().until(() -> "Keys".equals(onFx(() -> view(robot, "keys").getText())));
+        assertThat(onFx(() ->
+                        robot.lookup("#action-force").queryAs(Button.class).getText()))
+                .isEqualTo("Force release…");
+    }
+
+    @Test
+    void shortcutsUseTheKeyNamesOfAGermanKeyboard(FxRobot robot) throws Exception {
+        switchLanguage(Language.GERMAN);
+        robot.type(KeyCode.F1);
+
+        await().until(() -> robot.lookup(".shortcut-keys").tryQuery().isPresent());
+        assertThat(robot.lookup(".shortcut-keys").queryAllAs(Label.class))
+                .extracting(Label::getText)
+                .contains("Leertaste", "Strg+K", "Umschalt+F10");
+        robot.type(KeyCode.ESCAPE);
+    }
+
+    @Test
+    void selectionAndTypedTextSurviveALanguageSwitch(FxRobot robot) throws Exception {
+        onFx(() -> {
+            robot.lookup("#key-filter").queryAs(TextField.class).setText("stock");
+            console.window.keys().selectedKeyProperty().set(Key.of("stock:A"));
+            return null;
+        });
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+        switchLanguage(Language.GERMAN);
+
+        assertThat(onFx(() ->
+                        robot.lookup("#key-filter").queryAs(TextField.class).getText()))
+                .isEqualTo("stock");
+        assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
+                .isEqualTo(Key.of("stock:A"));
+        assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(1);
+        await().untilAsserted(() ->
+                assertThat(onFx(() -> ShownTexts.of(console.window))).contains("1234567", "1 von 2"));
+    }
+
+    /** Each view is opened in English first, so that it has displayed the texts that it must then translate. */
+    @Test
+    void noViewKeepsAWordOfTheOtherLanguage(FxRobot robot) throws Exception {
+        Bundles english = Bundles.english();
+        Bundles german = Bundles.german();
+        TreeSet<String> left = new TreeSet<>();
+        for (String view : console.viewIds()) {
+            console.open(view);
+            switchLanguage(Language.GERMAN);
+            shown().stream()
+                    .filter(text -> english.matches(text) && !german.matches(text))
+                    .forEach(left::add);
+            switchLanguage(Language.ENGLISH);
+            shown().stream()
+                    .filter(text -> german.matches(text) && !english.matches(text))
+                    .forEach(left::add);
+        }
+        assertThat(left).isEmpty();
+    }
+
+    private List<String> shown() throws Exception {
+        UiRobot.settle();
+        return onFx(() -> {
+            console.window.tick(System.nanoTime());
+            console.window.layout();
+            return ShownTexts.of(console.window);
+        });
+    }
+
+    private static ToggleButton view(FxRobot robot, String id) {
+        return robot.lookup("#rail-" + id).queryAs(ToggleButton.class);
+    }
+
+    private void switchLanguage(Language language) throws Exception {
+        onFx(() -> {
+            console.window.switchLanguage(language);
+            return null;
+        });
+    }
+
+    private static void palette(FxRobot robot, String typed) {
+        robot.push(KeyCode.CONTROL, KeyCode.K);
+        await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
+        robot.write(typed).type(KeyCode.ENTER);
+        await().until(() -> robot.lookup("#palette-typed").tryQuery().isEmpty());
+    }
+}

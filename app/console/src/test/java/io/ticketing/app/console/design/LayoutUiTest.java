@@ -1,0 +1,125 @@
+package io.ticketing.app.console.design;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.kit.EnumToggleBar;
+import io.ticketing.app.console.testing.BusyServer;
+import io.ticketing.app.console.testing.ConsoleTestBase;
+import io.ticketing.app.console.testing.LayoutFaults;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.settings.Settings.Language;
+import io.ticketing.app.operations.settings.Settings.Theme;
+import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import javafx.scene.control.ToggleButton;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Opens every view and each of its modes, with UUID keys, IPv6 addresses and tokens of 14 digits, and fails on any
+ * {@link LayoutFaults layout fault}. {@code -Dticketing.views=keys,events} limits it to some views. Screenshots go to
+ * {@code target/screenshots}.
+ */
+class LayoutUiTest extends ConsoleTestBase {
+    /** Showing a table, measuring its cells and hiding a column each take a pulse. */
+    private static final int PULSES_TO_SETTLE = 4;
+
+    private final List<String> faults = new ArrayList<>();
+
+    private String suffix;
+
+    @Test
+    void theSmallestWindowFitsGerman() throws Exception {
+        everyViewFits(1024, 700, Language.GERMAN, Theme.LIGHT);
+    }
+
+    @Test
+    @Tag("pictures")
+    void theDefaultWindowFitsEnglish() throws Exception {
+        everyViewFits(1280, 800, Language.ENGLISH, Theme.DARK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1024, 700, ENGLISH, DARK",
+        "1280, 800, GERMAN, LIGHT",
+        "1920, 1080, ENGLISH, LIGHT",
+        "1920, 1080, GERMAN, DARK"
+    })
+    @Tag("pictures")
+    void everyViewFits(int width, int height, Language language, Theme theme) throws Exception {
+        suffix = ("-" + width + "-" + language + "-" + theme).toLowerCase(Locale.ROOT);
+        openConsole(theme, width, height);
+        switchLanguage(language);
+        checkViews("empty-");
+
+        console.connectAndAwaitKeys();
+        new BusyServer(console.network, System.nanoTime()).play();
+        console.network.sendStatistics(13, 1_204);
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 4);
+        await().until(() ->
+                !console.window.insights().newest().blockers().worst().isEmpty());
+        onFx(() -> {
+            console.window.show(Key.of(BusyServer.UUID_KEY));
+            return null;
+        });
+        checkViews("");
+
+        assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
+    }
+
+    private void checkViews(String prefix) throws IOException {
+        List<String> chosen = Optional.ofNullable(System.getProperty("ticketing.views"))
+                .map(ids -> List.of(ids.split(",")))
+                .orElseGet(console::viewIds);
+        for (String view : chosen) {
+            console.open(view);
+            check(prefix + view);
+            if (prefix.isEmpty()) {
+                checkModes(view, new HashSet<>());
+            }
+        }
+    }
+
+    /** Selects each mode that is offered, including the modes that appear only inside another one. */
+    private void checkModes(String view, Set<ToggleButton> seen) throws IOException {
+        List<ToggleButton> offered = onFx(() -> LayoutFaults.visibleNodes(console.window.getCenter())
+                .filter(node -> node.getParent() instanceof EnumToggleBar<?> && !node.isDisabled())
+                .map(ToggleButton.class::cast)
+                .filter(mode -> seen.add(mode) && !mode.isSelected())
+                .toList());
+        // Inner modes come later in the scene, and would disappear with the outer mode that contains them.
+        for (ToggleButton mode : offered.reversed()) {
+            onFx(() -> {
+                mode.setSelected(true);
+                return null;
+            });
+            check(view + "-" + mode.getId());
+            checkModes(view, seen);
+        }
+    }
+
+    private void check(String name) throws IOException {
+        for (int pulse = 0; pulse < PULSES_TO_SETTLE; pulse++) {
+            UiRobot.settle();
+        }
+        onFx(() -> {
+            console.window.applyCss();
+            console.window.layout();
+            LayoutFaults.in(console.window).forEach(fault -> faults.add(name + ": " + fault));
+            return null;
+        });
+        Screenshots.save("layout-" + name + suffix, console.window);
+    }
+}

@@ -1,0 +1,239 @@
+package io.ticketing.app.console.design;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.granted;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.waiter;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.offset;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.LayoutFaults;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.Settings.Language;
+import io.ticketing.protocol.Key;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/**
+ * Tests sizes from 100 to 200 percent, in German because its words are longer. Screenshots go to target/screenshots.
+ */
+@ExtendWith(UiRobot.class)
+class TextSizeUiTest {
+    @TempDir
+    private Path folder;
+
+    private Stage stage;
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage shown) {
+        stage = shown;
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_280, 800);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        switchLanguage(Language.SYSTEM);
+        // Reset the stage, because later tests reuse it.
+        onFx(() -> {
+            stage.sizeToScene();
+            stage.setX(0);
+            stage.setY(0);
+            return null;
+        });
+        console.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIGHT, 100, 1280, 800", "LIGHT, 150, 1920, 1080"})
+    @Tag("pictures")
+    void noButtonIsCutInOtherSizes(Settings.Theme theme, int percent, double width, double height, FxRobot robot)
+            throws Exception {
+        everyViewDrawsAndNoButtonIsCut(theme, percent, width, height, robot);
+    }
+
+    @ParameterizedTest
+    @CsvSource("DARK, 200, 1280, 800")
+    void everyViewDrawsAndNoButtonIsCut(Settings.Theme theme, int percent, double width, double height, FxRobot robot)
+            throws Exception {
+        open(robot, theme, width, height);
+        fill();
+        switchLanguage(Language.GERMAN);
+        resize(robot, percent);
+        Set<String> cut = new TreeSet<>();
+        for (String view : console.viewIds()) {
+            console.open(view);
+            Screenshots.take(
+                    "de-" + view + "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width + "-" + percent,
+                    console.window);
+            cut.addAll(onFx(() -> cut(console.window)));
+        }
+        cut.addAll(inForceRelease(robot, theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width + "-" + percent));
+        assertThat(cut).isEmpty();
+    }
+
+    private Set<String> inForceRelease(FxRobot robot, String suffix) throws Exception {
+        onFx(() -> {
+            console.window.open("keys");
+            robot.lookup(".keys-table").query().requestFocus();
+            return null;
+        });
+        robot.type(KeyCode.F);
+        await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
+        Node dialog = robot.lookup("#force-release-dialog").query();
+        Screenshots.take("de-force-release-" + suffix, dialog);
+        return onFx(() -> cut(dialog));
+    }
+
+    @Test
+    void shortcutsChangeTheTextSizeAndRowsGrowWithTheText(FxRobot robot) throws Exception {
+        fill();
+        double before =
+                onFx(() -> robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize());
+        robot.push(KeyCode.CONTROL, KeyCode.EQUALS).push(KeyCode.CONTROL, KeyCode.EQUALS);
+        UiRobot.settle();
+        assertThat(onFx(() ->
+                        robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize()))
+                .isEqualTo(before * 1.25);
+
+        robot.push(KeyCode.CONTROL, KeyCode.DIGIT0);
+        UiRobot.settle();
+        assertThat(onFx(() ->
+                        robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize()))
+                .isEqualTo(before);
+    }
+
+    @Test
+    void columnsGrowWithTheTextEvenInTheOpenView(FxRobot robot) throws Exception {
+        fill();
+        TableView<?> table = robot.lookup(".keys-table").query();
+        TableColumn<?, ?> token = table.getColumns().get(2);
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
+        UiRobot.settle();
+        double before = onFx(token::getWidth);
+        resize(robot, 200);
+
+        await().untilAsserted(() -> assertThat(onFx(token::getWidth)).isCloseTo(2 * before, offset(4.0)));
+        assertThat(onFx(token::isVisible)).isTrue();
+        await().untilAsserted(
+                        () -> assertThat(onFx(() -> LayoutFaults.in(table))).isEmpty());
+        assertThat(onFx(() -> table.localToScene(0, 0).getY()))
+                .as("the filter stands above the table, and below the bar")
+                .isGreaterThan(onFx(() -> filterBottom(robot)));
+        assertThat(onFx(() ->
+                        robot.lookup("#key-filter").query().localToScene(0, 0).getY()))
+                .isGreaterThanOrEqualTo(onFx(
+                        () -> robot.lookup(".rail").query().localToScene(0, 0).getY()));
+    }
+
+    private static double filterBottom(FxRobot robot) {
+        Region filter = robot.lookup("#key-filter").query();
+        return filter.localToScene(0, filter.getHeight()).getY();
+    }
+
+    @Test
+    void theSettingsChangeTheLanguageAtOnceAndStayOpen(FxRobot robot) throws Exception {
+        onFx(() -> {
+            robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
+            return null;
+        });
+        await().until(() ->
+                robot.lookup("#preferences-language-german").tryQuery().isPresent());
+        robot.clickOn("#preferences-language-german");
+        await().until(() -> "Schlüssel"
+                .equals(onFx(() ->
+                        robot.lookup("#rail-keys").queryAs(ToggleButton.class).getText())));
+        Screenshots.take("preferences-de", robot.lookup("#preferences").query());
+        assertThat(onFx(() -> ShownTexts.of(robot.lookup("#preferences").query())))
+                .contains("Sprache", "Animationen");
+    }
+
+    private void open(FxRobot robot, Settings.Theme theme, double width, double height) throws Exception {
+        onFx(() -> {
+            stage.setWidth(width);
+            stage.setHeight(height);
+            if (theme == Settings.Theme.DARK) {
+                robot.lookup("#rail-theme").queryAs(ButtonBase.class).fire();
+            }
+            return null;
+        });
+    }
+
+    private void fill() throws Exception {
+        console.connect();
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        long now = System.nanoTime();
+        console.network.snapshot(
+                held("order:2026-1042", 5_012, now + 17 * SECOND, List.of(waiter(8, now - 2 * SECOND), waiter(9, now))),
+                held("stock:A", 5_013, now + 28 * SECOND, List.of(waiter(11, now - 9 * SECOND))),
+                held("payment:77", -2, now + 25 * SECOND));
+        console.network.script(granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013));
+        console.network.sendStatistics(13, 1_204);
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 3);
+        onFx(() -> {
+            console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042"));
+            return null;
+        });
+    }
+
+    private static void resize(FxRobot robot, int percent) throws Exception {
+        onFx(() -> {
+            robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
+            return null;
+        });
+        await().until(() -> robot.lookup("#preferences-size").tryQuery().isPresent());
+        onFx(() -> {
+            ComboBox<Integer> size = robot.lookup("#preferences-size").query();
+            size.setValue(percent);
+            return null;
+        });
+        robot.type(KeyCode.ESCAPE);
+        await().until(() -> robot.lookup("#preferences-size").tryQuery().isEmpty());
+    }
+
+    private static Set<String> cut(Node root) {
+        Set<String> cut = new TreeSet<>();
+        LayoutFaults.visibleNodes(root)
+                .filter(ButtonBase.class::isInstance)
+                .map(ButtonBase.class::cast)
+                .filter(ButtonBase::isTextTruncated)
+                .filter(button -> !button.getStyleClass().contains(Labels.CUT_AT_END))
+                .forEach(button -> cut.add(button.getId() + " " + button.getText()));
+        return cut;
+    }
+
+    private void switchLanguage(Language language) throws Exception {
+        onFx(() -> {
+            console.window.switchLanguage(language);
+            return null;
+        });
+    }
+}

@@ -1,0 +1,167 @@
+package io.ticketing.app.console.pages.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileMarks;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.TokenStorage;
+import io.ticketing.protocol.HostPort;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+import org.testfx.util.WaitForAsyncUtils;
+
+@ExtendWith(UiRobot.class)
+class ProfilesUiTest {
+    private static final Tokens CLIENT = Tokens.of("client-secret", "");
+
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
+        console.window.open("connect");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+    }
+
+    private static void onFx(Runnable work) throws Exception {
+        WaitForAsyncUtils.asyncFx(work).get();
+        UiRobot.settle();
+    }
+
+    private void save(String name, String place, ProfileMarks marks) throws Exception {
+        HostPort client = new HostPort(name + ".example", 5225);
+        Target target = new Target(name, client, client.observerByConvention());
+        onFx(() -> console.servers.save(Profile.of(target, place, marks, TokenStorage.NONE), Tokens.NONE));
+    }
+
+    private void connectedTo(int count) {
+        await().until(() -> console.network.targets.size() >= count);
+        // The window switches to the overview a moment later, whatever was clicked in the meantime.
+        await().until(() -> UiRobot.onFx(() -> console.window.lookup("#overview-sentence") != null));
+    }
+
+    @Test
+    void aServerIsSavedWithItsTokensAndOpenedFromTheList(FxRobot robot) throws Exception {
+        save("orders", "prod/eu", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
+        save("stock", "prod/us", new ProfileMarks(ProfileMarks.Colour.ORANGE, false, true));
+        write(robot, "#connect-address", "db7:6000");
+        robot.clickOn("#connect-advanced");
+        write(robot, "#connect-name", "mine");
+        robot.clickOn("#connect-security");
+        write(robot, "#connect-client-token", "client-secret");
+        onFx(() -> robot.lookup("#connect-token-place")
+                .<ChoiceBox<TokenStorage>>query()
+                .setValue(TokenStorage.KEY_RING));
+        robot.clickOn("#connect-button");
+        connectedTo(1);
+
+        robot.clickOn("#server-menu").clickOn("#server-connect").clickOn("#connect-address");
+        Screenshots.take("servers", robot.lookup("#saved-servers").query());
+        assertThat(robot.lookup("#connect-client-token").<TextField>query().getText())
+                .isEmpty();
+        robot.clickOn("db7:6000").clickOn("#saved-connect");
+        connectedTo(2);
+
+        assertThat(console.network.targets).allSatisfy(target -> {
+            assertThat(target.name()).isEqualTo("mine");
+            assertThat(target.tokens()).isEqualTo(CLIENT);
+        });
+    }
+
+    @Test
+    void aSavedServerIsOpenedByItsAddressAndForgottenOnlyAfterConfirmation(FxRobot robot) throws Exception {
+        save("orders", "prod/eu", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
+        save("stock", "prod/us", ProfileMarks.NONE);
+        write(robot, "#connect-address", "orders.example");
+        robot.type(KeyCode.ENTER);
+        connectedTo(1);
+        assertThat(console.network.targets.getFirst().name()).isEqualTo("orders");
+        assertThat(console.network.targets.getFirst().safeguards().production()).isTrue();
+
+        robot.clickOn("#server-menu")
+                .clickOn("#server-connect")
+                .clickOn("orders.example:5225")
+                .type(KeyCode.DELETE);
+        Screenshots.take("forget", robot.lookup("#saved-servers").query());
+        robot.type(KeyCode.ENTER);
+        assertThat(saved()).containsExactlyInAnyOrder("orders", "stock");
+        robot.clickOn("orders.example:5225").type(KeyCode.DELETE).clickOn("#connect-forget");
+        await().untilAsserted(() -> assertThat(saved()).containsExactly("stock"));
+    }
+
+    private List<String> saved() {
+        return console.servers.profilesProperty().get().all().stream()
+                .map(Profile::name)
+                .toList();
+    }
+
+    @Test
+    void aSilentKeyringIsReportedAndTheConsoleStaysUsable(FxRobot robot) throws Exception {
+        console.keyring.problem = Optional.of(AppProblem.of("keyring.silent"));
+        HostPort client = new HostPort("db7", 5225);
+        Target target = new Target("mine", client, client.observerByConvention());
+        onFx(() ->
+                console.servers.connect(Profile.of(target, "", ProfileMarks.NONE, TokenStorage.KEY_RING), Tokens.NONE));
+
+        await().until(() -> robot.lookup("#connect-standing-words")
+                .<Labeled>query()
+                .getText()
+                .contains("did not answer in time"));
+        Screenshots.take("key-ring", robot.lookup("#saved-servers").query());
+        robot.clickOn("#connect-cancel").clickOn("#server-menu").clickOn("#server-sandbox-quiet");
+        connectedTo(1);
+    }
+
+    @Test
+    void eachServersLayoutIsRestored(FxRobot robot) throws Exception {
+        save("orders", "", ProfileMarks.NONE);
+        save("stock", "", ProfileMarks.NONE);
+        open(robot, "orders", 1);
+        write(robot, "#key-filter", "customer:7");
+        open(robot, "stock", 2);
+        await().untilAsserted(() -> assertThat(filter(robot)).isEmpty());
+        open(robot, "orders", 3);
+        await().untilAsserted(() -> assertThat(filter(robot)).isEqualTo("customer:7"));
+    }
+
+    private void open(FxRobot robot, String name, int count) {
+        robot.clickOn("#server-menu").clickOn("#server-connect").clickOn(name).type(KeyCode.ENTER);
+        connectedTo(count);
+        robot.clickOn("#rail-keys");
+    }
+
+    private static String filter(FxRobot robot) {
+        return robot.lookup("#key-filter").<TextField>query().getText();
+    }
+
+    private static void write(FxRobot robot, String field, String text) {
+        robot.clickOn(field).push(KeyCode.CONTROL, KeyCode.A).write(text);
+    }
+}

@@ -1,0 +1,79 @@
+package io.ticketing.app.console.pages.recordings;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.recording.Recorder;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.recording.replay.Replay;
+import io.ticketing.app.operations.settings.Settings.Theme;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import javafx.scene.Parent;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.framework.junit5.Start;
+
+@ExtendWith(UiRobot.class)
+class ClosedRecordingUiTest {
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1_240, 760);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+    }
+
+    /** A leaked window would keep the whole recording alive, so a user who opens many would run out of memory. */
+    @Test
+    void aClosedRecordingsWindowIsGarbageCollected() throws Exception {
+        WeakReference<Parent> content = openAndClose(recorded());
+
+        await().until(() -> {
+            System.gc();
+            return content.get() == null;
+        });
+    }
+
+    private Path recorded() throws IOException {
+        Path file = folder.resolve("a.rec");
+        try (Recorder recorder = Recorder.create(file, 1_000_000, System::nanoTime, InstantSource.system())) {
+            recorder.accept(new HostPort("db7", 5325), new Signal.Events(List.of(Observed.granted(1, "k", 1)), 0));
+        }
+        return file;
+    }
+
+    private WeakReference<Parent> openAndClose(Path file) throws Exception {
+        onFx(() -> {
+            console.recordings.open(new Replay(Recording.open(file), System::nanoTime));
+            return true;
+        });
+        UiRobot.settle();
+        return onFx(() -> {
+            Window window = Window.getWindows().getLast();
+            WeakReference<Parent> content =
+                    new WeakReference<>(window.getScene().getRoot());
+            window.hide();
+            return content;
+        });
+    }
+}

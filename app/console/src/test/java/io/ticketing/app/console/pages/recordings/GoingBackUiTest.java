@@ -1,0 +1,237 @@
+package io.ticketing.app.console.pages.recordings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.kit.Theming;
+import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.TestHistoryDirectory;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.console.views.events.EventRow;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.recording.history.HistoryRecordings;
+import io.ticketing.app.operations.recording.history.HistoryReplay;
+import io.ticketing.app.operations.recording.replay.StoreSeeker;
+import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.testing.Servers;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.loop.Clocks;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import javafx.scene.control.Slider;
+import javafx.scene.control.TableView;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.Clipboard;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/**
+ * Tests going back in time against a real server that was restarted, so that everything from its first run can only
+ * come from its stored history.
+ */
+@ExtendWith(UiRobot.class)
+class GoingBackUiTest {
+    private static final Key KEY = Key.of("payment:settle");
+
+    @TempDir
+    private Path folder;
+
+    private Stage stage;
+    private ConsoleFixture console;
+    private TicketingServer server;
+    private Target target;
+    private Instant whileHeld;
+
+    @Start
+    void start(Stage unused) {
+        // Use a new stage, because a stage keeps a size that was once set on it.
+        stage = new Stage();
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
+    }
+
+    /**
+     * Runs the server and restarts it. The first run starts 100 s ago, and its clock jumps forward so that the test
+     * need not wait.
+     */
+    @BeforeEach
+    void liveAndRestart() {
+        TestHistoryDirectory history = new TestHistoryDirectory(folder.resolve("history"));
+        AtomicLong skipped = new AtomicLong();
+        Clocks real = Clocks.system();
+        Clocks earlier = new Clocks(
+                () -> real.nanoTime().getAsLong() + skipped.get(),
+                () -> Instant.now().minusSeconds(100).plusNanos(skipped.get()));
+        try (TicketingServer first = history.serve(earlier);
+                NettyTicketingClient client = Servers.client(first)) {
+            client.acquire(new AcquireRequest(KeySet.of(KEY), 0, 200, 1)).join();
+            for (int sample = 0; sample < 12; sample++) {
+                history.awaitWrittenAfter(() -> skipped.addAndGet(1_000_000_000L));
+            }
+            whileHeld = earlier.wall().instant().minusSeconds(2);
+        }
+        server = history.serve(Clocks.system());
+        try (NettyTicketingClient client = Servers.client(server)) {
+            client.acquire(new AcquireRequest(KeySet.of(Key.of("today")), 0, 200, 2))
+                    .join();
+        }
+        target = new Target(
+                "prod-eu",
+                server.addresses().getFirst().address(),
+                server.observerAddress().orElseThrow());
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+        server.close();
+    }
+
+    private ConsoleWindow shown() {
+        return (ConsoleWindow) stage.getScene().getRoot();
+    }
+
+    private void awaitKey(Key key) {
+        await().until(() -> UiRobot.onFx(() -> shown().keys().row(key).isPresent()));
+    }
+
+    @Test
+    void twoClicksAndATimeShowTheHistoryAndOneClickReturnsToLive(FxRobot robot) throws Exception {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+
+        robot.clickOn("#go-back").clickOn("#go-back-time").write(whileHeld + "\n");
+
+        awaitKey(KEY);
+        assertThat(UiRobot.onFx(() -> shown().keys().row(Key.of("today")))).isEmpty();
+        robot.clickOn("#back-to-now");
+        assertThat(UiRobot.onFx(this::shown)).isSameAs(console.window);
+    }
+
+    @Test
+    void aNoticeAboutThePresentAlsoAppearsWhileAnEarlierMomentIsShown(FxRobot robot) {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+        robot.interact(() -> console.history.goTo(whileHeld, Optional.empty()));
+        awaitKey(KEY);
+
+        robot.interact(() -> console.window.showNotice("n2 is the new leader."));
+
+        assertThat(UiRobot.onFx(() -> ShownTexts.of(shown().getBottom()))).contains("n2 is the new leader.");
+    }
+
+    @Test
+    void aLinkOpensItsKeyAtItsMomentAndIsCopiedFromThere(FxRobot robot) throws Exception {
+        String link = ProfileLink.write(target, Optional.of(KEY), whileHeld);
+        robot.interact(
+                () -> console.history.follow(target, ((ProfileLink.Parsed.Link) ProfileLink.parse(link)).link()));
+        console.connect(target);
+
+        awaitKey(KEY);
+        await().until(() -> UiRobot.onFx(() -> ((Slider) shown().lookup("#replay-slider")).getValue() > 0));
+
+        robot.clickOn("#copy-link");
+
+        assertThat(UiRobot.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .isEqualTo(link);
+    }
+
+    @Test
+    void aMinuteAgoIsTwoClicksAwayAndShowsThatTheServerWasNotRunning(FxRobot robot) {
+        console.connect(target);
+        // The menu offers only the times that a connected node can provide, and a node's statistics arrive before the
+        // console counts the node as connected.
+        awaitKey(Key.of("today"));
+        await().until(() -> console.history.live().facts().figures().getHistoryMillis() > 60_000);
+
+        robot.clickOn("#go-back").clickOn("#go-back-1");
+
+        await().until(() -> UiRobot.isShown(robot, "The node has no history for this time."));
+    }
+
+    @Test
+    @Tag("pictures")
+    void historyIsDrawnInBothThemesAndTheWindowKeepsItsNewSizeOnReturn(FxRobot robot) throws Exception {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+        robot.interact(() -> console.history.goTo(whileHeld, Optional.of(KEY)));
+        awaitKey(KEY);
+        Screenshots.take("going-back-light", shown());
+        robot.interact(() -> {
+            Theming.apply(stage.getScene(), Settings.Theme.DARK, 100);
+            stage.setX(0);
+            stage.setY(0);
+            stage.setWidth(1_280);
+            stage.setHeight(800);
+        });
+        await().until(() -> UiRobot.onFx(() -> shown().getWidth() > 1_200));
+        Screenshots.take("going-back-dark", shown());
+
+        robot.clickOn("#back-to-now");
+
+        await().until(() -> UiRobot.onFx(() -> console.window.getWidth() > 1_200));
+        Screenshots.take("back-to-now", shown());
+    }
+
+    @Test
+    void theEventsOfBothRunsAreListedOnceAndSavedAsARecording() throws Exception {
+        console.connect(target);
+        await().untilAsserted(() -> assertThat(UiRobot.onFx(this::listed))
+                .containsExactly("payment:settle 1", "payment:settle 2", "today 1", "today 2"));
+
+        Path file = folder.resolve("hour.rec");
+        HistoryRecordings.saveLastHour(console.history.live(), file).join();
+
+        try (Recording recording = Recording.open(file)) {
+            assertThat(recording.defects()).isEmpty();
+            assertThat(new StoreSeeker(recording, 0).keysAt(recording.nanos(whileHeld.toEpochMilli())))
+                    .containsOnlyKeys(KEY);
+        }
+    }
+
+    private List<String> listed() {
+        console.window.open("events");
+        console.window.lookupAll("#events-raw").forEach(raw -> ((ToggleButton) raw).setSelected(true));
+        return console.window.lookupAll(".table-view").stream()
+                .flatMap(table -> ((TableView<?>) table).getItems().stream())
+                .flatMap(item -> item instanceof EventRow row && row.line() instanceof EventLine.OfEvent one
+                        ? Stream.of(one.event())
+                        : Stream.empty())
+                .map(event -> event.keys().getFirst().text() + " " + event.sequence())
+                .toList();
+    }
+
+    @Test
+    void closingAHistoryReplayDeletesItsFiles() {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+        HistoryReplay history =
+                HistoryRecordings.replayAt(console.history.live(), whileHeld).join();
+        Path files = history.replay().metadata().file().getParent();
+        assertThat(files).isNotEmptyDirectory();
+
+        history.close();
+
+        await().untilAsserted(() -> assertThat(files).doesNotExist());
+    }
+}

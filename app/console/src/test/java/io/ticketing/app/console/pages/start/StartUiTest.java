@@ -1,0 +1,140 @@
+package io.ticketing.app.console.pages.start;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.LayoutFaults;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.analysis.serverstatus.ServerStatus;
+import io.ticketing.app.operations.analysis.serverstatus.ServerStatus.Obstacle;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileMarks;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.Settings.Language;
+import io.ticketing.app.operations.settings.TokenStorage;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+@ExtendWith(UiRobot.class)
+class StartUiTest {
+    private static final List<ServerStatus> STATUSES = List.of(
+            answered(3, 3),
+            answered(1, 1),
+            answered(3, 2),
+            new ServerStatus.Unreachable(Problem.of("nobody.listens", "db3.eu-west-1.internal.example:5325")),
+            new ServerStatus.NotChecked(Obstacle.PASSPHRASE),
+            new ServerStatus.NotChecked(Obstacle.UNCONFIRMED_TUNNEL));
+
+    private final UiRobot robot = new UiRobot();
+
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    private static ServerStatus answered(int nodes, int answering) {
+        return new ServerStatus.Answered(
+                nodes > 1,
+                nodes,
+                answering,
+                Optional.of("n1"),
+                OptionalInt.of(answering * 412),
+                List.of(),
+                new ClockMapping(0, 0));
+    }
+
+    private static Profile server(int number) {
+        Target target = Target.at(new HostPort("db" + number + ".eu-west-1.internal.example", 5225))
+                .named("orders-%03d".formatted(number));
+        ProfileMarks marks = number == 0 ? new ProfileMarks(ProfileMarks.Colour.ORANGE, true, true) : ProfileMarks.NONE;
+        return Profile.of(target, number < 100 ? "" : "test", marks, TokenStorage.NONE);
+    }
+
+    private void show(int servers, Settings.Theme theme, double width, double height) {
+        robot.interact(() -> {
+            console = new ConsoleFixture(new Stage(), folder.resolve("s.json"), theme, width, height);
+            console.statuses = server -> STATUSES.get(Integer.parseInt(server.name(), 7, 10, 10) % STATUSES.size());
+            IntStream.range(0, servers).forEach(number -> console.servers.save(server(number), Tokens.NONE));
+        });
+        await().until(() -> UiRobot.isShown(robot, "3 nodes, leader n1"));
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
+        console.close();
+    }
+
+    private void assertThatItFits(String picture) throws IOException {
+        UiRobot.settle();
+        Screenshots.save(picture, console.window);
+        assertThat(onFx(() -> LayoutFaults.in(console.window))).isEmpty();
+    }
+
+    @Test
+    void theButtonAndShiftEnterOpenANewWindowAndLeaveThisOneAlone() throws IOException {
+        show(1, Settings.Theme.LIGHT, 1_280, 800);
+        assertThatItFits("start-1");
+
+        robot.clickOn("#start-new-window");
+        robot.interact(() -> console.window.lookup("#start-servers").requestFocus());
+        robot.push(KeyCode.SHIFT, KeyCode.ENTER);
+
+        assertThat(console.newWindows).extracting(Profile::name).containsExactly("orders-000", "orders-000");
+        assertThat(console.network.targets).isEmpty();
+    }
+
+    @Test
+    void everyKindOfStatusFitsIntoASmallGermanWindow() throws IOException {
+        show(6, Settings.Theme.LIGHT, 1_024, 640);
+        robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
+
+        await().until(() -> UiRobot.isShown(robot, "4 von 6 geprüft, 2 sind auffällig"));
+        assertThat(UiRobot.isShown(robot, "Passphrase nötig")).isTrue();
+        assertThatItFits("start-6");
+    }
+
+    @Test
+    void twoHundredServersAreAllCheckedAndAreAllInTheMenuAndThePalette() throws IOException {
+        show(200, Settings.Theme.DARK, 1_280, 800);
+        await().until(() -> UiRobot.isShown(robot, "134 of 200 checked, 66 need attention"));
+        assertThatItFits("start-200");
+
+        List<MenuItem> menu = onFx(() -> List.copyOf(((MenuButton) console.window.lookup("#server-menu")).getItems()));
+        assertThat(leavesOf(menu).map(MenuItem::getText).filter(text -> text != null && text.startsWith("orders")))
+                .hasSize(200)
+                .isSorted();
+
+        robot.push(KeyCode.CONTROL, KeyCode.K);
+        robot.write("orders-150\n");
+        await().untilAsserted(() ->
+                assertThat(console.network.targets).extracting(Target::name).containsExactly("orders-150"));
+    }
+
+    private static Stream<MenuItem> leavesOf(List<MenuItem> items) {
+        assertThat(items).hasSizeLessThanOrEqualTo(22);
+        return items.stream().flatMap(item -> item instanceof Menu menu ? leavesOf(menu.getItems()) : Stream.of(item));
+    }
+}

@@ -1,0 +1,182 @@
+package io.ticketing.app.console.pictures;
+
+import static io.ticketing.app.console.testing.UiRobot.isShown;
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.BlockedServer;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.LeasedServer;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.analysis.client.Grouping;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.MatrixRow;
+import java.nio.file.Path;
+import java.util.Locale;
+import javafx.geometry.Pos;
+import javafx.scene.control.ComboBox;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.testfx.framework.junit5.Start;
+
+/** Takes screenshots of the diagnostic views: each pane of the Blocking view, the details of a key, and timelines. */
+@ExtendWith(UiRobot.class)
+@Tag("pictures")
+class InsightScreenshotsTest {
+    private final UiRobot robot = new UiRobot();
+
+    @TempDir
+    private Path folder;
+
+    private Stage stage;
+    private ConsoleFixture console;
+    private String suffix = "";
+
+    @Start
+    void start(Stage shown) {
+        stage = shown;
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIGHT, 1280, 800", "DARK, 1280, 800", "LIGHT, 1024, 700", "DARK, 1024, 700"})
+    void aBlockageIsDrawnInEveryView(Settings.Theme theme, int width, int height) throws Exception {
+        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
+        open("blocking");
+        take("blocking-empty");
+        console.connectAndAwaitKeys();
+        BlockedServer.play(console);
+        open("blocking");
+        BlockedServer.awaitInBlocking(robot);
+        take("blocking");
+        robot.clickOn("settlement (10.0.3.1:4000)");
+        take("blocking-tree");
+        robot.type(KeyCode.DOWN, KeyCode.ENTER);
+        await().until(() -> robot.lookup("#queue-chart").query().isVisible());
+        take("details");
+        showTimelines();
+        showOtherParts();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIGHT, 1280, 800", "DARK, 1024, 700"})
+    void leasesAreDrawnInThePatternsAndOnTheTimeline(Settings.Theme theme, int width, int height) throws Exception {
+        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
+        console.connectAndAwaitKeys();
+        LeasedServer.play(console);
+        open("patterns");
+        await().until(() -> isShown(robot, "The lease is too short."));
+        take("patterns");
+        open("timeline");
+        robot.clickOn("#timeline-subject")
+                .write("billing:run\n")
+                .clickOn("#timeline-zoom-out")
+                .clickOn("#timeline-zoom-out");
+        take("timeline-overrun");
+        robot.clickOn("#timeline-client")
+                .clickOn("#timeline-subject")
+                .push(KeyCode.CONTROL, KeyCode.A)
+                .write("10.0.3.4\n");
+        take("timeline-many-keys");
+    }
+
+    @Test
+    void shortHoldsTimeoutsAndMissedEventsAreDrawnOnTheTimeline() throws Exception {
+        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1280, 800));
+        console.connectAndAwaitKeys();
+        EventScript script = new EventScript(System.nanoTime() - 45 * SECOND);
+        for (int token = 1; token <= 3_000; token++) {
+            int client = 1 + token % 3;
+            script.queued(client, "counter")
+                    .after(SECOND / 500)
+                    .handed(MatrixRow.R1, client, token, token - 1, 2, "counter");
+            script.after(SECOND / 250).released(MatrixRow.R1, client, token, 4, "counter");
+        }
+        console.network.send(new Signal.Events(script.take(), 0));
+        script.after(8 * SECOND)
+                .granted(4, 4_000, "counter")
+                .after(SECOND)
+                .queued(1, "counter")
+                .queued(2, "counter");
+        script.after(5 * SECOND).timedOut(1, 5_000, "counter").after(4 * SECOND).from("10.9.9.9:1");
+        script.released(MatrixRow.R1, 4, 4_000, 10_000, "counter")
+                .handed(MatrixRow.R1, 2, 4_001, 4_000, 9_000, "counter");
+        console.network.send(new Signal.Events(script.take(), 2_417));
+        open("timeline");
+        robot.clickOn("#timeline-subject").push(KeyCode.CONTROL, KeyCode.A).write("counter\n");
+        robot.clickOn("#timeline-canvas");
+        await().until(() -> {
+            robot.push(KeyCode.SHIFT, KeyCode.RIGHT);
+            return robot.lookup("#timeline-facts").queryLabeled().getText().contains("Token 4001");
+        });
+        take("timeline-dense");
+    }
+
+    private void showTimelines() throws Exception {
+        robot.clickOn("#details-timeline")
+                .clickOn("#timeline-zoom-out")
+                .clickOn("#timeline-zoom-out")
+                .clickOn("#timeline-zoom-out");
+        take("timeline");
+        await().until(() -> robot.lookup("#timeline-lanes").query().isVisible());
+        robot.moveTo(robot.point("#timeline-canvas").atPosition(Pos.TOP_RIGHT).atOffset(-130, 36));
+        await().until(() ->
+                robot.lookup("#timeline-facts").queryLabeled().getText().contains("Token "));
+        take("timeline-waits");
+        robot.clickOn("#timeline-client")
+                .clickOn("#timeline-subject")
+                .push(KeyCode.CONTROL, KeyCode.A)
+                .write("3\n");
+        await().until(() -> !robot.lookup("#timeline-lanes").query().isVisible());
+        take("timeline-owner");
+        robot.push(KeyCode.CONTROL, KeyCode.A).write("99\n");
+        await().until(() -> isShown(robot, "No holds or waits"));
+        take("timeline-empty");
+        robot.clickOn("#timeline-suggestion-0");
+        await().until(() -> robot.lookup("#timeline-lanes").query().isVisible());
+    }
+
+    private void showOtherParts() throws Exception {
+        open("contention");
+        take("contention");
+        ComboBox<Grouping> grouping = robot.lookup("#contention-grouping").query();
+        robot.interact(() -> grouping.setValue(Grouping.CONNECTION));
+        await().until(() -> isShown(robot, "20  checkout (10.0.3.20:4000)"));
+        open("waitgraph");
+        await().until(() ->
+                robot.lookup("#fairness-verdict").queryLabeled().getText().startsWith("Waiters were served in order"));
+        take("waitgraph");
+        robot.clickOn("#waits-picture");
+        take("waitgraph-picture");
+    }
+
+    private void take(String name) throws Exception {
+        UiRobot.settle();
+        Screenshots.take(name + suffix, console.window);
+    }
+
+    private void open(String view) {
+        onFx(() -> {
+            console.window.open(view);
+            return null;
+        });
+        UiRobot.settle();
+    }
+}

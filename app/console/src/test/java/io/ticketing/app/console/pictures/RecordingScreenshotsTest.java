@@ -1,0 +1,187 @@
+package io.ticketing.app.console.pictures;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.console.testing.BusyServer;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.LayoutFaults;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.settings.Settings.Language;
+import io.ticketing.app.operations.settings.Settings.Theme;
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import javafx.scene.Node;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Records a server and navigates through the recording. A screenshot of each step goes to target/screenshots. */
+@ExtendWith(UiRobot.class)
+class RecordingScreenshotsTest {
+    private final UiRobot robot = new UiRobot();
+
+    @TempDir
+    private Path folder;
+
+    private Stage stage;
+
+    @Start
+    void start(Stage shown) {
+        stage = shown;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIGHT, 1240, 760", "DARK, 1240, 760"})
+    @Tag("pictures")
+    void aReplayDrawsInBothThemes(Theme theme, double width, double height) throws Exception {
+        aRecordingIsReplayedMomentByMoment(theme, width, height);
+    }
+
+    @ParameterizedTest
+    @CsvSource("LIGHT, 1000, 640")
+    void aRecordingIsReplayedMomentByMoment(Theme theme, double width, double height) throws Exception {
+        ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
+        try {
+            record(console, robot, suffix);
+            robot.clickOn("#recordings-open");
+            await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
+            ConsoleWindow past = onFx(() -> sized(robot, width, height));
+            await().until(() -> isThere(past, "before"));
+            assertThat(text(robot, "#replay-banner")).startsWith("Recording of 10.0.3.1:5325 (monday.rec), as of ");
+
+            // The server sent three batches of events, and the keys arrived before the last one.
+            robot.clickOn("#replay-next").clickOn("#replay-next").clickOn("#replay-next");
+            await().until(() -> isThere(past, "stock:A") && !isThere(past, "before"));
+            onFx(() -> {
+                past.keys().selectedKeyProperty().set(Key.of("stock:A"));
+                return null;
+            });
+            Node force = robot.from(past).lookup("#action-force").query();
+            assertThat(force.isDisabled()).isTrue();
+            assertThat(force.getAccessibleHelp()).contains("recorded data, which cannot be changed");
+            Screenshots.take("replay-" + suffix, past);
+            compare(past, robot, suffix);
+
+            robot.clickOn("#replay-slider").type(KeyCode.HOME);
+            await().until(() -> isThere(past, "before") && !isThere(past, "stock:A"));
+        } finally {
+            console.close();
+        }
+    }
+
+    @Test
+    void theSmallestReplayWindowFitsGerman() throws Exception {
+        ConsoleFixture console =
+                onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1024, 700));
+        try {
+            record(console, robot, "german");
+            robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
+            robot.clickOn("#recordings-open");
+            await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
+            ConsoleWindow past = onFx(() -> sized(robot, 1024, 700));
+            await().until(() -> isThere(past, "before"));
+            robot.clickOn("#replay-slider").type(KeyCode.END);
+            await().until(() -> isThere(past, BusyServer.UUID_KEY));
+
+            List<String> faults = new ArrayList<>();
+            for (String view :
+                    List.of("overview", "keys", "patterns", "blocking", "timeline", "events", "cluster", "compare")) {
+                robot.interact(() -> past.open(view));
+                faults.addAll(faultsOf(past, view));
+            }
+            compare(past, robot, "german");
+            faults.addAll(faultsOf(past, "compared"));
+
+            assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
+            assertThat(robot.lookup("#comparison-figures").queryTableView().getVisibleLeafColumns())
+                    .hasSize(17);
+        } finally {
+            robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
+            console.close();
+        }
+    }
+
+    private static List<String> faultsOf(ConsoleWindow window, String name) throws IOException {
+        // Showing a table, measuring its cells and hiding a column each take a pulse.
+        for (int pulse = 0; pulse < 4; pulse++) {
+            UiRobot.settle();
+        }
+        Screenshots.save("layout-replay-" + name, window);
+        return onFx(() -> LayoutFaults.in(window)).stream()
+                .map(fault -> name + ": " + fault)
+                .toList();
+    }
+
+    private void record(ConsoleFixture console, FxRobot robot, String suffix) throws Exception {
+        console.connectAndAwaitKeys();
+        console.network.snapshot(held("before", 1, System.nanoTime() + 9 * SECOND));
+        console.open("recordings");
+        onFx(() -> {
+            robot.lookup("#recordings-new")
+                    .queryAs(TextField.class)
+                    .setText(folder.resolve("monday.rec").toString());
+            return null;
+        });
+        await().until(() -> !robot.lookup("#recordings-record").query().isDisabled());
+        robot.clickOn("#recordings-record");
+        await().until(() -> text(robot, "#recordings-status").startsWith("Recording to "));
+        new BusyServer(console.network, System.nanoTime()).play();
+        console.network.send(new Signal.Events(
+                new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
+        Screenshots.take("recordings-" + suffix, console.window);
+        robot.clickOn("#recordings-record");
+        await().until(() -> text(robot, "#recordings-status").contains(" is complete: "));
+    }
+
+    /** Compares the recording with itself, so nothing differs and both sides have the same statistics. */
+    private void compare(ConsoleWindow past, FxRobot robot, String suffix) throws Exception {
+        onFx(() -> {
+            past.open("compare");
+            robot.lookup("#comparison-file")
+                    .queryAs(TextField.class)
+                    .setText(folder.resolve("monday.rec").toString());
+            return null;
+        });
+        robot.clickOn("#comparison-compare");
+        await().until(() ->
+                !robot.lookup("#comparison-keys").queryTableView().getItems().isEmpty());
+        Screenshots.take("compare-" + suffix, past);
+    }
+
+    private static ConsoleWindow sized(FxRobot robot, double width, double height) {
+        Node root = robot.lookup("#replay-banner").query().getScene().getRoot();
+        root.getScene().getWindow().setWidth(width);
+        root.getScene().getWindow().setHeight(height);
+        return (ConsoleWindow) root;
+    }
+
+    private static boolean isThere(ConsoleWindow window, String key) throws Exception {
+        return onFx(() -> window.keys().row(Key.of(key)).isPresent());
+    }
+
+    private static String text(FxRobot robot, String query) {
+        return robot.lookup(query).queryAs(Labeled.class).getText();
+    }
+}

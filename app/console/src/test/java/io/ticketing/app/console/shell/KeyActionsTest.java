@@ -1,0 +1,84 @@
+package io.ticketing.app.console.shell;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.WindowClocks;
+import io.ticketing.app.console.shell.palette.PaletteCommand;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.app.operations.state.Steps;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class KeyActionsTest {
+    private static final ReportedKey OURS = held("order:1", 12, 30 * SECOND);
+
+    private final Steps steps = new Steps(() -> SECOND);
+    private final KeysViewModel keys =
+            new KeysViewModel(WindowClocks.live(() -> SECOND), NameTable.EMPTY, Runnable::run, Runnable::run);
+    private final List<Intent> intents = new ArrayList<>();
+    private final List<Optional<Key>> acquires = new ArrayList<>();
+    private final KeyActions actions =
+            new KeyActions(keys, steps::state, intents::add, acquires::add, () -> null, NameTable.EMPTY, false);
+
+    @BeforeEach
+    void selectALockOfOurs() {
+        steps.reduce(new Action.TargetChosen(ConsoleFixture.TARGET, false));
+        steps.reduce(new Action.RequestStarted(RequestEntry.acquire(1, OURS.key(), 10, 30, 7, 0)));
+        steps.reduce(new Action.RequestEnded(1, new RequestStatus.Granted(12, true), SECOND));
+        observe(new Signal.Snapshot(List.of(OURS), 0, SECOND));
+        keys.accept(new Frame(steps.state(), true, false, Map.of(OURS.key(), Optional.of(OURS)), List.of(), 0));
+        keys.selectedKeyProperty().set(OURS.key());
+        actions.refresh();
+    }
+
+    private void observe(Signal signal) {
+        steps.reduce(new Action.Observed(ConsoleFixture.TARGET, signal));
+    }
+
+    private List<String> whyOff() {
+        return actions.commands().stream().map(PaletteCommand::disabledReason).toList();
+    }
+
+    @Test
+    void aLockOfOursCanBeReleasedWhileItIsSeen() {
+        assertThat(whyOff()).containsOnly("");
+        actions.release();
+
+        assertThat(intents).singleElement().isInstanceOf(Intent.Release.class);
+    }
+
+    /** The displayed state may be out of date, but acquiring does not depend on it. */
+    @Test
+    void onASilentLinkOnlyAcquiringIsPossible() {
+        observe(new Signal.Silent(SECOND));
+        actions.refresh();
+        actions.release();
+        actions.forceRelease();
+        actions.acquire();
+
+        assertThat(whyOff())
+                .satisfiesExactly(
+                        acquire -> assertThat(acquire).isEmpty(),
+                        release -> assertThat(release).startsWith("The data is not live"),
+                        force -> assertThat(force).startsWith("The data is not live"),
+                        client -> assertThat(client).startsWith("The data is not live"));
+        assertThat(intents).isEmpty();
+        assertThat(acquires).containsExactly(Optional.of(OURS.key()));
+    }
+}

@@ -1,0 +1,99 @@
+package io.ticketing.app.console.shell;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.connection.Safeguards;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.settings.LinkTarget;
+import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.testing.Observed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javafx.scene.control.SplitPane;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Tests that the settings, links and view names of release 0.1 keep working. */
+@ExtendWith(UiRobot.class)
+class ReleasedConsoleUiTest {
+    private static final String SETTINGS =
+            """
+            {"version": 3,
+             "profiles": [{"name": "orders", "folder": "shop/eu",
+               "access": {"client": "127.0.0.1:6900", "observer": "127.0.0.1:6910", "tls": "off", "wire": "detect"},
+               "marks": {"colour": "RED", "production": true, "readOnly": false}, "tokens": "NONE", "used": null,
+               "layout": {
+                 "columns": {"KEY": {"visible": true, "width": 250.0}, "CONNECTION": {"visible": false, "width": 56.0}},
+                 "window": null,
+                 "filter": {"text": "order", "contended": false, "expired": false, "ours": false},
+                 "splits": {"events": 0.55, "details": 0.62}}}],
+             "comfort": {"language": "SYSTEM", "percent": 110, "motion": "REDUCED"}}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) throws IOException {
+        console = new ConsoleFixture(
+                stage, Files.writeString(folder.resolve("s.json"), SETTINGS), Settings.Theme.LIGHT, 1_280, 800);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+    }
+
+    @Test
+    void aLinkOpensItsSavedServerWithItsSavedLayout(FxRobot robot) {
+        ProfileLink link = ((ProfileLink.Parsed.Link) ProfileLink.parse("ticketing://orders/?readonly=yes")).link();
+        robot.interact(() -> console.servers.connect(
+                LinkTarget.of(link, console.servers.profilesProperty().get()).orElseThrow(), Tokens.NONE));
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        assertThat(console.network.targets.getFirst().safeguards()).isEqualTo(new Safeguards(true, true));
+        console.network.snapshot(held("order:1", 1, 0), held("stock:A", 2, 0));
+        console.network.script(Observed.granted(1, "order:1", 1));
+        console.open("keys");
+        await("the filter").until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+
+        robot.clickOn("order:1");
+        TableView<?> table = robot.lookup(".keys-table").query();
+        await().untilAsserted(() ->
+                assertThat(table.getColumns().getFirst().getWidth()).isBetween(274.0, 276.0));
+        assertThat(table.getVisibleLeafColumns().stream().map(TableColumn::getId))
+                .contains("ADDRESS", "TOKEN", "REMAINING", "WAITERS")
+                .doesNotContain("CONNECTION");
+        await().untilAsserted(() -> assertThat(robot.lookup(".split-pane").<SplitPane>queryAll())
+                .extracting(split -> Math.round(100 * split.getDividerPositions()[0]))
+                .containsExactlyInAnyOrder(55L, 62L));
+    }
+
+    @Test
+    void releasedViewNamesStillOpenTheSameContent(FxRobot robot) {
+        robot.push(KeyCode.CONTROL, KeyCode.K).write("show drill").type(KeyCode.ENTER);
+        assertThat(openOnRail(robot)).isEqualTo("Cluster");
+        robot.push(KeyCode.CONTROL, KeyCode.K).write("show audit").type(KeyCode.ENTER);
+        assertThat(robot.lookup(".audit-view").query().isVisible()).isTrue();
+    }
+
+    private static String openOnRail(FxRobot robot) {
+        return robot.lookup(".rail .toggle-button:selected").queryLabeled().getText();
+    }
+}

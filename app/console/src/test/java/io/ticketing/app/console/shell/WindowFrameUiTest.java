@@ -1,0 +1,185 @@
+package io.ticketing.app.console.shell;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.BusyServer;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.LayoutFaults;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.connection.Safeguards;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.Settings.Language;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.tls.ClientTls;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Tests the bars around the views, and the window's own dialogs, in the smallest window. */
+@ExtendWith(UiRobot.class)
+class WindowFrameUiTest {
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
+    }
+
+    @AfterEach
+    void stop(FxRobot robot) throws Exception {
+        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
+        console.close();
+    }
+
+    @Test
+    void controlAndADigitFollowTheSidebar(FxRobot robot) {
+        List<String> opened = new ArrayList<>();
+        for (int digit = 1; digit <= 9; digit++) {
+            robot.push(KeyCode.CONTROL, KeyCode.valueOf("DIGIT" + digit));
+            opened.add(
+                    robot.lookup(".rail .toggle-button:selected").queryLabeled().getText());
+        }
+
+        assertThat(opened)
+                .containsExactly(
+                        "Overview",
+                        "Keys",
+                        "Patterns",
+                        "Blocking",
+                        "Timeline",
+                        "Events",
+                        "Cluster",
+                        "Actions",
+                        "Learn");
+        assertThat(onFx(() -> ShownTexts.of(console.window.getLeft()))).containsSubsequence(opened);
+    }
+
+    @Test
+    void theTopBarCountsHeldKeysAsTheOverviewDoesWhateverTheKeyTableHas(FxRobot robot) {
+        console.connectAndAwaitKeys();
+        console.open("overview");
+        console.network.snapshot(held("order:1", 1, System.nanoTime() + 60 * SECOND));
+        Node card = robot.lookup("#chart-held").query();
+
+        for (int held : List.of(17, 29)) {
+            console.network.send(new Signal.Figures(
+                    NodeFigures.newBuilder().setKeys(40).setHeld(held).build(), System.nanoTime()));
+            await().until(() -> onFx(() -> {
+                boolean inBar =
+                        robot.lookup(".bar-figures").queryLabeled().getText().startsWith(held + " keys held");
+                assertThat(ShownTexts.of(card).contains(Integer.toString(held)))
+                        .as("the card shows it too")
+                        .isEqualTo(inBar);
+                return inBar;
+            }));
+        }
+    }
+
+    @Test
+    void aNoticeNeitherCoversNorMovesAnyControl(FxRobot robot) {
+        console.connectAndAwaitKeys();
+        UiRobot.settle();
+        Bounds view = onFx(() -> console.window.getCenter().getBoundsInParent());
+
+        robot.interact(() -> console.window.showError("It broke.\nBadly. ".repeat(30), "details"));
+        UiRobot.settle();
+
+        assertThat(onFx(() -> Window.getWindows().stream()
+                        .filter(window -> !(window instanceof Tooltip))
+                        .count()))
+                .isOne();
+        assertThat(onFx(() -> console.window.getCenter().getBoundsInParent())).isEqualTo(view);
+        assertThat(robot.lookup("#notice").query().isVisible()).isTrue();
+        assertThat(onFx(() -> LayoutFaults.in(console.window.getBottom()))).isEmpty();
+    }
+
+    @Test
+    void theKeyboardReachesTheDetailsOfTheConnection(FxRobot robot) {
+        console.connectAndAwaitKeys();
+        console.network.sendStatistics(13, 0);
+        await().until(() ->
+                robot.lookup("#status-summary").queryLabeled().getText().startsWith("Data age"));
+        Tooltip details = robot.lookup("#status-summary").queryLabeled().getTooltip();
+
+        robot.interact(() -> robot.lookup("#export").query().requestFocus());
+        robot.push(KeyCode.SHIFT, KeyCode.TAB);
+
+        await().until(() -> onFx(() -> details.isShowing() && details.getText().contains("Round trip: 0.42 ms")));
+        assertThat(onFx(() -> details.getY() + details.getHeight()))
+                .as("the tooltip is above the status bar")
+                .isLessThanOrEqualTo(onFx(
+                        () -> console.window.getBottom().localToScreen(0, 8).getY()));
+        robot.type(KeyCode.TAB);
+        assertThat(onFx(details::isShowing)).isFalse();
+        assertThat(onFx(() -> console.scene.getFocusOwner().getId())).isEqualTo("export");
+    }
+
+    @Test
+    void aLongNameWithEveryChipAndBadgeFitsInGerman(FxRobot robot) throws IOException {
+        Target target = ConsoleFixture.TARGET
+                .named("zahlungsverkehr-produktion.eu-central-1.sperren.intern.example.org:5225")
+                .with(new Safeguards(true, true))
+                .with(new ClientTls.Insecure());
+        console.connectAtKeys(target);
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        new BusyServer(console.network, System.nanoTime()).play();
+        await().until(() -> robot.lookup("#alarm-badge").query().isVisible()
+                && robot.lookup("#wait-badge").query().isVisible());
+        console.network.send(new Signal.RoundTrip(420_000, 900_000));
+        robot.interact(() -> {
+            console.window.switchLanguage(Language.GERMAN);
+            console.window.showNotice("Die Einstellungen wurden nicht gespeichert. ".repeat(5));
+        });
+        await().until(() -> robot.lookup("#status-warning").query().isVisible());
+        robot.clickOn("#notices-toggle");
+
+        Screenshots.save("frame-crowded", console.window);
+        assertThat(onFx(() -> console.window.getBorder().getStrokes()))
+                .as("the edge of a production window")
+                .hasSize(1);
+        for (Node bar : List.of(console.window.getTop(), console.window.getLeft(), console.window.getBottom())) {
+            assertThat(onFx(() -> LayoutFaults.in(bar))).isEmpty();
+        }
+    }
+
+    @Test
+    void theWindowsDialogsFitInGermanAndEscapeClosesThem(FxRobot robot) throws IOException {
+        console.connectAndAwaitKeys();
+        robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
+        for (String button : List.of("help", "rail-shortcuts", "rail-preferences", "export")) {
+            robot.clickOn("#" + button);
+            Node dialog = robot.lookup(".dialog-pane").query();
+            UiRobot.settle();
+
+            Screenshots.save("frame-dialog-" + button, dialog);
+            assertThat(onFx(() -> LayoutFaults.in(dialog))).as(button).isEmpty();
+            assertThat(onFx(() -> dialog.getScene().getHeight())).as(button).isLessThan(700);
+            robot.type(KeyCode.ESCAPE);
+            await().until(() -> robot.lookup(".dialog-pane").tryQuery().isEmpty());
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.ticketing.app.console.shell.export;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.output.drawing.DrawingBuilder;
+import io.ticketing.app.operations.output.drawing.ThemeColour;
+import io.ticketing.app.operations.output.export.Cell;
+import io.ticketing.app.operations.output.export.ExportOutcome;
+import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.output.export.Picture;
+import io.ticketing.app.operations.output.export.PictureFormat;
+import io.ticketing.app.operations.output.export.RowSource;
+import io.ticketing.app.operations.output.export.Sheet;
+import io.ticketing.app.operations.output.export.TableFormat;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExportViewModelTest {
+    private static final Instant NOW = Instant.parse("2026-03-02T11:30:00Z");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private final List<String> keys = new ArrayList<>(List.of("a", "=b"));
+    private final Queue<Runnable> disk = new ArrayDeque<>();
+    private final Exportable table = new Exportable.Table(
+            "keys",
+            () -> new Sheet<String>(
+                    List.of(
+                            new Sheet.Field<>("key", Cell.Text::new),
+                            new Sheet.Field<>("time", _ -> new Cell.Time(NOW.toEpochMilli()))),
+                    RowSource.of(keys)));
+    private final Exportable chart = new Exportable.Chart("drill-strip", () -> new DrawingBuilder(10, 10, 12).build());
+
+    private ExportViewModel model = model();
+
+    @BeforeEach
+    void begin() {
+        model = model();
+    }
+
+    private ExportViewModel model() {
+        return new ExportViewModel(
+                List.of(table, chart),
+                new ExportViewModel.ExportEnvironment(folder, ZoneId.of("Europe/Berlin"), NOW),
+                (drawing, _) -> new Picture.Vector(drawing, colours()),
+                disk::add,
+                Runnable::run);
+    }
+
+    private static Map<ThemeColour, String> colours() {
+        Map<ThemeColour, String> colours = new EnumMap<>(ThemeColour.class);
+        for (ThemeColour colour : ThemeColour.values()) {
+            colours.put(colour, "#000000");
+        }
+        return colours;
+    }
+
+    private ExportStatus export() {
+        model.export();
+        while (!disk.isEmpty()) {
+            disk.remove().run();
+        }
+        return model.noteProperty().get();
+    }
+
+    private Path suggested(String name) {
+        return folder.resolve(name);
+    }
+
+    @Test
+    void theSuggestedNameHasContentAndTimeUntilTheUserTypesAnother() {
+        assertThat(model.fileProperty().get())
+                .isEqualTo(suggested("ticketing-keys-20260302-123000.csv").toString());
+        model.chosenProperty().set(chart);
+        model.pictureFormatProperty().set(PictureFormat.PNG);
+        assertThat(model.fileProperty().get())
+                .isEqualTo(
+                        suggested("ticketing-drill-strip-20260302-123000.png").toString());
+
+        model.fileProperty().set("mine.svg");
+        assertThat(model.pictureFormatProperty().get()).isEqualTo(PictureFormat.SVG);
+        model.chosenProperty().set(table);
+        assertThat(model.fileProperty().get()).isEqualTo("mine.csv");
+        model.fileProperty().set("mine.jsonl");
+        assertThat(model.tableFormatProperty().get()).isEqualTo(TableFormat.JSON_LINES);
+    }
+
+    @Test
+    void theExportContainsTheDataFromWhenItStarted() throws IOException {
+        model.fileProperty().set("k.csv");
+        model.export();
+        assertThat(model.noteProperty().get()).isEqualTo(new ExportStatus.Running(0));
+        assertThat(folder.resolve("k.csv")).doesNotExist();
+        keys.clear();
+        disk.remove().run();
+
+        assertThat(model.noteProperty().get())
+                .isEqualTo(new ExportStatus.Ended(new ExportOutcome.Written(folder.resolve("k.csv"), 2, List.of())));
+        assertThat(Files.readString(folder.resolve("k.csv")))
+                .isEqualTo("key,time\r\na,2026-03-02T12:30:00.000+01:00\r\n'=b,2026-03-02T12:30:00.000+01:00\r\n");
+    }
+
+    @Test
+    void noSecondExportStartsWhileOneIsRunning() {
+        model.export();
+        model.tableFormatProperty().set(TableFormat.JSON_LINES);
+        model.tableFormatProperty().set(TableFormat.CSV);
+        model.fileProperty().set("k.csv");
+        assertThat(model.isRunning()).isTrue();
+        model.export();
+
+        assertThat(disk).hasSize(1);
+    }
+
+    @Test
+    void aStoppedExportLeavesTheOldFileUntouched() throws IOException {
+        Path there = Files.writeString(folder.resolve("k.csv"), "mine");
+        model.fileProperty().set("k.csv");
+        export();
+        model.export();
+        assertThat(model.isRunning()).isTrue();
+        model.stop();
+        disk.remove().run();
+
+        assertThat(model.noteProperty().get()).isEqualTo(new ExportStatus.Ended(new ExportOutcome.Cancelled(there)));
+        assertThat(there).hasContent("mine");
+        assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));
+    }
+
+    @Test
+    void anExistingFileIsOverwrittenOnlyOnASecondRequest() throws IOException {
+        Path there = Files.writeString(folder.resolve("k.csv"), "mine");
+        model.fileProperty().set("k.csv");
+        assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));
+        assertThat(there).hasContent("mine");
+
+        model.fileProperty().set("other.csv");
+        model.fileProperty().set("k.csv");
+        assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));
+        assertThat(export()).isEqualTo(new ExportStatus.Ended(new ExportOutcome.Written(there, 2, List.of())));
+        assertThat(there).content().startsWith("key,time");
+    }
+
+    @Test
+    void anUnwritablePathIsReportedAndTheNameStays() {
+        model.fileProperty().set("gone/k.csv");
+        assertThat(export())
+                .isEqualTo(new ExportStatus.Ended(new ExportOutcome.Failed(
+                        folder.resolve("gone/k.csv"), Problem.verbatim("the folder does not exist"))));
+        assertThat(model.fileProperty().get()).isEqualTo("gone/k.csv");
+
+        model.fileProperty().set("a\0b");
+        assertThat(export()).isEqualTo(new ExportStatus.InvalidFileName("a\0b"));
+    }
+
+    @Test
+    void aChartIsWrittenAsAPicture() {
+        model.chosenProperty().set(chart);
+        model.fileProperty().set("c.svg");
+        export();
+        assertThat(folder.resolve("c.svg")).content().contains("<svg ", "</svg>");
+    }
+}

@@ -1,0 +1,150 @@
+package io.ticketing.app.console.shell.tour;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.Settings.Language;
+import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.protocol.Key;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Tests a new user's first minutes: what an empty console offers, and the guided tour by keyboard. */
+@ExtendWith(UiRobot.class)
+class TourUiTest {
+    private static final int STEPS = 13;
+
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_280, 800);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        onFx(() -> {
+            console.window.switchLanguage(Language.SYSTEM);
+            return null;
+        });
+        console.close();
+    }
+
+    @Test
+    void anEmptyConsoleOffersDemoConnectionAndTourBelowALabelledPicture(FxRobot robot) {
+        assertThat(onFx(() -> ShownTexts.of(console.window)))
+                .containsSubsequence(
+                        "Queue", "Key", "Holder", "Lease", "Fencing token", "See a demo", "Connect", "Take the tour");
+        robot.clickOn("#start-demo");
+        await().until(() -> !console.network.subscriptions.isEmpty()
+                && robot.lookup("#start-demo").tryQuery().isEmpty());
+    }
+
+    @Test
+    void everyViewExplainsItsOwnTerms(FxRobot robot) {
+        Set<List<String>> explained = new HashSet<>();
+        for (String view : console.viewIds()) {
+            explained.add(onFx(() -> {
+                console.window.open(view);
+                robot.lookup("#help").queryButton().fire();
+                Node words = robot.lookup("#help-words").query();
+                words.getScene().getWindow().hide();
+                return ShownTexts.of(words);
+            }));
+        }
+        assertThat(explained).hasSize(13).anySatisfy(words -> assertThat(words).contains("Lease", "Holder gone"));
+    }
+
+    @Test
+    void aLocalClusterIsOneClickAway(FxRobot robot) {
+        console.network.welcomes = node -> ClusterObservations.welcome(ClusterObservations.slotOf(node));
+        robot.clickOn("#server-menu").clickOn("#server-cluster");
+        await().until(() -> console.network.subscriptions.size() >= 1);
+        await().until(() -> onFx(() -> view(robot, "overview").isSelected()));
+    }
+
+    @Test
+    @Tag("pictures")
+    void theTourVisitsTheRealViewsAndEndsAtTheConnection(FxRobot robot) throws Exception {
+        robot.clickOn("#start-tour");
+        assertThat(title(robot)).startsWith("Tour, 1 of 13");
+        robot.type(KeyCode.SPACE);
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        long now = System.nanoTime();
+        console.network.snapshot(
+                held("a", 11, now + 60 * SECOND, List.of(Observed.waiter(7, now))),
+                held("order:1", 12, now + 60 * SECOND, List.of(Observed.waiter(8, now), Observed.waiter(9, now))));
+        await().until(() -> onFx(() -> console.window.keys().busiest().isPresent()));
+        for (int step = 3; step <= STEPS; step++) {
+            robot.type(KeyCode.SPACE);
+            assertThat(title(robot)).startsWith("Tour, " + step + " of 13");
+            await().until(() -> robot.lookup(".tour-frame").query().isVisible());
+            Screenshots.take("tour-" + step, console.window);
+        }
+        assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
+                .isEqualTo(Key.of("order:1"));
+        assertThat(robot.lookup("#connect-button").tryQuery()).isPresent();
+
+        robot.type(KeyCode.SPACE);
+        await().until(() -> !robot.lookup("#tour").query().isVisible());
+        await().until(() -> !robot.lookup(".tour-frame").query().isVisible());
+    }
+
+    @Test
+    void theTourCanGoBackBeLeftAndBeReopenedFromThePalette(FxRobot robot) throws Exception {
+        robot.clickOn("#start-tour").clickOn("#tour-next").clickOn("#tour-back");
+        assertThat(title(robot)).startsWith("Tour, 1 of 13");
+        robot.type(KeyCode.ESCAPE);
+        await().until(() -> !robot.lookup("#tour").query().isVisible());
+
+        robot.push(KeyCode.CONTROL, KeyCode.K);
+        await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
+        robot.write("guided").type(KeyCode.ENTER);
+        await().until(() -> robot.lookup("#tour").query().isVisible());
+    }
+
+    @Test
+    void theTourSwitchesToGermanWhileItRuns(FxRobot robot) throws Exception {
+        robot.clickOn("#start-tour");
+        onFx(() -> {
+            console.window.switchLanguage(Language.GERMAN);
+            return null;
+        });
+        assertThat(title(robot)).isEqualTo("Rundgang, 1 von 13: Die Konsole in drei Minuten");
+    }
+
+    private static String title(FxRobot robot) throws Exception {
+        UiRobot.settle();
+        return onFx(() -> robot.lookup("#tour-title").queryAs(Label.class).getText());
+    }
+
+    private static ToggleButton view(FxRobot robot, String id) {
+        return robot.lookup("#rail-" + id).queryAs(ToggleButton.class);
+    }
+}

@@ -1,0 +1,58 @@
+package io.ticketing.app.console.status;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.HostPort;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class StatusFormatterTest {
+    private static final Target TARGET = Target.at(HostPort.DEFAULT);
+
+    private final Store store = Store.onCallingThread(() -> SECOND);
+    private final StatusFormatter formatter = new StatusFormatter();
+
+    @BeforeEach
+    void choose() {
+        store.dispatch(new Action.TargetChosen(TARGET, false));
+    }
+
+    @Test
+    void theAgeOfFreshDataDoesNotChangeAndAnOlderAgeCountsWholeSeconds() {
+        assertThat(formatter.summary(store.state(), SECOND)).isEqualTo("No data yet");
+        observe(new Signal.RoundTrip(420_000, 12));
+
+        assertThat(formatter.summary(store.state(), SECOND)).isEqualTo("Data age < 2 s");
+        assertThat(formatter.summary(store.state(), 3 * SECOND - 1)).isEqualTo("Data age < 2 s");
+        assertThat(formatter.summary(store.state(), 13 * SECOND - 1)).isEqualTo("Data age 11 s");
+    }
+
+    @Test
+    void onlyALargeClockOffsetIsAWarning() {
+        observe(new Signal.RoundTrip(420_000, 12));
+        assertThat(formatter.warning(store.state())).isEmpty();
+        assertThat(formatter.details(store.state())).contains("Round trip: 0.42 ms", "Clock offset: 12 ms");
+
+        observe(new Signal.RoundTrip(420_000, -90_000));
+        assertThat(formatter.warning(store.state())).isEqualTo("Clocks differ");
+        assertThat(formatter.details(store.state())).contains("differ by 90 s");
+    }
+
+    @Test
+    void anUnreachableClientPortIsAWarningWithItsReasonInTheDetails() {
+        store.dispatch(new Action.ClientChanged(TARGET, new ConnectionState.Waiting(HostPort.DEFAULT, "No route.", 0)));
+
+        assertThat(formatter.warning(store.state())).isEqualTo("Cannot send requests");
+        assertThat(formatter.details(store.state())).contains("No route.");
+    }
+
+    private void observe(Signal signal) {
+        store.dispatch(new Action.Observed(TARGET, TARGET.observer(), signal));
+    }
+}

@@ -1,0 +1,199 @@
+package io.ticketing.app.console.testing;
+
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.shell.ConsoleWindow;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javafx.animation.AnimationTimer;
+import javafx.application.Platform;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseButton;
+import javafx.scene.robot.Robot;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.testfx.api.FxRobot;
+import org.testfx.api.FxToolkit;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
+import org.testfx.robot.Motion;
+import org.testfx.service.query.EmptyNodeQueryException;
+import org.testfx.service.query.NodeQuery;
+import org.testfx.util.NodeQueryUtils;
+import org.testfx.util.WaitForAsyncUtils;
+
+/**
+ * A TestFX extension and robot that waits for the window instead of for fixed times. It clicks a node once that is
+ * visible and has stopped moving, types once a window has the focus, and returns when the result is laid out. Lookups
+ * run on the JavaFX thread, because the scene could change under any other thread.
+ */
+public final class UiRobot extends ApplicationExtension {
+    private static final long PATIENCE_MILLIS = 60_000;
+    private static final int BEYOND_DOUBLE_CLICK_PIXELS = 20;
+
+    /** Runs the task on the JavaFX thread and returns its result. Any thread may call it. */
+    public static <T> T onFx(Callable<T> task) {
+        return WaitForAsyncUtils.waitForAsyncFx(PATIENCE_MILLIS, task);
+    }
+
+    /** Waits until the events that have arrived are handled, and a pulse has laid out the result. */
+    public static void settle() {
+        CompletableFuture<Boolean> pulsed = new CompletableFuture<>();
+        Platform.runLater(() -> new AnimationTimer() {
+            @Override
+            public void handle(long pulseNanos) {
+                stop();
+                tick();
+                // Complete later, because timers run before the layout pass of their pulse.
+                Platform.runLater(() -> pulsed.complete(true));
+            }
+        }.start());
+        pulsed.orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
+    }
+
+    /** Triggers the console's periodic refresh, so that tests do not depend on when the next regular one happens. */
+    private static void tick() {
+        Window.getWindows().stream().limit(1).forEach(window -> {
+            if (window.getScene().getRoot() instanceof ConsoleWindow console) {
+                console.tick(System.nanoTime());
+            }
+        });
+    }
+
+    public static boolean isShown(FxRobot robot, String text) {
+        return robot.lookup((Node node) -> node instanceof Labeled labeled && text.equals(labeled.getText()))
+                .tryQuery()
+                .isPresent();
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws Exception {
+        // A node that a test waits for may not exist yet.
+        Awaitility.ignoreExceptionByDefault(EmptyNodeQueryException.class);
+        // Unlike TestFX, launch no Application. JavaFX keeps each one forever, and with it the test and its whole
+        // console.
+        FxToolkit.registerPrimaryStage();
+        Object test = context.getRequiredTestInstance();
+        for (Method start :
+                AnnotationSupport.findAnnotatedMethods(test.getClass(), Start.class, HierarchyTraversalMode.TOP_DOWN)) {
+            FxToolkit.setupStage(stage -> ReflectionSupport.invokeMethod(start, test, stage));
+        }
+        settle();
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        FxToolkit.cleanupStages();
+    }
+
+    @Override
+    public NodeQuery lookup(String query) {
+        return onFx(() -> super.lookup(query));
+    }
+
+    @Override
+    public <T extends Node> NodeQuery lookup(Predicate<T> predicate) {
+        return onFx(() -> super.lookup(predicate));
+    }
+
+    @Override
+    public FxRobot clickOn(String query, Motion motion, MouseButton... buttons) {
+        // Move the pointer away first. Otherwise two clicks on one spot would be a double click, but only on a fast
+        // machine.
+        if (onFx(() -> pointAt(query))) {
+            input(robot -> robot.mouseMove(robot.getMousePosition().add(BEYOND_DOUBLE_CLICK_PIXELS, 0)));
+        }
+        MouseButton[] clicked = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
+        await(query + " is visible and stands still")
+                .until(() -> clickIfStill(query, clicked), Optional::isPresent)
+                .orElseThrow()
+                .await();
+        settle();
+        return this;
+    }
+
+    private Optional<InputDelivery> clickIfStill(String query, MouseButton[] buttons) {
+        settle();
+        return onFx(() -> pointAt(query)
+                ? Optional.of(InputDelivery.send(robot -> robot.mouseClick(buttons)))
+                : Optional.empty());
+    }
+
+    /** Moves the pointer to the node, if it exists. Returns whether the pointer was already there. */
+    private boolean pointAt(String query) {
+        Robot robot = new Robot();
+        Point2D before = robot.getMousePosition();
+        Optional<Point2D> middle = lookup(query)
+                .match(NodeQueryUtils.isVisible())
+                .tryQuery()
+                .map(node -> point(node).query());
+        middle.ifPresent(robot::mouseMove);
+        return middle.filter(place -> place.distance(before) < 2).isPresent();
+    }
+
+    /** Presses and releases the keys in one step, because a key that stays down on a busy machine would repeat. */
+    @Override
+    public FxRobot push(KeyCode... combination) {
+        focusedScene();
+        InputDelivery keys = onFx(() -> InputDelivery.send(robot -> {
+            List.of(combination).forEach(robot::keyPress);
+            List.of(combination).reversed().forEach(robot::keyRelease);
+        }));
+        keys.await();
+        settle();
+        return this;
+    }
+
+    @Override
+    public FxRobot type(KeyCode... keys) {
+        List.of(keys).forEach(this::push);
+        return this;
+    }
+
+    @Override
+    public FxRobot write(String text) {
+        Scene scene = focusedScene();
+        text.chars().forEach(letter -> robotContext()
+                .getBaseRobot()
+                .typeKeyboard(scene, letter == '\n' ? KeyCode.ENTER : KeyCode.UNDEFINED, Character.toString(letter)));
+        settle();
+        return this;
+    }
+
+    /** Focuses the newest window and returns its scene. A virtual screen has no window manager that would do this. */
+    private static Scene focusedScene() {
+        Window newest = onFx(() -> Window.getWindows().stream()
+                .filter(Stage.class::isInstance)
+                .toList()
+                .getLast());
+        await("the focus")
+                .until(() -> onFx(() -> {
+                    boolean focused = newest.isFocused();
+                    if (!focused) {
+                        newest.requestFocus();
+                    }
+                    return focused;
+                }));
+        return newest.getScene();
+    }
+
+    private static void input(Consumer<Robot> action) {
+        WaitForAsyncUtils.waitForAsyncFx(PATIENCE_MILLIS, () -> action.accept(new Robot()));
+        settle();
+    }
+}

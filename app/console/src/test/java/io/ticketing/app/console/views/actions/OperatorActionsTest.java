@@ -1,0 +1,240 @@
+package io.ticketing.app.console.views.actions;
+
+import static io.ticketing.app.console.testing.UiRobot.isShown;
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.connection.Safeguards;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.observer.Signal;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.nio.file.Path;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Tests the operator's manual actions, and that an accidental key press releases nothing. */
+@ExtendWith(UiRobot.class)
+class OperatorActionsTest {
+    private final UiRobot robot = new UiRobot();
+
+    private static final ReleaseRequest FORCED = new ReleaseRequest(KeySet.of(Key.of("order:1")), 12);
+
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+    }
+
+    @Test
+    void aLockOfOursIsReleasedWithRAndCarriesItsToken() throws Exception {
+        console.network.acquireOutcome = new AcquireOutcome.Granted(12);
+        connect();
+        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("order:1").type(KeyCode.ENTER);
+        await().until(() -> isShown(robot, "granted with token 12"));
+        robot.clickOn("#rail-keys");
+        select(robot);
+        await().until(() -> !robot.lookup("#action-release").queryButton().isDisabled());
+
+        robot.type(KeyCode.R);
+
+        await().untilAsserted(() -> assertThat(console.network.releases).containsExactly(FORCED));
+    }
+
+    @Test
+    void aForeignLockIsNotReleasedWithR() throws Exception {
+        connect();
+        select(robot);
+        robot.type(KeyCode.R);
+        UiRobot.settle();
+
+        assertThat(robot.lookup("#action-release").queryButton().isDisabled()).isTrue();
+        assertThat(console.network.releases).isEmpty();
+    }
+
+    @Test
+    void pressingAPutsTheSelectedKeyIntoTheAcquireForm() throws Exception {
+        connect();
+        select(robot);
+        robot.type(KeyCode.A);
+
+        await().until(() -> robot.lookup("#acquire-key").tryQuery().isPresent());
+        assertThat(robot.lookup("#acquire-key").<TextField>query().getText()).isEqualTo("order:1");
+    }
+
+    @Test
+    void lettersTypedIntoTheFilterActOnNothing() throws Exception {
+        connect();
+        select(robot);
+        robot.clickOn("#key-filter").write("far");
+        UiRobot.settle();
+
+        assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
+        assertThat(robot.lookup("#acquire-key").tryQuery()).isEmpty();
+        assertThat(console.network.releases).isEmpty();
+    }
+
+    @Test
+    void enterInTheReasonFieldCancels() throws Exception {
+        connect();
+        openForceRelease(robot);
+        robot.clickOn("#force-reason").write("the holder hangs").type(KeyCode.ENTER);
+
+        await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
+        assertThat(console.network.releases).isEmpty();
+    }
+
+    @Test
+    void theRedButtonReleasesFromTheKeyboardOnlyWithTheFocusOnIt() throws Exception {
+        connect();
+        openForceRelease(robot);
+        onFx(() -> {
+            robot.lookup("#force-release").query().requestFocus();
+            return null;
+        });
+        robot.type(KeyCode.SPACE);
+
+        await().untilAsserted(() -> assertThat(console.network.releases).containsExactly(FORCED));
+    }
+
+    @Test
+    void theReasonIsShownWithTheRequest() throws Exception {
+        connect();
+        openForceRelease(robot);
+        robot.clickOn("#force-reason").write("holder hangs").clickOn("#force-release");
+        await().until(() -> !console.network.releases.isEmpty());
+        robot.clickOn("#rail-actions");
+
+        await().until(() -> isShown(robot, "Token 12 · Reason: holder hangs"));
+    }
+
+    @Test
+    void aKeyThatVanishesWhileTheDialogIsOpenCannotBeReleased() throws Exception {
+        connect();
+        openForceRelease(robot);
+        console.network.drop("order:1");
+
+        await().until(() -> robot.lookup("#force-release").queryButton().isDisabled());
+        robot.clickOn("#force-release").type(KeyCode.ENTER);
+        UiRobot.settle();
+        assertThat(console.network.releases).isEmpty();
+    }
+
+    @Test
+    void productionAsksForTheNameOfTheKey() throws Exception {
+        connect(new Safeguards(true, false));
+        assertThat(robot.lookup("#safeguards-production").query().isVisible()).isTrue();
+        openForceRelease(robot);
+        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
+        robot.clickOn("#force-typed-key").write("order:");
+        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
+        robot.write("1").clickOn("#force-release");
+
+        await().untilAsserted(() -> assertThat(console.network.releases).containsExactly(FORCED));
+    }
+
+    @Test
+    void pressingFInAReadOnlyProfileOpensNothing() throws Exception {
+        connect(new Safeguards(false, true));
+        select(robot);
+        robot.type(KeyCode.F);
+        UiRobot.settle();
+
+        assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
+        assertThat(robot.lookup("#safeguards-readonly").query().isVisible()).isTrue();
+    }
+
+    @Test
+    void aSecondFWhileTheDialogIsOpenOpensNoSecondOne() throws Exception {
+        connect();
+        openForceRelease(robot);
+        robot.type(KeyCode.F).type(KeyCode.F);
+        UiRobot.settle();
+
+        assertThat(robot.lookup("#force-release-dialog").queryAll()).hasSize(1);
+    }
+
+    @Test
+    void theBytesAreShownFieldByField() throws Exception {
+        console.network.acquireOutcome = new AcquireOutcome.Granted(99);
+        connect();
+        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("k").clickOn("#acquire-button");
+
+        await().until(() -> isShown(robot, "granted with token 99"));
+        robot.clickOn("Bytes");
+
+        await().until(() -> isShown(robot, "00 0a") && isShown(robot, "wait 10") && isShown(robot, "token 99"));
+    }
+
+    @Test
+    void anInvalidFieldShowsTheReasonAndDisablesTheButton() throws Exception {
+        connect();
+        robot.clickOn("#rail-actions").clickOn("#release-key").write("k");
+        robot.clickOn("#release-token").write("0");
+
+        await().until(() -> isShown(robot, "Enter the token as a whole number above 0."));
+        assertThat(robot.lookup("#release-button").queryButton().isDisabled()).isTrue();
+        robot.type(KeyCode.ENTER);
+        UiRobot.settle();
+        assertThat(console.network.releases).isEmpty();
+    }
+
+    @Test
+    void aServerWithoutObserverPortIsNotShownAsHoldingNothing() throws Exception {
+        console.connect();
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        console.network.send(new Signal.Lost(
+                ConsoleFixture.TARGET.observer(), Problem.verbatim("Nothing listens there."), System.nanoTime()));
+
+        await().until(() -> isShown(robot, "Cannot read this server's keys"));
+        assertThat(isShown(robot, "No key is held")).isFalse();
+    }
+
+    private void connect() throws Exception {
+        connect(Safeguards.NONE);
+    }
+
+    private void connect(Safeguards safeguards) throws Exception {
+        console.connect(safeguards);
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        console.network.snapshot(held("order:1", 12, System.nanoTime() + 600 * SECOND));
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+        UiRobot.settle();
+    }
+
+    private void select(FxRobot robot) {
+        robot.clickOn("order:1");
+        await().until(() -> Key.of("order:1")
+                .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
+    }
+
+    private void openForceRelease(FxRobot robot) {
+        select(robot);
+        robot.type(KeyCode.F);
+        await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
+    }
+}

@@ -1,0 +1,406 @@
+package io.ticketing.app.console.views.cluster;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.Theming;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
+import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
+import io.ticketing.app.drills.cluster.NodeFailure;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.clients.ClientFault;
+import io.ticketing.app.drills.faults.clients.InjectedFault;
+import io.ticketing.app.drills.run.ApplicationSnapshots;
+import io.ticketing.app.drills.run.ClientSpans;
+import io.ticketing.app.drills.run.DrillStories;
+import io.ticketing.app.drills.run.FakeDrills;
+import io.ticketing.app.drills.run.GrantGap;
+import io.ticketing.app.drills.run.LabStatus;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.drawing.DrawingElement;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.state.Observations;
+import io.ticketing.app.operations.state.Steps;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import javafx.scene.Scene;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.Clipboard;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.testfx.framework.junit5.Start;
+
+/** Tests the Cluster view against a fake cluster, in virtual time. */
+@ExtendWith(UiRobot.class)
+class FailoverUiTest {
+    private static final long TENTH = 100_000_000L;
+    private static final long DAY_MILLIS = 86_400_000L;
+    private static final int NOBODY = -1;
+
+    private final UiRobot robot = new UiRobot();
+    private final Target target = ClusterObservations.cluster();
+    private final FakeDrills drills = new FakeDrills();
+    private final List<Intent> intents = new CopyOnWriteArrayList<>();
+    private final AtomicLong now = new AtomicLong(TENTH);
+    private final Steps steps = new Steps(now::get);
+    private final List<GrantGap> gaps = new CopyOnWriteArrayList<>();
+    private final List<NodeFailure> failures = new CopyOnWriteArrayList<>();
+    private ClusterView view;
+
+    @Start
+    void start(Stage stage) {
+        DrillViewModel model = new DrillViewModel(drills, Optional.empty(), Runnable::run, Runnable::run);
+        view = new ClusterView(
+                new NodesViewModel(_ -> {}, false),
+                Optional.of(model),
+                () -> new ClockMapping(now.get(), ClusterObservations.NOON_MILLIS + now.get() / 1_000_000),
+                intents::add,
+                () -> {});
+        stage.setScene(new Scene(view, 1_154, 700));
+        Theming.apply(stage.getScene(), Settings.Theme.LIGHT, 100);
+        stage.show();
+    }
+
+    @Test
+    void aLeaderKilledFromTheViewChangesItsLaneAndItsOutageIsMeasuredAndListed() {
+        connectToLab();
+        robot.clickOn("#fault-sigkill-0");
+        assertThat(drills.lab.calls).containsExactly("sigkill 0");
+        long killed = killLeader();
+        assertThat(text("#cluster-headline"))
+                .isEqualTo("No grant seen for 1.2 s. None of the nodes that answer knows a leader.");
+        assertThat(robot.lookup("#fault-pause-0").query().isDisabled()).isTrue();
+
+        pass(40, 2, 5, 1, 2);
+        assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText())
+                .isEqualTo("n0: Unreachable, n1: Follower, n2: Leader");
+        assertThat(drawn("cluster-lanes")).contains("1,300 ms", "n0: Kill", "n2 elected", "n0: Unreachable");
+
+        keep(0, killed, 1_312);
+        assertThat(drawn("cluster-lanes")).contains("1,312 ms").doesNotContain("1,300 ms");
+        assertThat(robot.lookup("#drill-list .table-cell").<Labeled>queryAll())
+                .extracting(Labeled::getText)
+                .contains("Kill", "0.1.0", "1,312 ms")
+                .doesNotContain("1,304 ms");
+
+        restartFirstNode();
+        assertThat(drawn("cluster-lanes")).contains("n0 restarted");
+    }
+
+    @Test
+    void anOutageHasTheClientsNumberFromTheStartAndALaterLullDoesNotReplaceIt() {
+        connectToLab();
+        long killed = killLeader();
+        gaps.add(new GrantGap(killed - 4_000_000, killed + 1_308_000_000));
+        pass(40, 2, 5, 1, 2);
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1,312 ms without a grant.");
+
+        gaps.add(new GrantGap(now.get(), now.get() + 6 * TENTH));
+        pass(5, 2, 0, 1, 2);
+        pass(10, 2, 5, 1, 2);
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1,312 ms without a grant.");
+        assertThat(drawn("cluster-lanes"))
+                .filteredOn(text -> text.endsWith(" ms"))
+                .containsExactly("1,312 ms");
+    }
+
+    @Test
+    void theChartShowsAResultsOutageHoweverShortItIs() {
+        connectToLab();
+        long begun = now.get();
+        lab(Set.of(), List.of(new Injection(Fault.SIGKILL, 0, begun)), List.of());
+        pass(20, 0, 5, 0, 1, 2);
+        keep(0, begun, 375);
+
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 375 ms without a grant.");
+    }
+
+    @Test
+    void aFaultWithoutALeaderChangeHasItsOutageAndItsEndIsMarked() {
+        connectToLab();
+        Injection cut = new Injection(Fault.CUT_CLIENTS, 0, now.get());
+        lab(Set.of(Fault.CUT_CLIENTS), List.of(cut), List.of());
+        pass(99, 0, 0, 0, 1, 2);
+        lab(Set.of(), List.of(cut.undoneAt(now.get())), List.of());
+        pass(100, 0, 5, 0, 1, 2);
+
+        assertThat(drawn("cluster-lanes"))
+                .contains("n0: Isolate from clients", "n0: Isolate from clients undone", "10,000 ms");
+    }
+
+    @Test
+    void aNodeThatExitedByItselfGivesItsReasonOnBothTabs() {
+        connectToLab();
+        killLeader();
+        failures.add(new NodeFailure(0, 9, Problem.verbatim("The disk is full.")));
+        pass(0, NOBODY, 0);
+        assertThat(UiRobot.isShown(robot, "Node 0 exited with code 9: The disk is full."))
+                .isTrue();
+        robot.clickOn("#cluster-status");
+        // The table needs several refreshes to choose its columns.
+        await().until(() -> {
+            pass(0, NOBODY, 0);
+            return nodeTableTexts().contains("Connected");
+        });
+        assertThat(nodeTableTexts())
+                .containsOnlyOnce("Exited", "The disk is full.")
+                .doesNotContain("Disconnected");
+
+        failures.clear();
+        pass(1, NOBODY, 0);
+        assertThat(nodeTableTexts()).contains("Disconnected").doesNotContain("Exited");
+    }
+
+    private List<String> nodeTableTexts() {
+        return onFx(() -> view.lookupAll("#nodes-table .label").stream()
+                .map(label -> ((Labeled) label).getText())
+                .toList());
+    }
+
+    @Test
+    void aShortOutageOfTheLeaderHasItsNumberBeforeTheResultIsStored() {
+        connectToLab();
+        lab(Set.of(), List.of(new Injection(Fault.TRANSFER, 0, now.get())), List.of());
+        gaps.add(new GrantGap(now.get() + TENTH, now.get() + 3 * TENTH));
+        pass(20, 0, 5, 0, 1, 2);
+
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 200 ms without a grant.");
+    }
+
+    @Test
+    void aFaultThatLastsIsUndoneByASecondClick() {
+        connectToLab();
+        lab(Set.of(Fault.SLOW_DISK), List.of(), List.of());
+        pass(1, 0, 5, 0, 1, 2);
+        robot.clickOn("#fault-slow-disk-0");
+        assertThat(drills.lab.calls).containsExactly("undo slow-disk 0");
+    }
+
+    @Test
+    void theAddressesAreCopiedAsAListOrAsAVariable() {
+        drills.lab.application = ApplicationSnapshots.twoClients();
+        connectToLab();
+        String list = "127.0.0.1:40000,127.0.0.1:40001,127.0.0.1:40002";
+        robot.clickOn("#lab-copy");
+        assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).isEqualTo(list);
+        robot.clickOn("#lab-copy-variable");
+        assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).isEqualTo("TICKETING_SERVERS=" + list);
+    }
+
+    @Test
+    void aClientHasALaneAndItsFaultShowsWhetherItWaitsHasHitOrWasUndone() {
+        drills.lab.application = ApplicationSnapshots.twoClients();
+        connectToLab();
+        assertThat(drawn("cluster-lanes")).contains("Client 1 (python3)", "Client 2 (python3)");
+        robot.clickOn("#fault-lose-reply-2");
+
+        assertThat(stateOfLostReply(InjectedFault.State.WAITING)).isEqualTo("Lose reply: waiting for the next grant");
+        robot.clickOn("#fault-lose-reply-2");
+        assertThat(drills.lab.calls).containsExactly("lose-reply 2", "undo 7");
+        assertThat(stateOfLostReply(InjectedFault.State.NOT_EXERCISED)).endsWith("undone before it hit");
+        assertThat(stateOfLostReply(InjectedFault.State.OVER)).endsWith("has hit and is over");
+        assertThat(text("#fault-state-1")).isEmpty();
+    }
+
+    @Test
+    void theFirstClientsButtonsCanBeClickedWhereTheHintWas() {
+        connectToLab();
+        UiRobot.settle();
+        assertThat(text("#lab-clients-note")).startsWith("Connect your application");
+        drills.lab.application = ApplicationSnapshots.twoClients();
+        pass(1, 0, 5, 0, 1, 2);
+        UiRobot.settle();
+        robot.clickOn("#fault-cut-connection-1");
+        assertThat(drills.lab.calls).containsExactly("cut-connection 1");
+    }
+
+    private String stateOfLostReply(InjectedFault.State state) {
+        drills.lab.application =
+                ApplicationSnapshots.twoClients(ApplicationSnapshots.fault(7, ClientFault.LOSE_REPLY, 2, state));
+        pass(1, 0, 5, 0, 1, 2);
+        return text("#fault-state-2");
+    }
+
+    @Test
+    void onARealClusterAPauseOfItsClientsIsNoOutageAndNoNodeCanBeKilled() {
+        connect();
+        pass(30, 0, 0, 0, 1, 2);
+        pass(1, 0, 1, 0, 1, 2);
+        pass(30, 0, 0, 0, 1, 2);
+        assertThat(text("#cluster-headline")).isEqualTo("n0 is the leader. 3 of 3 nodes are reachable.");
+        assertThat(robot.lookup("#fault-sigkill-0").tryQuery()).isEmpty();
+
+        send(0, new Signal.Silent(now.get()));
+        pass(9, NOBODY, 0, 1, 2);
+        pass(1, 1, 0, 1, 2);
+        assertThat(text("#cluster-headline")).endsWith("1,000 ms without a known leader.");
+        assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText()).startsWith("n0: No data");
+    }
+
+    @Test
+    void aRegressionIsHighlightedAndTwoDrillsAreOverlaid() {
+        keep(1, 0, 900);
+        keep(0, 0, 2_400);
+        compare();
+        assertThat(text("#drill-regression")).endsWith("was 900 ms.");
+        assertThat(robot.lookup("#drill-list .mark-alarm").queryAll()).hasSize(1);
+        assertThat(drawn("drill-strip"))
+                .anyMatch(text -> text.endsWith("900 ms"))
+                .anyMatch(text -> text.endsWith("2,400 ms"));
+    }
+
+    @Test
+    void startingALocalClusterShowsThatItTakesAMoment() {
+        robot.clickOn("#lab-start-5");
+        assertThat(intents).containsExactly(new Intent.StartLocalCluster(5));
+        steps.reduce(new Action.SandboxStarting());
+        pass(1, NOBODY, 0);
+        assertThat(UiRobot.isShown(robot, "Starting on this machine…")).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LIGHT", "DARK"})
+    @Tag("pictures")
+    void aFailoverDraws(Settings.Theme theme) throws Exception {
+        robot.interact(() -> Theming.apply(view.getScene(), theme, 100));
+        keep(9, 0, 780);
+        keep(2, 0, 840);
+        connectToLab();
+        long killed = killLeader();
+        pass(90, 2, 5, 1, 2);
+        Injection undone = new Injection(Fault.SIGKILL, 0, killed).undoneAt(now.get());
+        restartFirstNode();
+        lab(
+                Set.of(),
+                List.of(undone),
+                List.of(
+                        new ClientSpans.Span(0, killed, true),
+                        new ClientSpans.Span(killed, killed + 13 * TENTH, false),
+                        new ClientSpans.Span(killed + 13 * TENTH, now.get(), true)));
+        keep(0, killed, 1_312);
+        compare();
+        Screenshots.take("cluster-" + theme.name().toLowerCase(Locale.ROOT) + "-1240", view);
+    }
+
+    private void connect() {
+        steps.reduce(new Action.TargetChosen(target, false));
+        IntStream.range(0, 3).forEach(slot -> send(slot, ClusterObservations.connected(slot)));
+        pass(120, 0, 5, 0, 1, 2);
+    }
+
+    private void connectToLab() {
+        lab(Set.of(), List.of(), List.of());
+        connect();
+    }
+
+    private void lab(Set<Fault> ofFirstNode, List<Injection> injections, List<ClientSpans.Span> ofEachClient) {
+        drills.lab.status = new LabStatus(
+                target.observers(),
+                List.of(ofFirstNode, Set.of(), Set.of()),
+                injections,
+                Collections.nCopies(4, ofEachClient),
+                gaps,
+                failures,
+                false,
+                Optional.empty());
+    }
+
+    private long killLeader() {
+        long killed = now.get();
+        lab(Set.of(Fault.SIGKILL), List.of(new Injection(Fault.SIGKILL, 0, killed)), List.of());
+        send(0, ClusterObservations.lost(0, killed));
+        pass(12, NOBODY, 0, 1, 2);
+        return killed;
+    }
+
+    private void restartFirstNode() {
+        send(0, new Signal.Connected(ClusterObservations.observer(0), ClusterObservations.welcome(0, "again")));
+        pass(80, 2, 5, 0, 1, 2);
+    }
+
+    private void keep(int daysAgo, long faultNanos, int outageMillis) {
+        drills.results()
+                .add(DrillStories.storedRecord(
+                        ClusterObservations.NOON_MILLIS - daysAgo * DAY_MILLIS, faultNanos, outageMillis));
+        pass(0, NOBODY, 0);
+    }
+
+    private void compare() {
+        ComboBox<?> other = robot.lookup("#drill-other").query();
+        robot.interact(() -> other.getSelectionModel().select(1));
+    }
+
+    /**
+     * Advances the time by the given tenths of a second. In each tenth, the given nodes report and the given number of
+     * keys is granted.
+     */
+    private void pass(int tenths, int leader, int grants, int... speaking) {
+        onFx(() -> {
+            for (int tenth = 0; tenth < tenths; tenth++) {
+                long at = now.addAndGet(TENTH);
+                for (int slot : speaking) {
+                    Role role = slot == leader ? Role.ROLE_LEADER : Role.ROLE_FOLLOWER;
+                    send(
+                            slot,
+                            ClusterObservations.statisticsSignal(
+                                    ClusterObservations.figures(role, leader, leader == 0 ? 1 : 2, at / TENTH)
+                                            .setConnections(2),
+                                    at));
+                }
+                view.accept(new Frame(
+                        steps.state(),
+                        false,
+                        false,
+                        Map.of(),
+                        Collections.nCopies(grants, Observations.granted(Key.of("k"), 1, 0, 1, at)),
+                        0));
+            }
+            view.tick(now.get());
+            return null;
+        });
+        UiRobot.settle();
+    }
+
+    private void send(int slot, Signal signal) {
+        steps.reduce(new Action.Observed(target, ClusterObservations.observer(slot), signal));
+    }
+
+    private String text(String id) {
+        return robot.lookup(id).<Labeled>query().getText();
+    }
+
+    private List<String> drawn(String chart) {
+        return onFx(() -> view.exports(() -> new ClockMapping(0, 0)).stream()
+                .filter(each -> each.id().equals(chart))
+                .flatMap(each -> ((Exportable.Chart) each).drawing().get().elements().stream())
+                .filter(DrawingElement.Text.class::isInstance)
+                .map(element -> ((DrawingElement.Text) element).fullText())
+                .toList());
+    }
+}

@@ -1,0 +1,37 @@
+package io.ticketing.app.console.views.cluster.drills;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.console.testing.HeadlessBrowser;
+import io.ticketing.app.drills.reports.DrillReportFormatter;
+import io.ticketing.app.drills.reports.ReportHtml;
+import io.ticketing.app.drills.run.DrillStories;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Opens the report of a drill (a failover test) in a browser, and takes its screenshot for the manual. */
+class DrillReportTest {
+    @Test
+    @Tag("clients")
+    void theOutageIsShadedAndNamedWhereItWas(@TempDir Path folder) throws Exception {
+        String page = ReportHtml.of(
+                List.of(DrillStories.withoutViolations()),
+                Instant.parse("2025-12-01T12:00:00.123Z"),
+                DrillReportFormatter.ENGLISH);
+
+        String document =
+                HeadlessBrowser.render(Files.writeString(folder.resolve("drill.html"), page), "drill-report", 920);
+
+        // The chart shows 15 s in 900 pixels, and the outage starts at 2.992 s and lasts 1.012 s.
+        assertThat(document)
+                .contains(
+                        "<rect x=\"179.52\" y=\"20\" width=\"60.72\"",
+                        DrillReportFormatter.ENGLISH.millis(1_012.0) + "</text>",
+                        "12:00:00Z");
+    }
+}

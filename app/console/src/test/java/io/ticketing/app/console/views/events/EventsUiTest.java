@@ -1,0 +1,194 @@
+package io.ticketing.app.console.views.events;
+
+import static io.ticketing.app.operations.testing.Observed.granted;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.BusyServer;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.LayoutFaults;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.settings.Settings.Theme;
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.MatrixRow;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** Tests searching events in memory and on disk, and exporting them to a file. */
+@ExtendWith(UiRobot.class)
+class EventsUiTest {
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1240, 760);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+    }
+
+    private static int rows(FxRobot robot, String table) {
+        return robot.lookup(table).<TableView<?>>query().getItems().size();
+    }
+
+    private static <T> void choose(FxRobot robot, String box, int place) throws Exception {
+        ComboBox<T> chosen = robot.lookup(box).query();
+        WaitForAsyncUtils.asyncFx(() -> chosen.getSelectionModel().select(place))
+                .get();
+    }
+
+    @Test
+    void eventsAreFoundInMemoryAndOnDiskAndExportedByKeys(FxRobot robot) throws Exception {
+        console.connectAndAwaitKeys();
+        robot.clickOn("#rail-events");
+        choose(robot, "#events-kept-disk", 1);
+        for (long i = 1; i <= 40; i++) {
+            console.network.script(granted(i, i % 2 == 0 ? "order" : "stock", i));
+        }
+        await().until(() -> rows(robot, ".event-search .events-table") == 40);
+        robot.clickOn("#events-fields");
+        UiRobot.settle();
+        robot.clickOn("#event-key").write("stock");
+        await().until(() -> rows(robot, ".event-search .events-table") == 20);
+        robot.clickOn("#event-token").write("7");
+        await().until(() -> rows(robot, ".event-search .events-table") == 1);
+        Screenshots.take("history-light-1240", console.window);
+
+        Path file = folder.resolve("found.csv");
+        robot.push(KeyCode.CONTROL, KeyCode.E);
+        TextInputControl name = robot.lookup("#export-file").query();
+        robot.interact(() -> name.setText(file.toString()));
+        assertThat(UiRobot.onFx(() -> LayoutFaults.in(name.getScene().getRoot())))
+                .isEmpty();
+        Screenshots.take("export-light-1240", name);
+        robot.type(KeyCode.ENTER);
+        await().until(() ->
+                robot.lookup("#export-note").<Labeled>query().getText().startsWith("1 row written"));
+        assertThat(Files.readAllLines(file)).hasSize(2).last().asString().contains(",GRANTED,A1,,stock,7000,7,");
+        robot.type(KeyCode.ESCAPE);
+
+        robot.clickOn("#events-disk");
+        await().until(() -> {
+            robot.clickOn("#archive-again");
+            return rows(robot, "#archive-table") == 1 + 1;
+        });
+        robot.clickOn("#event-search-clear");
+        await().until(() -> rows(robot, "#archive-table") == 40 + 1);
+        Screenshots.take("history-disk-light-1240", console.window);
+        Bounds kept = onScreen(robot.lookup("#events-kept-disk").query());
+        assertThat(kept.getMaxY()).isLessThanOrEqualTo(onScreen(console.window).getMaxY());
+    }
+
+    @Test
+    void aKeyInACopiedEventCannotActAsASpreadsheetFormula(FxRobot robot) throws Exception {
+        console.connectAndAwaitKeys();
+        robot.clickOn("#rail-events");
+        console.network.script(granted(1, "=1;=2", 1));
+        await().until(() -> rows(robot, ".event-search .events-table") == 1);
+        TableView<?> table = robot.lookup(".event-search .events-table").query();
+        robot.interact(() -> {
+            table.requestFocus();
+            table.getSelectionModel().selectFirst();
+        });
+
+        robot.push(KeyCode.CONTROL, KeyCode.C);
+
+        await().untilAsserted(() -> assertThat(
+                        UiRobot.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("\t'=1;'=2\t"));
+    }
+
+    @Test
+    void aRequestIsOneLineWhoseRawEventsAreInTheDetailsAndBehindAToggle(FxRobot robot) throws Exception {
+        console.connectAndAwaitKeys();
+        robot.clickOn("#rail-events");
+        EventScript script = new EventScript(System.nanoTime());
+        console.network.send(new Signal.Events(script.queued(7, "order:1").take(), 0));
+        await().until(() -> isInTable(robot, "waiting"));
+
+        script.after(1_200_000_000L)
+                .handed(MatrixRow.R1, 7, 17_982_345_600_001L, 17_982_345_600_000L, 1_200, "order:1");
+        console.network.send(new Signal.Events(script.take(), 0));
+        await().until(() -> isInTable(robot, "granted") && isInTable(robot, "1.2 s"));
+        assertThat(rows(robot, ".event-search .events-table")).isOne();
+        assertThat(isInTable(robot, "A4")).isFalse();
+
+        script.busy(8, "order:1")
+                .timedOut(9, 0, "order:1")
+                .notCurrent(9, 4, "stock")
+                .queued(6, "order:1", "stock");
+        console.network.send(new Signal.Events(
+                script.expired(7, 17_982_345_600_001L, 30_000, "order:1").take(), 17));
+        await().until(() -> isInTable(robot, "17 events were missed here."));
+        robot.clickOn("#events-fields").clickOn("granted");
+        await().until(() -> robot.lookup("#event-details .rule").queryAll().size() == 2);
+        assertFits("event-details-light-1240");
+
+        robot.clickOn("#events-raw");
+        await().until(() -> rows(robot, ".event-search .events-table") == 8 && isInTable(robot, "A4"));
+        assertFits("raw-events-light-1240");
+    }
+
+    @Test
+    void aRequestAndItsAuditEntryFitWithTheirDetailsOpen(FxRobot robot) throws Exception {
+        console.network.acquireOutcome = new AcquireOutcome.Granted(17_982_345_600_001L);
+        console.connectAndAwaitKeys();
+        robot.clickOn("#rail-actions");
+        TextInputControl key = robot.lookup("#acquire-key").query();
+        robot.interact(() -> key.setText(BusyServer.UUID_KEY));
+        robot.clickOn("#acquire-button");
+        await().until(() ->
+                robot.lookup(".request-card .status-good").tryQuery().isPresent());
+        robot.clickOn("Bytes");
+        assertFits("request-light-1240");
+
+        robot.clickOn("#actions-audit");
+        await().until(() -> rows(robot, "#audit-table") == 1);
+        TableView<?> audit = robot.lookup("#audit-table").query();
+        robot.interact(() -> audit.getSelectionModel().selectFirst());
+        assertThat(robot.lookup("#audit-details").query().isVisible()).isTrue();
+        assertFits("audit-details-light-1240");
+    }
+
+    private void assertFits(String picture) throws Exception {
+        UiRobot.settle();
+        UiRobot.settle();
+        Screenshots.save(picture, console.window);
+        assertThat(UiRobot.onFx(() -> LayoutFaults.in(console.window.getCenter())))
+                .isEmpty();
+    }
+
+    private static boolean isInTable(FxRobot robot, String text) {
+        return UiRobot.onFx(() -> LayoutFaults.visibleNodes(
+                        robot.lookup(".event-search .events-table").query())
+                .anyMatch(node -> node instanceof Labeled label && text.equals(label.getText())));
+    }
+
+    private static Bounds onScreen(Node node) {
+        return UiRobot.onFx(() -> node.localToScreen(node.getBoundsInLocal()));
+    }
+}

@@ -1,0 +1,186 @@
+package io.ticketing.app.console.views.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.operations.output.export.ExportedText;
+import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class EventsViewModelTest {
+    private final EventsViewModel model =
+            new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
+
+    private final EventList list = model.newList(true);
+
+    private List<EventLine> shown() {
+        return linesOf(list);
+    }
+
+    private static List<EventLine> linesOf(EventList events) {
+        events.update(0, false);
+        return events.rows().stream().map(EventRow::line).toList();
+    }
+
+    private static EventLine happened(ReportedEvent event) {
+        return new EventLine.OfEvent(event, "");
+    }
+
+    @Test
+    void newEventsAreAppendedAtTheEnd() {
+        script(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2));
+
+        assertThat(shown()).hasSize(2);
+        assertThat(shown().getLast()).isEqualTo(happened(Observed.granted(2, "b", 2)));
+    }
+
+    @Test
+    void pausingFreezesTheListAndCountsNewEvents() {
+        script(0, Observed.granted(1, "a", 1));
+        model.pausedProperty().set(true);
+        script(0, Observed.granted(2, "a", 2), Observed.granted(3, "a", 3));
+
+        assertThat(shown()).hasSize(1);
+        assertThat(list.heldBackProperty().get()).isEqualTo(2);
+
+        model.pausedProperty().set(false);
+        assertThat(shown()).hasSize(3);
+        assertThat(list.heldBackProperty().get()).isZero();
+    }
+
+    @Test
+    void missedEventsAreShownAsAGapOfTheirSize() {
+        ReportedEvent next = Observed.granted(30, "a", 1);
+        script(17, next);
+
+        assertThat(shown().getFirst()).isEqualTo(new EventLine.Gap(17, next.wallMillis()));
+    }
+
+    @Test
+    void theFilterKeepsGaps() {
+        script(3, Observed.granted(1, "order", 1), Observed.granted(2, "stock", 2));
+        model.filterProperty().set("STOCK");
+
+        assertThat(shown())
+                .containsExactly(
+                        new EventLine.Gap(3, Observed.granted(1, "order", 1).wallMillis()),
+                        happened(Observed.granted(2, "stock", 2)));
+    }
+
+    @Test
+    void theMatrixRowFilterShowsOnlyEventsOfThatRow() {
+        script(0, Observed.granted(1, "r1", 1));
+        model.rowProperty().set(MatrixRow.R1);
+        assertThat(shown()).isEmpty();
+
+        model.rowProperty().set(MatrixRow.A1);
+        assertThat(shown()).hasSize(1);
+        script(0, Observed.granted(2, "b", 2));
+        assertThat(shown()).hasSize(2);
+    }
+
+    @Test
+    void theNumbersOfKeptAndShownEventsAreBounded() {
+        model.setLimit(20_000);
+        script(
+                0,
+                LongStream.rangeClosed(1, 50_000)
+                        .mapToObj(i -> Observed.granted(i, "a", i))
+                        .toArray(ReportedEvent[]::new));
+
+        assertThat(shown()).hasSizeLessThanOrEqualTo(EventList.SHOWN);
+        assertThat(shown().getLast()).isEqualTo(happened(Observed.granted(50_000, "a", 50_000)));
+        assertThat(ExportedText.csv(model.captured().sheet())).hasSize(1 + 20_000);
+        assertThat(model.recent().dropped()).isEqualTo(30_000);
+    }
+
+    @Test
+    void eventsThatArriveDuringASearchAreNotLost() {
+        Queue<Runnable> work = new ArrayDeque<>();
+        EventsViewModel slow = new EventsViewModel(InstantSource.system(), NameTable.EMPTY, work::add, Runnable::run);
+        EventList found = slow.newList(true);
+        slow.accept(frame(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2)));
+        slow.form().typed(EventFilterForm.Field.KEY).set("a");
+        found.update(0, false);
+        slow.accept(frame(0, Observed.granted(3, "a", 3), Observed.granted(4, "b", 4)));
+        slow.form().typed(EventFilterForm.Field.KEY).set("b");
+        found.update(0, false);
+        slow.accept(frame(0, Observed.granted(5, "b", 5)));
+        work.forEach(Runnable::run);
+
+        assertThat(linesOf(found))
+                .containsExactly(
+                        happened(Observed.granted(2, "b", 2)),
+                        happened(Observed.granted(4, "b", 4)),
+                        happened(Observed.granted(5, "b", 5)));
+    }
+
+    @Test
+    void theLastEventsOfAKeyAreNewestFirstAndStayUpToDate() {
+        script(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2), Observed.granted(3, "a", 3));
+        assertThat(model.lastOf(Key.of("a")))
+                .extracting(line -> ((EventLine.OfEvent) line).event().sequence())
+                .containsExactly(3L, 1L);
+
+        script(0, Observed.granted(4, "b", 4), Observed.granted(5, "a", 5));
+        assertThat(model.lastOf(Key.of("a")))
+                .extracting(line -> ((EventLine.OfEvent) line).event().sequence())
+                .containsExactly(5L, 3L, 1L);
+        assertThat(model.lastOf(Key.of("b")))
+                .extracting(line -> ((EventLine.OfEvent) line).event().sequence())
+                .containsExactly(4L, 2L);
+    }
+
+    @Test
+    void anotherServerHasAHistoryOfItsOwn() {
+        script(0, Observed.granted(1, "a", 1));
+        model.accept(new Frame(ConsoleState.EMPTY, false, true, Map.of(), List.of(), 0));
+
+        assertThat(shown()).isEmpty();
+        assertThat(model.lastOf(Key.of("a"))).isEmpty();
+    }
+
+    @Test
+    void aLeaderChangeNamesTheNewLeader() {
+        script(0, Observed.granted(1, "a", 1));
+        ReportedEvent before = Observed.granted(2, "a", 2);
+        ReportedEvent after = Observed.granted(1, "a", 3);
+        model.accept(new Frame(
+                ConsoleState.EMPTY,
+                false,
+                false,
+                List.of(),
+                Map.of(),
+                List.of(before, after),
+                0,
+                Optional.of(new Frame.NewSource("n2", 1)),
+                List.of()));
+
+        assertThat(shown())
+                .endsWith(
+                        happened(before),
+                        new EventLine.Source("n2", after.wallMillis()),
+                        new EventLine.OfEvent(after, "n2"));
+    }
+
+    private void script(long missed, ReportedEvent... events) {
+        model.accept(frame(missed, events));
+    }
+
+    private static Frame frame(long missed, ReportedEvent... events) {
+        return new Frame(ConsoleState.EMPTY, false, false, Map.of(), List.of(events), missed);
+    }
+}

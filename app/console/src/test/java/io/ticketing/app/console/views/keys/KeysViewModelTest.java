@@ -1,0 +1,327 @@
+package io.ticketing.app.console.views.keys;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.waiter;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.WindowClocks;
+import io.ticketing.app.operations.columns.KeyStatus;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class KeysViewModelTest {
+    private long now = 1_000 * SECOND;
+    private final KeysViewModel model =
+            new KeysViewModel(WindowClocks.live(() -> now), NameTable.EMPTY, Runnable::run, Runnable::run);
+
+    @Test
+    void rowsComeInTheOrderOfTheirKeys() {
+        accept(true, held("b", 2, now + SECOND), held("a", 1, now + SECOND));
+
+        assertThat(shownKeys()).containsExactly("a", "b");
+    }
+
+    @Test
+    void keysRequestedByAnotherViewBypassTheFilterWhichIsRestoredAfterwards() {
+        accept(true, held("mail", 1, now + SECOND), held("shard:2", 2, now + SECOND), held("shard:1", 3, now + SECOND));
+        model.filterProperty().set(new KeyFilter("mail", false, false, false));
+
+        model.showOnly("shard:*", key -> key.text().startsWith("shard:"));
+        assertThat(shownKeys()).containsExactly("shard:1", "shard:2");
+        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("shard:1"));
+        assertThat(model.ownFilter().text()).isEqualTo("mail");
+
+        model.leaveScope();
+        assertThat(shownKeys()).containsExactly("mail");
+    }
+
+    @Test
+    void aKeyThatTheFilterHidesCanStillBeRevealed() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
+        model.filterProperty().set(new KeyFilter("", true, false, false));
+
+        model.reveal(Key.of("b"));
+
+        assertThat(shownKeys()).containsExactly("b");
+        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("b"));
+    }
+
+    @Test
+    void aMultiSelectionDropsRemovedKeysAndIsClearedByAnotherFilter() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND), held("c", 3, now + SECOND));
+        model.markAll();
+        gone("b");
+        passSeconds(1);
+        assertThat(model.marked().countProperty().get()).isEqualTo(2);
+
+        model.filterProperty().set(new KeyFilter("a", false, false, false));
+        assertThat(model.marked().states()).isEmpty();
+    }
+
+    @Test
+    void aKeyKeepsItsRowWhenTheHolderChanges() {
+        accept(true, held("a", 1, now + SECOND));
+        KeyRow row = model.shown().get(0);
+        accept(false, held("a", 2, now + 30 * SECOND));
+
+        assertThat(model.shown().get(0)).isSameAs(row);
+        assertThat(row.state().holder()).isNotNull();
+        assertThat(row.status(now)).isEqualTo(KeyStatus.HELD);
+    }
+
+    @Test
+    void aCountdownAtZeroWaitsForTheServerAndTheRowStays() {
+        accept(true, held("a", 1, now + SECOND));
+        passSeconds(5);
+
+        assertThat(shownKeys()).containsExactly("a");
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.EXPIRED);
+    }
+
+    @Test
+    void aNewGrantRestartsTheCountdown() {
+        accept(true, held("a", 1, now + SECOND));
+        passSeconds(5);
+        accept(false, held("a", 2, now + 30 * SECOND));
+
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.HELD);
+    }
+
+    @Test
+    void anExpiryReportedByTheServerOverridesTheLocalClock() {
+        accept(true, Observed.expired(held("a", 1, now + SECOND)));
+
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.EXPIRED);
+    }
+
+    @Test
+    void theSelectionStaysWithItsKeyWhenItsRowGoesAndComes() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
+        model.selectedKeyProperty().set(Key.of("a"));
+        gone("a");
+        passSeconds(1);
+        assertThat(shownKeys()).containsExactly("a", "b");
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.RELEASED);
+        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("a"));
+        assertThat(model.row(Key.of("a"))).isEmpty();
+    }
+
+    @Test
+    void theSelectionStaysWithItsKeyWhenTheFilterHidesIt() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
+        model.selectedKeyProperty().set(Key.of("a"));
+        model.filterProperty().set(new KeyFilter("b", false, false, false));
+
+        assertThat(shownKeys()).containsExactly("b");
+        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("a"));
+    }
+
+    @Test
+    void aChangingColumnIsResortedOnceASecond() {
+        accept(true, held("a", 1, now + 10 * SECOND), held("b", 2, now + 20 * SECOND));
+        model.sortBy("REMAINING", true);
+        assertThat(shownKeys()).containsExactly("a", "b");
+
+        accept(false, held("a", 3, now + 30 * SECOND));
+        passMillis(500);
+        assertThat(shownKeys()).containsExactly("a", "b");
+        passMillis(600);
+        assertThat(shownKeys()).containsExactly("b", "a");
+    }
+
+    @Test
+    void contendedKeysComeFirst() {
+        accept(true, held("a", 1, now), held("b", 2, now));
+        accept(false, held("b", 2, now, List.of(waiter(9, now))));
+        passSeconds(1);
+        assertThat(shownKeys()).containsExactly("b", "a");
+    }
+
+    @Test
+    void noRowMovesWhileThePointerMovesAndTheHoveredRowStaysPinned() {
+        accept(true, held("b", 1, now), held("c", 2, now), held("d", 3, now));
+        model.pinnedRows().pointAt(1);
+        model.pinnedRows().hold(20);
+        accept(true, held("a", 4, now), held("d", 3, now));
+        passSeconds(2);
+        assertThat(shownKeys()).containsExactly("b", "c", "d", "a");
+        passSeconds(60);
+        assertThat(shownKeys()).containsExactly("a", "c", "d");
+        model.pinnedRows().pointAt(PinnedRows.NO_ROW);
+        passSeconds(1);
+        assertThat(shownKeys()).containsExactly("a", "d");
+    }
+
+    @Test
+    void theSelectedRowKeepsItsPositionEvenIfItsKeyReturnsUntilTheSortOrderChanges() {
+        accept(true, held("b", 1, now));
+        model.selectedKeyProperty().set(Key.of("b"));
+        gone("b");
+        passSeconds(1);
+        accept(false, held("a", 2, now), held("b", 3, now + 9 * SECOND));
+        passSeconds(1);
+        assertThat(shownKeys()).containsExactly("b", "a");
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.HELD);
+        model.sortBy("KEY", true);
+        assertThat(shownKeys()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aSnapshotRemovesTheKeysThatItDoesNotContain() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
+        passSeconds(1);
+        accept(true, held("b", 2, now + SECOND));
+        passSeconds(1);
+
+        assertThat(shownKeys()).containsExactly("b");
+        assertThat(model.totalProperty().get()).isEqualTo(1);
+    }
+
+    @Test
+    void theShownCountNeverExceedsTheTotal() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
+        gone("a");
+
+        assertThat(shownKeys()).as("until it is ordered anew").containsExactly("a", "b");
+        assertThat(model.totalProperty().get()).isEqualTo(2);
+        passSeconds(1);
+        assertThat(model.totalProperty().get()).isEqualTo(shownKeys().size());
+    }
+
+    @Test
+    void aSnapshotOfTheSameKeysAfterAReconnectDuplicatesAndMovesNoRow() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
+        List<KeyRow> before = List.copyOf(model.shown());
+        model.selectedKeyProperty().set(Key.of("b"));
+        now += 3_600 * SECOND;
+        accept(true, held("a", 7, now + 9 * SECOND), held("b", 2, now + 9 * SECOND));
+        passSeconds(1);
+
+        assertThat(List.copyOf(model.shown())).isEqualTo(before);
+        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("b"));
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.HELD);
+    }
+
+    @Test
+    void theFilterAcceptsTextAndRegularExpressionsAndReportsInvalidOnes() {
+        accept(true, held("order:1", 1, now + SECOND), held("stock:1", 2, now + SECOND));
+
+        model.filterProperty().set(new KeyFilter("ORDER", false, false, false));
+        assertThat(shownKeys()).containsExactly("order:1");
+        model.filterProperty().set(new KeyFilter("/^stock:\\d$/", false, false, false));
+        assertThat(shownKeys()).containsExactly("stock:1");
+        KeyFilter wrong = new KeyFilter("/(/", false, false, false);
+        model.filterProperty().set(wrong);
+        assertThat(wrong.problem()).isNotEmpty();
+        assertThat(shownKeys()).hasSize(2);
+    }
+
+    @Test
+    void contendedOnlyShowsKeysWithWaiters() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND, List.of(waiter(9, now))));
+        model.filterProperty().set(new KeyFilter("", true, false, false));
+
+        assertThat(shownKeys()).containsExactly("b");
+    }
+
+    @Test
+    void tokensSortUnsigned() {
+        accept(true, held("big", -1, now + SECOND), held("small", 1, now + SECOND));
+        model.sortBy("TOKEN", true);
+
+        assertThat(shownKeys()).containsExactly("small", "big");
+    }
+
+    @Test
+    void incrementalOrderingAlwaysMatchesAFullSort() {
+        Random random = new Random(1);
+        Map<String, Integer> tokens = new TreeMap<>();
+        for (int round = 0; round < 200; round++) {
+            int sign = round / 50 % 2 == 0 ? 1 : -1;
+            model.sortBy("TOKEN", sign > 0);
+            for (int change = 0; change < 10; change++) {
+                String key = "k" + random.nextInt(40);
+                int token = random.nextInt(5);
+                if (token == 0) {
+                    tokens.remove(key);
+                    gone(key);
+                } else {
+                    tokens.put(key, token);
+                    accept(false, held(key, token, now));
+                }
+            }
+            passSeconds(1);
+
+            assertThat(shownKeys())
+                    .isEqualTo(tokens.entrySet().stream()
+                            .sorted(Comparator.comparingInt(entry -> sign * entry.getValue()))
+                            .map(Map.Entry::getKey)
+                            .toList());
+        }
+    }
+
+    @Test
+    void aLargeSnapshotIsAppliedByTheWorkerAndLaterFramesDoNotOvertakeIt() {
+        Queue<Runnable> worker = new ArrayDeque<>();
+        KeysViewModel large =
+                new KeysViewModel(WindowClocks.live(() -> now), NameTable.EMPTY, worker::add, Runnable::run);
+        List<ReportedKey> all = IntStream.rangeClosed(0, KeysViewModel.MAX_ROWS_AT_ONCE)
+                .mapToObj(i -> held("k" + i, 1, now))
+                .toList();
+
+        large.accept(
+                new Frame(ConsoleState.EMPTY, true, false, all, Map.of(), List.of(), 0, Optional.empty(), List.of()));
+        large.accept(new Frame(ConsoleState.EMPTY, false, false, Map.of(Key.of("k0"), Optional.empty()), List.of(), 0));
+
+        assertThat(large.row(Key.of("k1"))).isEmpty();
+        assertThat(large.isEmpty()).as("nobody is told that no key is held").isFalse();
+        while (!worker.isEmpty()) {
+            worker.remove().run();
+        }
+        assertThat(large.shown()).hasSize(all.size() - 1);
+        assertThat(large.shown().getFirst().key().text()).isEqualTo("k1");
+    }
+
+    private List<String> shownKeys() {
+        return model.shown().stream().map(row -> row.key().text()).toList();
+    }
+
+    private void accept(boolean all, ReportedKey... keys) {
+        Map<Key, Optional<ReportedKey>> changed = new LinkedHashMap<>();
+        for (ReportedKey key : keys) {
+            changed.put(key.key(), Optional.of(key));
+        }
+        model.accept(new Frame(ConsoleState.EMPTY, all, false, changed, List.of(), 0));
+    }
+
+    private void gone(String key) {
+        model.accept(new Frame(ConsoleState.EMPTY, false, false, Map.of(Key.of(key), Optional.empty()), List.of(), 0));
+    }
+
+    private void passSeconds(long seconds) {
+        passMillis(seconds * 1_000);
+    }
+
+    private void passMillis(long millis) {
+        for (long passed = 0; passed < millis; passed += 50) {
+            now += 50_000_000L;
+            model.tick();
+        }
+    }
+}

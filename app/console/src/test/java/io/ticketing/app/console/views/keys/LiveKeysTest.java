@@ -1,0 +1,59 @@
+package io.ticketing.app.console.views.keys;
+
+import static io.ticketing.app.operations.testing.Observed.heldBy;
+import static io.ticketing.protocol.WireVersion.V0_3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.WindowClocks;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Steps;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.HostPort;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LiveKeysTest {
+    private static final Target SERVER = Target.at(new HostPort("10.0.3.1", 5225));
+    private static final long BASE = 7L << 32;
+
+    private final Steps steps = new Steps(() -> 0);
+    private final KeysViewModel model =
+            new KeysViewModel(WindowClocks.live(() -> 0), NameTable.EMPTY, Runnable::run, Runnable::run);
+
+    private void observe(ReportedKey... keys) {
+        steps.reduce(new Action.Observed(SERVER, new Signal.Snapshot(List.of(keys), keys.length, 0)));
+        model.accept(new Frame(
+                steps.state(),
+                true,
+                false,
+                Stream.of(keys).collect(Collectors.toMap(ReportedKey::key, Optional::of)),
+                List.of(),
+                0));
+    }
+
+    @Test
+    void forkedWorkersStayDifferentClientsWhenANewLeaderGroupsThemAsOneHost() {
+        steps.reduce(new Action.TargetChosen(SERVER, false));
+        observe(
+                heldBy("a", 1, "10.0.0.1:4000", BASE + 1, 5, V0_3),
+                heldBy("b1", 2, "10.0.0.2:4000", BASE + 2, 6, V0_3),
+                heldBy("b2", 3, "10.0.0.2:4001", BASE + 3, 7, V0_3));
+        ReportedKey b1 = heldBy("b1", 2, "10.0.0.1:4100", BASE + 2, 0, V0_3);
+        observe(heldBy("a", 1, "10.0.0.1:4100", BASE + 1, 0, V0_3), b1, heldBy("b2", 3, "", BASE + 3, 0, V0_3));
+        LiveKeys keys = model.liveKeys();
+
+        assertThat(keys.heldBy(keys.clientOf(b1.key(), Objects.requireNonNull(b1.holder()))))
+                .extracting(key -> key.key().text())
+                .containsExactlyInAnyOrder("b1", "b2");
+        model.filterProperty().set(new KeyFilter("", false, false, false, true));
+        assertThat(model.shown()).extracting(row -> row.key().text()).containsExactly("a");
+    }
+}

@@ -1,0 +1,190 @@
+package io.ticketing.app.console.views.keys.forcerelease;
+
+import static io.ticketing.app.console.testing.UiRobot.isShown;
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.heldBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.action.audit.AuditFile;
+import io.ticketing.app.operations.action.release.ForceReleaseRequest;
+import io.ticketing.app.operations.connection.Safeguards;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.WireVersion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.framework.junit5.Start;
+
+/**
+ * Tests that many locks can be released with one confirmation, and that no other client's lock is released without one.
+ */
+@ExtendWith(UiRobot.class)
+class ReleaseManyUiTest {
+    private final UiRobot robot = new UiRobot();
+
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+    }
+
+    /**
+     * Connects to a server where a disconnected client holds the given number of shard keys, and a connected client
+     * holds the key "alive".
+     */
+    private void connect(Safeguards marks, int shards) {
+        console.connect(marks);
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        console.network.snapshot(Stream.concat(
+                        IntStream.range(0, shards).mapToObj(ReleaseManyUiTest::shard),
+                        Stream.of(heldBy("alive", 99, "10.0.4.11:4000", 1L << 40, 7, WireVersion.V0_3)))
+                .toArray(ReportedKey[]::new));
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == shards + 1);
+        UiRobot.settle();
+    }
+
+    private static ReportedKey shard(int n) {
+        return heldBy("shard:" + (10_000 + n), 100 + n, "10.0.4.10:400" + n % 2, (1L << 40) + n, 0, WireVersion.V0_3);
+    }
+
+    private void awaitText(String id, String words) {
+        await().untilAsserted(() -> assertThat(onFx(() -> robot.lookup(id)
+                        .<Labeled>tryQuery()
+                        .map(Labeled::getText)
+                        .orElse("")))
+                .contains(words));
+    }
+
+    private List<Long> releasedTokens() {
+        return console.network.releases.stream()
+                .map(ReleaseRequest::fencingToken)
+                .toList();
+    }
+
+    @Test
+    void allLocksOfAClientAreReleasedWithOneReasonAndProductionRequiresTheirCount() throws IOException {
+        connect(new Safeguards(true, false), 300);
+        robot.clickOn("shard:10001").type(KeyCode.F);
+        awaitText("#force-client", "All 300 locks");
+        UiRobot.settle();
+        robot.clickOn("#force-client");
+        awaitText("#force-sentence", "Release 300 locks on prod-eu (10.0.3.1:5225)?");
+        awaitText("#force-holder", "The holder is gone");
+        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
+
+        robot.clickOn("#force-reason")
+                .write("died")
+                .clickOn("#force-typed-key")
+                .write("300")
+                .clickOn("#force-release");
+
+        awaitText("#force-sentence", "300 of 300 locks were released.");
+        assertThat(releasedTokens()).hasSize(300).doesNotContain(99L);
+        assertThat(new AuditFile(folder.resolve("audit.jsonl")).read().lines())
+                .filteredOn(line ->
+                        line.outcome().equals("released") && line.reason().equals("died"))
+                .hasSize(300);
+        robot.clickOn("#force-cancel").clickOn("#rail-actions");
+        await().until(() -> isShown(robot, "shard:10000 and 299 more"));
+    }
+
+    @Test
+    void selectedRowsAreReleasedWithTheTokensThatTheDialogListed() {
+        connect(Safeguards.NONE, 6);
+        robot.clickOn("shard:10000")
+                .press(KeyCode.SHIFT)
+                .clickOn("shard:10002")
+                .type(KeyCode.DOWN)
+                .release(KeyCode.SHIFT);
+        robot.press(KeyCode.CONTROL).clickOn("shard:10001").clickOn("alive").release(KeyCode.CONTROL);
+        awaitText("#keys-selected", "4 keys are selected");
+        robot.clickOn("#action-force-selected");
+        awaitText("#force-holder", "For 1 lock the holder is connected.");
+
+        console.network.change(heldBy("shard:10000", 500, "10.0.4.12:4000", 5, 8, WireVersion.V0_3));
+        awaitText("#force-holder", "1 key is not held with the listed token");
+        UiRobot.settle();
+        robot.clickOn("#force-release");
+
+        await().untilAsserted(() -> assertThat(releasedTokens()).containsExactlyInAnyOrder(99L, 100L, 102L, 103L));
+    }
+
+    @Test
+    void keysOfGoneHoldersCanBeSelectedTogetherButNotReleasedFromStaleData() {
+        connect(Safeguards.NONE, 3);
+        robot.clickOn("#filter-gone");
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 3);
+        UiRobot.settle();
+        robot.clickOn("shard:10001").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
+        awaitText("#force-sentence", "Release 3 locks");
+
+        console.network.send(new Signal.Silent(System.nanoTime()));
+
+        awaitText("#force-standing", "The data is not live");
+        assertThat(robot.lookup("#force-holder").<Labeled>query().getText()).isEmpty();
+        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
+    }
+
+    @Test
+    void moreLocksThanTheLimitAreRefusedWithTheLimit() {
+        connect(Safeguards.NONE, ForceReleaseRequest.MAX_LOCKS);
+        robot.clickOn("alive").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
+
+        awaitText("#force-refusal", "You chose 20001 locks, but at most 20000 can be released at once.");
+    }
+
+    @Test
+    void aTypedReleaseOfSomebodyElsesLockAsksFirst() {
+        connect(new Safeguards(true, false), 0);
+        typeRelease("alive", "99");
+
+        awaitText("#force-holder", "The holder is connected.");
+        assertThat(releasedTokens()).isEmpty();
+        robot.clickOn("#force-typed-key").write("alive").clickOn("#force-release");
+        await().untilAsserted(() -> assertThat(releasedTokens()).containsExactly(99L));
+    }
+
+    @Test
+    void aTypedReleaseAlsoAsksAndWorksWhereTheKeysCannotBeSeen() {
+        console.connectAndAwaitKeys();
+        typeRelease("k", "7");
+
+        awaitText("#force-standing", "The console cannot see who holds this key.");
+        assertThat(releasedTokens()).isEmpty();
+        robot.clickOn("#force-release");
+        await().untilAsserted(() -> assertThat(releasedTokens()).containsExactly(7L));
+    }
+
+    private void typeRelease(String key, String token) {
+        console.open("actions");
+        robot.clickOn("#release-key")
+                .write(key)
+                .clickOn("#release-token")
+                .write(token)
+                .type(KeyCode.ENTER);
+    }
+}

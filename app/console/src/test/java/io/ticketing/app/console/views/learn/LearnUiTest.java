@@ -1,0 +1,256 @@
+package io.ticketing.app.console.views.learn;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.granted;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.kit.Theming;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.learn.lessons.Scenario;
+import io.ticketing.app.learn.lessons.Step;
+import io.ticketing.app.learn.lessons.read.ScenarioFiles;
+import io.ticketing.app.operations.settings.Settings.Language;
+import io.ticketing.app.operations.settings.Settings.Motion;
+import io.ticketing.app.operations.settings.Settings.Theme;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javafx.collections.SetChangeListener;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Button;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Tests the Learn view, and takes its screenshots for the manual. */
+@ExtendWith(UiRobot.class)
+class LearnUiTest {
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1280, 800);
+        setMotion(Motion.REDUCED);
+    }
+
+    private void setMotion(Motion motion) {
+        console.keeper.change(was -> was.withComfort(was.comfort().with(motion)));
+    }
+
+    @AfterEach
+    void stop(FxRobot robot) throws Exception {
+        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
+        console.close();
+    }
+
+    private static boolean isLit(FxRobot robot, String row) {
+        return robot.lookup(row).query().getPseudoClassStates().contains(PseudoClass.getPseudoClass("lit"));
+    }
+
+    private static String text(FxRobot robot, String query) {
+        return robot.lookup(query).<Labeled>query().getText();
+    }
+
+    private static int shownEvents(FxRobot robot) {
+        return robot.lookup(".learn-view .events-table")
+                .<TableView<?>>query()
+                .getItems()
+                .size();
+    }
+
+    @Test
+    void aRowLightsUpWhenItFiresAndAClickShowsItsEventsAlone(FxRobot robot) {
+        console.connectAndAwaitKeys();
+        robot.interact(() -> console.window.open("rows"));
+        UiRobot.settle();
+        // Record the changes, because on a busy machine the highlight may come and go between two polls.
+        Set<String> states = ConcurrentHashMap.newKeySet();
+        robot.interact(
+                () -> robot.lookup("#row-A1").query().getPseudoClassStates().addListener((SetChangeListener<
+                                PseudoClass>)
+                        change -> change.getSet().forEach(state -> states.add(state.getPseudoClassName()))));
+        console.network.script(granted(1, "order:1", 12));
+        await().until(() -> states.contains("lit"));
+        assertThat(isLit(robot, "#row-A2")).isFalse();
+        await().until(() -> shownEvents(robot) == 1);
+
+        robot.clickOn("#row-R1");
+        await().until(() -> shownEvents(robot) == 0);
+        robot.clickOn(".learn-view #event-row");
+        await().until(() -> shownEvents(robot) == 1);
+        await().until(() -> !isLit(robot, "#row-A1"));
+    }
+
+    @Test
+    void aScenarioIsPredictedRequestByRequestAndCountsCorrectGuesses(FxRobot robot) {
+        robot.clickOn("#rail-learn")
+                .clickOn("#learn-scenarios")
+                .clickOn("#story-rows")
+                .clickOn("#story-predict");
+        assertThat(robot.lookup("#story-step").query().isDisabled()).isTrue();
+
+        robot.clickOn(".tab-pane #row-A1");
+        assertThat(text(robot, "#story-answer")).startsWith("Right: A1.");
+        assertThat(isLit(robot, ".tab-pane #row-A1")).isTrue();
+        robot.clickOn("#story-step").clickOn(".tab-pane #row-A2");
+        assertThat(text(robot, "#story-answer")).startsWith("It was A1, not A2.");
+        assertThat(text(robot, "#story-score")).isEqualTo("The end: 1 of 2 answers right.");
+    }
+
+    @Test
+    void customRequestsAppearOnTheStageAndStayWhenPredictingBegins(FxRobot robot) {
+        robot.clickOn("#rail-learn")
+                .clickOn("#learn-own")
+                .clickOn("#own-ask")
+                .clickOn("#story-rows")
+                .clickOn("#story-predict");
+        awaitStage(robot, "ada holds printer with token 1 for another 30 s.");
+
+        robot.clickOn("#own-ask");
+        assertThat(robot.lookup("#own-ask").query().isDisabled()).isTrue();
+        robot.clickOn(".tab-pane #row-A1");
+        assertThat(text(robot, "#story-answer")).startsWith("It was A3, not A1.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ENGLISH, Remember: A key has one holder, ben holds printer with token 2, Nobody holds, Three programs",
+        "GERMAN, Merke: Ein Schlüssel hat, ben hält printer mit Token 2, Niemand hält, Drei Programme"
+    })
+    void spacePlaysALessonToItsSummaryAndOnToTheNext(
+            Language language, String summary, String held, String free, String next, FxRobot robot) {
+        robot.clickOn("#rail-learn").interact(() -> console.window.switchLanguage(language));
+        robot.interact(() -> robot.lookup("#scenario-choice")
+                .queryComboBox()
+                .getSelectionModel()
+                .select(1));
+        for (int step = 0; step < 4; step++) {
+            assertThat(text(robot, "#story-question")).endsWith("?");
+            robot.type(KeyCode.SPACE);
+        }
+        assertThat(text(robot, "#story-question")).startsWith(summary);
+        assertThat(text(robot, ".client-code")).endsWith("# ben: ticket.token == 2");
+        awaitStage(robot, held);
+
+        robot.push(KeyCode.SHIFT, KeyCode.SPACE);
+        awaitStage(robot, free);
+        robot.type(KeyCode.SPACE, KeyCode.PAGE_DOWN);
+        assertThat(text(robot, "#story-answer")).startsWith(next);
+    }
+
+    @Test
+    void noRowIsCutAtTwiceTheSize(FxRobot robot) {
+        robot.clickOn("#rail-learn").clickOn("#story-rows");
+        enlargeInGerman(robot);
+        awaitUntruncatedRows(robot, ".tab-pane .matrix-row");
+        robot.clickOn("#learn-live");
+        awaitUntruncatedRows(robot, ".matrix-row");
+    }
+
+    private static void awaitUntruncatedRows(FxRobot robot, String query) {
+        await().untilAsserted(() -> assertThat(robot.lookup(query).queryAllAs(Button.class))
+                .hasSize(11)
+                .allMatch(row -> onFx(() -> row.getGraphic().getLayoutBounds().getHeight() <= row.getHeight()
+                        && row.getGraphic().getLayoutBounds().getWidth() <= row.getWidth()
+                        && row.lookupAll(".label").stream().noneMatch(label -> ((Labeled) label).isTextTruncated()))));
+    }
+
+    private void enlargeInGerman(FxRobot robot) {
+        robot.interact(() -> {
+            console.window.switchLanguage(Language.GERMAN);
+            Theming.apply(console.scene, Theme.DARK, 200);
+        });
+        UiRobot.settle();
+    }
+
+    private static void awaitStage(FxRobot robot, String said) {
+        await().untilAsserted(() -> assertThat(
+                        onFx(() -> robot.lookup("#stage").query().getAccessibleText()))
+                .startsWith(said));
+    }
+
+    @Test
+    void theAnswerAppearsOnlyWhenTheStageHasShownIt(FxRobot robot) {
+        Scenario lesson = ScenarioFiles.lessons().getFirst();
+        Step.Note first = lesson.steps().getFirst().note();
+        robot.clickOn("#rail-learn").interact(() -> setMotion(Motion.FULL));
+        // No tick can advance the animation within one task on the JavaFX thread.
+        robot.interact(() -> {
+            robot.lookup("#story-step").queryButton().fire();
+            assertThat(text(robot, "#story-question")).isEqualTo(first.ask());
+            assertThat(text(robot, "#story-answer")).isNotEqualTo(first.say());
+            assertThat(robot.lookup(".client-code").queryAll()).isEmpty();
+        });
+        await().untilAsserted(() -> assertThat(text(robot, "#story-answer")).isEqualTo(first.say()));
+    }
+
+    @Test
+    void aLearnerDelaysARequestAndDeliversItLater(FxRobot robot) {
+        robot.clickOn("#rail-learn")
+                .clickOn("#learn-own")
+                .clickOn("#own-delivery")
+                .clickOn("request is delayed")
+                .clickOn("#own-ask");
+        awaitStage(robot, "Nobody holds printer.");
+
+        robot.clickOn("#own-delayed").clickOn("Deliver “acquire printer” from ada to server");
+        assertThat(text(robot, "#story-answer")).endsWith("arrives. The server gives printer to ada with token 1.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ENGLISH, LIGHT, Remember:", "GERMAN, DARK, Merke:"})
+    @Tag("pictures")
+    void everyStepOfEveryLessonIsDrawnWithItsWholeCaption(Language language, Theme theme, String summary, FxRobot robot)
+            throws Exception {
+        robot.clickOn("#rail-learn").interact(() -> {
+            console.window.switchLanguage(language);
+            Theming.apply(console.scene, theme, 100);
+        });
+        ScrollPane caption = robot.lookup(".story-caption").query();
+        for (Scenario lesson : ScenarioFiles.lessons()) {
+            for (int step = 0; step <= lesson.steps().size(); step++) {
+                String name = "step-%s-%s-%02d".formatted(language, lesson.name(), step);
+                UiRobot.settle();
+                Screenshots.save(name, console.window);
+                assertThat(onFx(() -> caption.getContent().getLayoutBounds().getHeight()))
+                        .as(name)
+                        .isLessThanOrEqualTo(
+                                onFx(() -> caption.getViewportBounds().getHeight()));
+                assertThat(text(robot, "#story-question").startsWith(summary))
+                        .as(name)
+                        .isEqualTo(step == lesson.steps().size());
+                robot.interact(() -> robot.lookup("#story-step").queryButton().fire());
+            }
+        }
+    }
+
+    @Test
+    @Tag("pictures")
+    void theOtherPartsAreDrawnAtBothTextSizes(FxRobot robot) throws Exception {
+        robot.clickOn("#rail-learn").clickOn("#learn-own").clickOn("#own-ask").clickOn("#story-rows");
+        Screenshots.take("learn-own", console.window);
+        enlargeInGerman(robot);
+        for (String part : List.of("own", "lessons", "live")) {
+            robot.clickOn("#learn-" + part);
+            Screenshots.take("learn-" + part + "-200", console.window);
+        }
+    }
+}

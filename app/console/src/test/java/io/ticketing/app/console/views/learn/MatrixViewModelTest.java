@@ -1,0 +1,142 @@
+package io.ticketing.app.console.views.learn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.observer.ObservedEvent.Kind;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.MatrixRow;
+import io.ticketing.protocol.WireVersion;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MatrixViewModelTest {
+    private final MatrixViewModel model = new MatrixViewModel();
+
+    private void script(ReportedEvent... events) {
+        model.accept(LearnTestEvents.frame(false, 0, events));
+    }
+
+    private Exchange lastOf(MatrixRow row) {
+        return model.lastOf(row).orElseThrow();
+    }
+
+    private static List<String> bytes(Exchange exchange, WireVersion wire) {
+        return exchange.frames().stream()
+                .filter(frame -> frame.wire() == wire)
+                .map(frame -> HexFormat.of().formatHex(frame.bytes()))
+                .toList();
+    }
+
+    @Test
+    void outcomesCountForTheirRowAndRequestsForNone() {
+        script(
+                LearnTestEvents.event(Kind.ACQUIRE_REQUESTED, null, 0),
+                LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5),
+                LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 6),
+                LearnTestEvents.event(Kind.RELEASED, MatrixRow.R2, 6));
+
+        assertThat(model.count(MatrixRow.A1)).isEqualTo(2);
+        assertThat(model.count(MatrixRow.R2)).isEqualTo(1);
+        assertThat(model.fired()).containsExactly(MatrixRow.A1, MatrixRow.R2);
+        assertThat(model.newest()).contains(MatrixRow.R2);
+    }
+
+    @Test
+    void aRowIsLitForTheFrameInWhichItFired() {
+        script(LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
+        script();
+
+        assertThat(model.fired()).isEmpty();
+        assertThat(model.count(MatrixRow.A1)).isEqualTo(1);
+    }
+
+    @Test
+    void switchingServersResetsTheCounts() {
+        script(LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
+        model.accept(LearnTestEvents.frame(true, 3));
+
+        assertThat(model.count(MatrixRow.A1)).isZero();
+        assertThat(model.lastOf(MatrixRow.A1)).isEmpty();
+        assertThat(model.newest()).isEmpty();
+        assertThat(model.missed()).isEqualTo(3);
+    }
+
+    @Test
+    void anOutcomeIsExplainedWithItsRequestAndTheBytesOfBothWires() {
+        script(
+                LearnTestEvents.event(Kind.ACQUIRE_REQUESTED, null, 0),
+                LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
+        Exchange exchange = lastOf(MatrixRow.A1);
+
+        assertThat(exchange.request()).contains("acquire k", "wait 10 s", "lease 30 s");
+        assertThat(exchange.before()).isEqualTo("not registered");
+        assertThat(exchange.after()).contains("token 5");
+        assertThat(bytes(exchange, WireVersion.V0_3))
+                .containsExactly("41000a001e01020304050607086b0a", "41000000000000000501020304050607086b0a");
+        assertThat(bytes(exchange, WireVersion.V0_4))
+                .containsExactly("41000b00000000000000000a1e6b", "41001000000000000000000000000000000005");
+        assertThat(exchange.hasRequestIds()).isFalse();
+    }
+
+    @Test
+    void anOutcomeWhoseRequestWasNotSeenIsMarkedAsSuch() {
+        script(LearnTestEvents.event(Kind.RELEASED, MatrixRow.R1, 5));
+
+        assertThat(lastOf(MatrixRow.R1).request()).startsWith("unknown; it arrived before");
+        assertThat(bytes(lastOf(MatrixRow.R1), WireVersion.V0_3)).containsExactly("5200000000000000056b0a");
+    }
+
+    @Test
+    void aQueuedRequestIsMatchedWithItsLaterOutcome() {
+        script(
+                LearnTestEvents.event(Kind.ACQUIRE_REQUESTED, null, 0),
+                LearnTestEvents.event(Kind.QUEUED, MatrixRow.A4, 0));
+        assertThat(lastOf(MatrixRow.A4).reply()).startsWith("none yet");
+        script(LearnTestEvents.event(Kind.TIMED_OUT, MatrixRow.A4, 0));
+
+        assertThat(lastOf(MatrixRow.A4).request()).contains("acquire k");
+        assertThat(bytes(lastOf(MatrixRow.A4), WireVersion.V0_3)).last().isEqualTo("5401020304050607086b0a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "QUEUED, A4",
+        "GRANTED, A1",
+        "GRANTED, A2",
+        "GRANTED, A4",
+        "TIMED_OUT, A3",
+        "TIMED_OUT, A4",
+        "BUSY, A5",
+        "RELEASED, R1",
+        "RELEASED, R2",
+        "NOT_CURRENT, R3",
+        "NOT_CURRENT, R4",
+        "EXPIRED, EXPIRY",
+        "WAITER_DROPPED, DISCONNECT",
+        "GRANT_RETURNED, DISCONNECT"
+    })
+    void everyOutcomeHasAnExplanation(Kind kind, MatrixRow row) {
+        script(LearnTestEvents.event(kind, row, 5));
+
+        assertThat(lastOf(row).before()).isNotBlank();
+        assertThat(lastOf(row).after()).isNotBlank();
+        assertThat(lastOf(row).reply()).isNotBlank();
+    }
+
+    @Test
+    void manyRequestsWithoutOutcomeAreForgottenOldestFirst() {
+        script(LearnTestEvents.event(Kind.RELEASE_REQUESTED, null, 1));
+        for (long token = 2; token <= 3_000; token++) {
+            script(LearnTestEvents.event(Kind.RELEASE_REQUESTED, null, token));
+        }
+        script(
+                LearnTestEvents.event(Kind.RELEASED, MatrixRow.R1, 1),
+                LearnTestEvents.event(Kind.RELEASED, MatrixRow.R2, 3_000));
+
+        assertThat(lastOf(MatrixRow.R1).request()).startsWith("unknown; it arrived before");
+        assertThat(lastOf(MatrixRow.R2).request()).isEqualTo("release k with token 3000");
+    }
+}

@@ -1,0 +1,385 @@
+package io.ticketing.app.console.views.overview;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.HeadlessBrowser;
+import io.ticketing.app.console.testing.PaymentsServer;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.TestHistoryDirectory;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.protocol.Key;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.Slider;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.robot.Robot;
+import javafx.scene.text.Text;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.testfx.framework.junit5.Start;
+
+/** Tests a console that is opened 100 seconds into the demo's simulated incident in a payment service. */
+@ExtendWith(UiRobot.class)
+class OverviewUiTest {
+    private final UiRobot robot = new UiRobot();
+    private final PaymentsServer server;
+
+    @TempDir
+    private Path folder;
+
+    private Stage stage;
+
+    private ConsoleFixture console;
+
+    OverviewUiTest(@TempDir Path history) {
+        server = new PaymentsServer(new TestHistoryDirectory(history));
+    }
+
+    @Start
+    void start(Stage shown) {
+        stage = shown;
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        try (server) {
+            console.close();
+        }
+    }
+
+    private void open(Settings.Theme theme, int width, int height) {
+        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        console.connect(server.target());
+        await().untilAsserted(() ->
+                assertThat(findings(console.window)).anyMatch(sentence -> sentence.contains("wait for each other")));
+    }
+
+    private static Stream<String> findings(Node root) {
+        return onFx(() -> ShownTexts.nodes(root)
+                        .filter(node -> node.getStyleClass().contains("finding"))
+                        .map(node -> ((Labeled) node).getText())
+                        .toList())
+                .stream();
+    }
+
+    @Test
+    void theFindingsNameKeyAndClientWithoutAClickAndLeadToTheirKeys() {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        await().untilAsserted(() -> assertThat(findings(console.window))
+                .satisfiesExactlyInAnyOrder(
+                        hanging -> assertThat(hanging).contains("has held payment:settle", "clients are blocked"),
+                        gone -> assertThat(gone).contains("refund:batch", "3 clients"),
+                        cycle -> assertThat(cycle).contains("wait for each other", "account:alice", "account:bob")));
+        await().until(() ->
+                robot.lookup("#alarm-badge").queryLabeled().getText().endsWith(" findings"));
+
+        Node keysButton = onFx(() -> cardOf("payment:settle").lookup("#finding-keys"));
+        robot.interact(keysButton::requestFocus);
+        List<String> before = findings(console.window).toList();
+        await("the next update").until(() -> !findings(console.window).toList().equals(before));
+        assertThat(onFx(console.scene::getFocusOwner)).isSameAs(keysButton);
+
+        Node wall = openWall();
+        assertThat(findings(wall)).first().asString().contains("has held payment:settle");
+        assertThat(onFx(() ->
+                        ((Labeled) wall.lookup("#overview-sentence")).getFont().getSize()
+                                / wall.getScene().getHeight()))
+                .isGreaterThan(1.0 / 30);
+        robot.type(KeyCode.ESCAPE);
+        await().until(() -> robot.lookup("#wall").tryQuery().isEmpty());
+
+        robot.clickOn("#rail-keys").clickOn("#key-filter").write("order").clickOn("#rail-overview");
+        assertThat(onFx(keysButton::getScene)).as("the card is still the same").isNotNull();
+        robot.clickOn(keysButton);
+        await().untilAsserted(() -> assertThat(
+                        onFx(() -> ShownTexts.of(robot.lookup(".keys-table").query())))
+                .contains("payment:settle")
+                .doesNotContain("refund:batch"));
+
+        robot.clickOn("#rail-overview");
+        Node chart = robot.lookup("#chart-waiting .tile-chart").query();
+        robot.clickOn(onFx(() -> robot.point(chart).atPosition(0.85, 0.5).query()));
+        await("the window goes back in time")
+                .until(() -> robot.lookup(".past").tryQuery().isPresent());
+    }
+
+    @Test
+    void aCellOfTheHeatMapLeadsToItsKeyAsItWasThen() throws Exception {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        console.open("blocking");
+        Node map = robot.lookup("#heat-canvas").query();
+        Labeled words = robot.lookup("#heat-reading").queryLabeled();
+        await().until(() -> onFx(words::getText).startsWith("Click a cell"));
+        // This cell is in the fourth row, about 45 seconds ago.
+        Point2D cell = onFx(() -> map.localToScreen(0.88 * map.getLayoutBounds().getWidth(), 113));
+        AtomicReference<String> reading = new AtomicReference<>("");
+        robot.interact(() -> {
+            map.addEventFilter(MouseEvent.MOUSE_CLICKED, _ -> reading.set(words.getText()));
+            new Robot().mouseMove(cell);
+        });
+        await().until(() -> onFx(words::getText), text -> text.contains("payment:settle"));
+
+        robot.clickOn(cell);
+
+        ConsoleWindow past = await().until(() -> robot.lookup(".past").<ConsoleWindow>query(), Node::isVisible);
+        Key key = Key.of("payment:settle");
+        await().until(() -> onFx(() ->
+                past.keys().row(key).filter(row -> row.state().waiters() > 0).isPresent()));
+        await().until(() -> onFx(() -> ((Slider) past.lookup("#replay-slider")).getValue()) > 36);
+        UiRobot.settle();
+        assertThat(onFx(() -> past.keys().selectedKeyProperty().get())).isEqualTo(key);
+        assertThat(onFx(() -> past.keys().row(key).orElseThrow().state().waiters()))
+                .isBetween(11, 36);
+        assertThat(Math.floorMod(
+                        Duration.between(
+                                        timeIn(String.valueOf(reading.get())),
+                                        timeIn(robot.lookup("#replay-banner")
+                                                .queryLabeled()
+                                                .getText()))
+                                .toSeconds(),
+                        TimeUnit.DAYS.toSeconds(1)))
+                .as("the middle of a slot of five seconds")
+                .isBetween(1L, 4L);
+        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(past.lookup(".keys-table"))))
+                .as("held since")
+                .containsAnyElementsOf(server.clockTimesOf(5)));
+
+        robot.clickOn("#rail-overview");
+        await().untilAsserted(() -> assertThat(findings(past))
+                .anyMatch(sentence -> sentence.contains("has held payment:settle"))
+                .anyMatch(sentence -> sentence.contains("wait for each other")));
+        assertThat(onFx(() -> ShownTexts.of(past.lookup("#findings-standing"))))
+                .noneMatch(text -> text.startsWith("Force release "));
+        Screenshots.take("overview-past", past);
+    }
+
+    private static LocalTime timeIn(String text) {
+        return LocalTime.parse(Pattern.compile("\\d\\d:\\d\\d:\\d\\d")
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group());
+    }
+
+    @Test
+    void nothingInTheBarsIsCutInGermanAtTwiceTheSizeInASmallWindow() throws Exception {
+        Files.writeString(folder.resolve("s.json"), "{version: 3, comfort: {percent: 200}}");
+        open(Settings.Theme.DARK, 1_024, 700);
+        await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
+        try {
+            robot.interact(() -> console.window.switchLanguage(Settings.Language.GERMAN));
+            for (String view : List.of("blocking", "overview")) {
+                console.open(view);
+                UiRobot.settle();
+                Screenshots.take(view + "-small-200", console.window);
+            }
+
+            await().untilAsserted(() -> assertThat(onFx(this::cutInBars)).isEmpty());
+            assertThat(robot.lookup("#status-summary").queryLabeled().getText()).startsWith("Datenalter");
+        } finally {
+            robot.interact(() -> console.window.switchLanguage(Settings.Language.SYSTEM));
+        }
+    }
+
+    private List<Node> cutInBars() {
+        return Stream.of(
+                        console.window.getTop(),
+                        console.window.lookup(".overview-bar"),
+                        console.window.lookup(".overview-content"),
+                        console.window.lookup(".console-status"))
+                .flatMap(ShownTexts::nodes)
+                // The line of clients may be truncated, because names can be long. It then has a tooltip.
+                .filter(node -> !node.getParent().getStyleClass().contains("finding-clients"))
+                .filter(node -> node instanceof Text text
+                        && (text.getText().endsWith("...")
+                                || text.localToScene(text.getLayoutBounds()).getMaxX() > console.scene.getWidth()))
+                .filter(node ->
+                        Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible))
+                .toList();
+    }
+
+    private void name(String service) {
+        console.names.use(new NameTable(List.of(new NameRow(
+                "payment:",
+                "",
+                new Service(service, "Team Payments", "#payments-on-call", "https://wiki.example/settle")))));
+        await().until(() -> findings(console.window).anyMatch(sentence -> sentence.contains(service)));
+    }
+
+    private Node cardOf(String key) {
+        return console.window.lookup("#findings-standing").lookupAll(".finding-card").stream()
+                .filter(card -> findings(card).anyMatch(sentence -> sentence.contains(key)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void forceRelease(String key, String reason) {
+        robot.clickOn("#rail-keys");
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of(key)));
+        await().until(() -> !robot.lookup("#action-force").query().isDisabled());
+        robot.clickOn("#action-force");
+        confirmRelease(key, reason);
+    }
+
+    private void confirmRelease(String key, String reason) {
+        robot.clickOn("#force-reason").write(reason).clickOn("#force-release");
+        await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
+        robot.clickOn("#rail-overview");
+        await().until(() ->
+                findings(robot.lookup("#findings-ended").query()).anyMatch(sentence -> sentence.contains(key)));
+    }
+
+    @Test
+    void aFindingResolvedByItsButtonStaysListedAndLeadsBackToItsMoment() {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        robot.interact(() -> cardOf("payment:settle").lookup("#finding-step").requestFocus());
+        robot.type(KeyCode.SPACE);
+        confirmRelease("payment:settle", "it hangs");
+        Node ended = robot.lookup("#findings-ended").query();
+        assertThat(onFx(() -> ShownTexts.of(ended)))
+                .anyMatch(text -> text.startsWith("Ended"))
+                .noneMatch(text -> text.startsWith("Force release "));
+
+        robot.interact(() -> ((Button) ended.lookup("#finding-back")).fire());
+
+        await().untilAsserted(() -> assertThat(
+                        findings(robot.lookup(".past #findings-standing").query()))
+                .anyMatch(sentence -> sentence.contains("payment:settle")));
+    }
+
+    private Path saveIncident() {
+        robot.clickOn("#incident-save");
+        await().until(() -> robot.lookup("#incident-open").query().isVisible());
+        return Path.of(
+                robot.lookup("#incident-open").queryLabeled().getTooltip().getText());
+    }
+
+    @Test
+    void oneClickSavesThePageAndARecordingOfAnUnwatchedPeriod() throws Exception {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        name("<script>alert(1)</script>");
+        Files.writeString(
+                folder.resolve("audit.jsonl"),
+                "{\"id\":\"1\",\"time\":\"%s\",\"node\":\"elsewhere:5225\"}\n".formatted(Instant.now()));
+        forceRelease("refund:batch", "it <b>died</b>");
+        server.awaitWaiters(42);
+        await().until(() ->
+                robot.lookup("#overview-legend").queryLabeled().getText().contains("×"));
+
+        Path page = saveIncident();
+
+        assertThat(Files.readString(page))
+                .containsSubsequence(
+                        "<h1>",
+                        "payment:settle (&lt;script&gt;",
+                        "clients are blocked",
+                        "Team Payments",
+                        "Ended findings",
+                        "refund:batch",
+                        "Waiters: ",
+                        "<svg",
+                        "refund:batch was released by force",
+                        "blocks 36 directly and 4 indirectly",
+                        "invoice:2026-1042 has 4 waiters",
+                        "<h2>Timeline</h2>\n<svg",
+                        "wait&gt;30s",
+                        "<h2>Events",
+                        "<td>account:bob",
+                        "<h2>Actions from",
+                        "it &lt;b&gt;died")
+                .containsOnlyOnce("timed out without waiting")
+                .doesNotContain("<script", "<b>", ">order:", "elsewhere");
+        try (Recording recording = Recording.open(Path.of(page.toString().replace(".html", ".rec")))) {
+            assertThat(recording.endNanos() - recording.startNanos()).isGreaterThan(TimeUnit.SECONDS.toNanos(90));
+        }
+
+        try (PaymentsServer other = new PaymentsServer(new TestHistoryDirectory(folder.resolve("other")))) {
+            console.connect(other.target());
+            await("the link belongs to the other server")
+                    .until(() -> !robot.lookup("#incident-open").query().isVisible());
+        }
+    }
+
+    @Test
+    @Tag("clients")
+    void aBrowserWithoutANetworkShowsThePage() throws Exception {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        name("billing <EU>");
+        forceRelease("refund:batch", "it died");
+        Path page = saveIncident();
+
+        String document = HeadlessBrowser.render(page, "incident", 2_400);
+
+        assertThat(document).contains("has held payment:settle (billing &lt;EU&gt;)", "<tbody>", "Deadlock");
+        assertThat(Pattern.compile("<svg ").matcher(document).results())
+                .as("three findings, five charts and the timeline")
+                .hasSize(9);
+    }
+
+    private Node openWall() {
+        robot.clickOn("#overview-wall");
+        await().until(() -> findings(robot.lookup("#wall").query()).anyMatch(sentence -> !sentence.isEmpty()));
+        return robot.lookup("#wall").query();
+    }
+
+    @Test
+    @Tag("pictures")
+    void theOverviewIsCalmAfterThreeForcedReleases() throws Exception {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        List.of("payment:settle", "refund:batch", "account:alice").forEach(key -> forceRelease(key, "stuck"));
+
+        server.awaitWaiters(0);
+        await().until(() ->
+                robot.lookup("#overview-sentence").queryLabeled().getText().startsWith("No active problems"));
+        Screenshots.take("overview-calm", console.window);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIGHT, 1280, 800", "DARK, 1280, 800", "LIGHT, 1024, 700", "DARK, 1024, 700"})
+    @Tag("pictures")
+    void theOverviewAndTheWallDisplayAreDrawn(Settings.Theme theme, int width, int height) throws Exception {
+        String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + width;
+        open(theme, width, height);
+        name("billing");
+        robot.moveTo("#rail-overview");
+        Screenshots.take("overview-" + suffix, console.window);
+        for (String view : List.of("events", "recordings")) {
+            console.open(view);
+            Screenshots.take(view + "-" + suffix, console.window);
+        }
+        console.open("overview");
+        Screenshots.take("wall-" + suffix, openWall());
+    }
+}

@@ -1,0 +1,171 @@
+package io.ticketing.app.drills.application;
+
+import io.ticketing.app.drills.cluster.ClusterPlan;
+import io.ticketing.app.drills.cluster.LeaderWatch;
+import io.ticketing.app.drills.cluster.LocalCluster;
+import io.ticketing.app.drills.cluster.NodeFailure;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.LocalFaults;
+import io.ticketing.app.drills.faults.clients.ApplicationClients;
+import io.ticketing.app.drills.plans.FaultPlan;
+import io.ticketing.app.drills.plans.NodeControl;
+import io.ticketing.app.drills.plans.PlanClock;
+import io.ticketing.app.drills.plans.PlanPlayer;
+import io.ticketing.app.drills.plans.PlannedFault;
+import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
+import io.ticketing.protocol.IdentityFingerprint;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Runs the user's application against a local cluster, plays a plan's faults, and runs the user's check. */
+public final class ApplicationDrill {
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(90);
+
+    private final Request request;
+    private final LocalCluster cluster;
+    private final LocalFaults faults;
+    private final Progress progress;
+
+    /**
+     * What the user asked for.
+     *
+     * @param planName the plan's file, or "built-in"
+     * @param command the application's program and its arguments
+     * @param check a command line for the shell
+     */
+    public record Request(String planName, FaultPlan plan, long seed, List<String> command, Optional<String> check) {
+        public Request {
+            command = List.copyOf(command);
+        }
+
+        /** Returns the cluster's configuration with the election timeout and the network that the plan needs. */
+        public ClusterPlan appliedTo(ClusterPlan cluster) {
+            ClusterPlan timed = cluster.withTls(
+                    cluster.tls(),
+                    Stream.concat(cluster.nodeFlags().stream(), plan.nodeFlags().stream())
+                            .toList());
+            return hasNodeFault(Fault::isCut) ? timed.withCuts() : timed;
+        }
+
+        private boolean hasNodeFault(Predicate<Fault> kind) {
+            return plan.faults().stream()
+                    .anyMatch(fault -> fault.action() instanceof PlannedFault.OnNode node && kind.test(node.fault()));
+        }
+    }
+
+    /** Is told what happens while the drill runs. */
+    public interface Progress {
+        /** Called before the application starts, with the addresses that it gets. */
+        void onStart(String addresses);
+
+        /** Called with each piece of the application's output, on a separate thread. */
+        void onOutput(String text);
+
+        /** Called when a fault is over, or was given up. */
+        void onFault(PlayedFault fault);
+
+        /** Called after the application has ended, for each node that is down although no fault stopped it. */
+        void onNodeFailure(Problem failure);
+
+        /** Called before the check starts. */
+        void onCheck();
+    }
+
+    /** Creates a drill on a cluster that has not been started. The caller closes the cluster. */
+    public ApplicationDrill(Request request, LocalCluster cluster, LocalFaults.Transfer transfer, Progress progress) {
+        this.request = request;
+        this.cluster = cluster;
+        this.faults = new LocalFaults(cluster, transfer);
+        this.progress = progress;
+    }
+
+    /**
+     * Starts the cluster and runs the drill. The application has been told to end when this method returns or throws.
+     *
+     * @throws IOException with a message for the user, if the cluster or the application cannot be started
+     */
+    public ApplicationRun run(ObserverToken token) throws IOException, InterruptedException {
+        if (request.hasNodeFault(Fault::isDiskFault)) {
+            cluster.useFaultyDisks();
+        }
+        cluster.start();
+        cluster.awaitCaughtUp(token, CATCH_UP_TIMEOUT);
+        RoleLog roles = new RoleLog();
+        ServiceHistory history = new ServiceHistory();
+        try (LeaderWatch _ = LeaderWatch.open(
+                        cluster.plan().observers(), token, cluster.plan().tls(), roles);
+                ApplicationClients clients = ApplicationClients.open(cluster.plan(), history)) {
+            return run(clients, roles, history);
+        }
+    }
+
+    private ApplicationRun run(ApplicationClients clients, RoleLog roles, ServiceHistory history)
+            throws IOException, InterruptedException {
+        String addresses = clients.addressList();
+        Map<String, String> variables = Map.of(
+                "TICKETING_SERVERS",
+                addresses,
+                IdentityFingerprint.VARIABLE,
+                cluster.plan().fingerprint().toString());
+        progress.onStart(addresses);
+        Instant startedAt = Instant.now();
+        long startNanos = System.nanoTime();
+        try (UserProgram application = start(variables)) {
+            clients.allowPausing(application.handle());
+            List<PlayedFault> played = new PlanPlayer(
+                            request.plan(),
+                            request.seed(),
+                            NodeControl.of(faults, () -> roles.leaderAt(System.nanoTime())),
+                            clients.control(),
+                            PlanClock.SYSTEM,
+                            application::isRunning,
+                            progress::onFault)
+                    .play();
+            CommandResult command = application.finish();
+            cluster.plan().slots().forEach(slot -> cluster.node(slot)
+                    .failure()
+                    .map(NodeFailure::problem)
+                    .ifPresent(progress::onNodeFailure));
+            // The arguments are evaluated in order, so the locks that the check takes are not part of the record.
+            return new ApplicationRun(
+                    new ApplicationRun.Setup(request.planName(), request.plan(), request.seed(), roles.version()),
+                    startedAt,
+                    startNanos,
+                    System.nanoTime(),
+                    played,
+                    roles.spans(),
+                    clients.activity(),
+                    history.check(),
+                    command,
+                    check(variables));
+        }
+    }
+
+    private UserProgram start(Map<String, String> variables) throws IOException {
+        try {
+            return UserProgram.start(request.command(), variables, progress::onOutput);
+        } catch (NoSuchFileException missing) {
+            throw new ProblemException(
+                    AppProblem.of("drill.noprogram", request.command().getFirst()));
+        }
+    }
+
+    private Optional<CommandResult> check(Map<String, String> variables) throws InterruptedException {
+        if (request.check().isEmpty()) {
+            return Optional.empty();
+        }
+        progress.onCheck();
+        return Optional.of(UserCheck.run(request.check().get(), variables, UserCheck.TIMEOUT));
+    }
+}

@@ -1,0 +1,119 @@
+package io.ticketing.app.drills.application;
+
+import io.ticketing.app.drills.faults.clients.ClientActivity;
+import io.ticketing.app.drills.plans.FaultPlan;
+import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.app.drills.results.DrillVerdict;
+import io.ticketing.history.Verdict;
+import io.ticketing.history.Violation;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What happened in one drill for an application. Instants in nanoseconds are values of {@link System#nanoTime}.
+ *
+ * @param startedAt the wall time at {@code startNanos}, when the application's command was started
+ * @param endNanos when the command ended or was stopped
+ * @param faults the plan's faults in their order, including those that hit nothing
+ * @param roles the nodes' roles, from a {@link RoleLog}
+ * @param historyCheck the result of {@link ServiceHistory#check}
+ * @param check the result of the user's check; empty if the user gave none
+ */
+public record ApplicationRun(
+        Setup setup,
+        Instant startedAt,
+        long startNanos,
+        long endNanos,
+        List<PlayedFault> faults,
+        List<RoleSpan> roles,
+        ClientActivity activity,
+        Verdict historyCheck,
+        CommandResult command,
+        Optional<CommandResult> check) {
+    public ApplicationRun {
+        faults = List.copyOf(faults);
+        roles = List.copyOf(roles);
+    }
+
+    /**
+     * What is needed to repeat a run.
+     *
+     * @param planName the plan's file, or "built-in"
+     * @param version the version of the nodes
+     */
+    public record Setup(String planName, FaultPlan plan, long seed, String version) {}
+
+    /** Returns the verdict on the lock service, which is unchecked if no client asked for a lock. */
+    public DrillVerdict serviceVerdict() {
+        return switch (historyCheck) {
+            case Verdict.Broken _ -> DrillVerdict.WRONG;
+            case Verdict.GaveUp _ -> DrillVerdict.UNCHECKED;
+            case Verdict.Possible _ -> activity.acquires() == 0 ? DrillVerdict.UNCHECKED : DrillVerdict.SOUND;
+        };
+    }
+
+    /** Returns the verdict on the application, which is the check's if there is a check. */
+    public ApplicationVerdict applicationVerdict() {
+        if (activity.acquires() == 0) {
+            return ApplicationVerdict.NOT_EXERCISED;
+        }
+        if (check.orElse(command).hasFailed()) {
+            return ApplicationVerdict.FAILED;
+        }
+        if (check.isPresent() && check.get().ending() != CommandResult.Ending.EXITED) {
+            return ApplicationVerdict.UNCHECKED;
+        }
+        if (activity.grants() == 0 || (!faults.isEmpty() && faults.stream().noneMatch(PlayedFault::exercised))) {
+            return ApplicationVerdict.NOT_EXERCISED;
+        }
+        if (command.hasFailed() || hasEndedEarly() || hasStalled()) {
+            return ApplicationVerdict.INCOMPLETE;
+        }
+        if (check.isPresent()) {
+            return ApplicationVerdict.PASSED;
+        }
+        return overruns().isEmpty() ? ApplicationVerdict.NO_RISK_SEEN : ApplicationVerdict.AT_RISK;
+    }
+
+    /** Returns whether the application still ran after the last fault, but never got a lock again. */
+    boolean hasStalled() {
+        return command.ending() == CommandResult.Ending.STOPPED
+                && faults.stream()
+                        .filter(PlayedFault::exercised)
+                        .flatMapToLong(fault -> fault.endNanos().stream())
+                        .max()
+                        .stream()
+                        .anyMatch(this::hasNoGrantAfter);
+    }
+
+    private boolean hasNoGrantAfter(long nanos) {
+        return activity.clients().stream()
+                .flatMap(client -> client.holds().stream())
+                .noneMatch(hold -> hold.grantedNanos() > nanos);
+    }
+
+    private boolean hasEndedEarly() {
+        return command.ending() == CommandResult.Ending.EXITED
+                && !faults.stream().allMatch(PlayedFault::exercised);
+    }
+
+    /** Returns the worse of the two verdicts, which decides the exit code. A risk alone does not fail a run. */
+    public DrillVerdict verdict() {
+        DrillVerdict application =
+                switch (applicationVerdict()) {
+                    case PASSED, NO_RISK_SEEN, AT_RISK -> DrillVerdict.SOUND;
+                    case UNCHECKED, INCOMPLETE, NOT_EXERCISED -> DrillVerdict.UNCHECKED;
+                    case FAILED -> DrillVerdict.WRONG;
+                };
+        return application.compareTo(serviceVerdict()) > 0 ? application : serviceVerdict();
+    }
+
+    List<Violation> violations() {
+        return historyCheck instanceof Verdict.Broken(List<Violation> violations) ? violations : List.of();
+    }
+
+    List<Overrun> overruns() {
+        return Overrun.allIn(activity, endNanos);
+    }
+}

@@ -1,0 +1,292 @@
+package io.ticketing.app.drills.application;
+
+import io.ticketing.app.drills.faults.clients.ClientActivity;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
+import io.ticketing.app.drills.faults.clients.ClientActivity.LostGrant;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Takeover;
+import io.ticketing.app.drills.plans.FaultPlan;
+import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.app.drills.reports.DrillReportFormatter;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.history.Verdict;
+import io.ticketing.history.Violation;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Puts a run into the English sentences that all formats of the report share. Text from the user's programs has its
+ * control characters removed, so that it cannot change a terminal or break an XML file.
+ */
+record RunFormatter(ApplicationRun run) {
+    static final String METHOD = "The application connects through a relay, which sees every request and reply. The"
+            + " service is judged by the replies that the nodes gave, before a fault lost or delayed them. The relay"
+            + " cannot see what a client does with a lock, so it takes the time from a delivered grant to the client's"
+            + " first release as work. A lease is counted from the moment when the grant reached the relay, and ends"
+            + " slightly earlier on the node. A client's recovery is its longest time without a grant that overlaps"
+            + " the fault. It includes the client's own work and its usual wait behind other clients. Times are"
+            + " counted from the start of the application.";
+
+    private static final Pattern UNPRINTABLE = Pattern.compile("\\e\\[[\\d;?]*\\p{Alpha}|[\\p{C}&&[^\\n\\t]]");
+
+    /** Returns the names and values that say what was tested. */
+    Map<String, String> setup() {
+        ApplicationRun.Setup setup = run.setup();
+        Map<String, String> lines = new LinkedHashMap<>();
+        lines.put("cluster", cluster(setup.plan()));
+        lines.put("version", setup.version().isEmpty() ? "unknown" : printable(setup.version()));
+        lines.put("command", printable(run.command().command()) + " (" + ending(run.command()) + ")");
+        lines.put("load", load(run.activity()));
+        lines.put("plan", printable(setup.planName()) + ", seed " + setup.seed());
+        return lines;
+    }
+
+    private static String cluster(FaultPlan plan) {
+        return plan.nodes() + " local nodes, wire " + plan.wire().label() + ", "
+                + plan.electionTimeout()
+                        .map(range -> "election timeout " + range.minMillis() + " to " + range.maxMillis() + " ms")
+                        .orElse("default election timeout");
+    }
+
+    private String load(ClientActivity activity) {
+        return count(activity.clients().size(), "client") + ", " + count(activity.acquires(), "acquire") + " and "
+                + count(activity.grants(), "grant") + " in " + at(run.endNanos());
+    }
+
+    String serviceTitle() {
+        return switch (run.serviceVerdict()) {
+            case SOUND -> "passed";
+            case UNCHECKED -> "not checked";
+            case WRONG -> "failed";
+        };
+    }
+
+    String serviceReason() {
+        return switch (run.historyCheck()) {
+            case Verdict.Broken broken ->
+                "No correct lock service could have given these replies. The checker found "
+                        + count(broken.violations().size(), "violation") + ".";
+            case Verdict.GaveUp gaveUp -> "No violation was found, but the check is incomplete: " + gaveUp.reason();
+            case Verdict.Possible _ when run.activity().acquires() == 0 -> "No client asked for a lock.";
+            case Verdict.Possible possible ->
+                "The service lost no lock and granted none twice in " + count(possible.operations(), "operation") + ".";
+        };
+    }
+
+    String applicationTitle() {
+        return switch (run.applicationVerdict()) {
+            case PASSED -> "passed";
+            case FAILED -> "failed";
+            case AT_RISK -> "at risk";
+            case NO_RISK_SEEN -> "no risk seen";
+            case UNCHECKED -> "not checked";
+            case INCOMPLETE -> "incomplete";
+            case NOT_EXERCISED -> "not exercised";
+        };
+    }
+
+    String applicationReason() {
+        String advice = " Pass --check COMMAND to test the application's data.";
+        String reason =
+                switch (run.applicationVerdict()) {
+                    case PASSED, FAILED, UNCHECKED ->
+                        run.check()
+                                .map(check -> "The check " + ending(check) + "." + crash() + overrunSummary())
+                                .orElseGet(() -> crash().strip() + overrunSummary());
+                    case AT_RISK -> overrunSummary().strip() + advice;
+                    case NO_RISK_SEEN -> "No client worked past its lease." + advice;
+                    case INCOMPLETE -> whyIncomplete() + overrunSummary();
+                    case NOT_EXERCISED -> whyNotExercised() + crash();
+                };
+        long missed = run.faults().stream().filter(fault -> !fault.exercised()).count();
+        return missed == 0 || missed == run.faults().size()
+                ? reason
+                : reason + " Not exercised: " + missed + " of " + run.faults().size() + " faults.";
+    }
+
+    private String crash() {
+        return run.command().hasFailed() || run.command().ending() == CommandResult.Ending.NOT_STARTED
+                ? " The application " + ending(run.command()) + "."
+                : "";
+    }
+
+    private String overrunSummary() {
+        List<Overrun> overruns = run.overruns();
+        if (overruns.isEmpty()) {
+            return "";
+        }
+        long overlaps = overruns.stream()
+                .filter(overrun -> overrun.takeover().isPresent())
+                .count();
+        String start = " A client worked past its lease " + times(overruns.size());
+        if (overlaps == 0) {
+            return start + ".";
+        }
+        return start + (overlaps == overruns.size() ? "" : ", " + times(overlaps)) + " while the key had a new holder.";
+    }
+
+    private String whyIncomplete() {
+        if (run.hasStalled()) {
+            return "No client got a lock after the last fault that hit, so the application may hang."
+                    + " It must keep taking locks until the drill stops it.";
+        }
+        return run.command().hasFailed()
+                ? "The check found nothing wrong, but the application " + ending(run.command()) + "."
+                : "The application ended before all faults had hit it. Let it run until the drill stops it.";
+    }
+
+    private String whyNotExercised() {
+        if (run.activity().clients().isEmpty()) {
+            return "No client connected. The application must use the addresses in TICKETING_SERVERS." + wireAdvice();
+        }
+        if (run.activity().grants() == 0) {
+            return "No client got a lock." + (run.activity().acquires() == 0 ? wireAdvice() : "");
+        }
+        return "No fault hit anything. The application must keep taking locks until the drill stops it.";
+    }
+
+    private String wireAdvice() {
+        return " The cluster spoke wire " + run.setup().plan().wire().label()
+                + "; pass --wire if your client needs the other one.";
+    }
+
+    static String ending(CommandResult result) {
+        return switch (result.ending()) {
+            case EXITED -> "exited with code " + result.exitCode();
+            case STOPPED -> "was stopped by the drill";
+            case NOT_STARTED -> "could not be started";
+        };
+    }
+
+    /** Returns the node or the client that the fault was injected into, or empty text if it was never injected. */
+    static String target(PlayedFault fault) {
+        if (fault.slot().isPresent()) {
+            return NodeState.nameOf(fault.slot().getAsInt());
+        }
+        return fault.client().isPresent() ? "client " + fault.client().getAsInt() : "";
+    }
+
+    /** Returns when the fault began and was undone, or empty text if it was never injected. */
+    String period(PlayedFault fault) {
+        if (fault.startNanos().isEmpty()) {
+            return "";
+        }
+        long startNanos = fault.startNanos().getAsLong();
+        String from = at(startNanos);
+        String to = at(fault.endNanos().orElse(startNanos));
+        return from.equals(to) ? "at " + from : from + " to " + to;
+    }
+
+    /** Returns why the fault was not exercised, or else its slowest recovery. */
+    String outcome(PlayedFault fault) {
+        return fault.notExercised()
+                .map(reason -> "not exercised: " + printable(reason.toString()))
+                .orElseGet(() -> Recovery.allFrom(fault, run).stream()
+                        .max(Comparator.comparingLong(Recovery::nanos))
+                        .map(RunFormatter::slowest)
+                        .orElse("exercised, recovery not measured"));
+    }
+
+    private static String slowest(Recovery recovery) {
+        String client = "client " + recovery.client().id();
+        String later = recovery.includesLaterFault() ? ", including a later fault" : "";
+        return recovery.isComplete()
+                ? "slowest recovery " + seconds(recovery.nanos()) + " (" + client + later + ")"
+                : client + " got no further grant in " + seconds(recovery.nanos());
+    }
+
+    static String recovery(Recovery recovery) {
+        return (recovery.isComplete() ? "" : "over ") + seconds(recovery.nanos());
+    }
+
+    static String name(Client client) {
+        List<String> details = new ArrayList<>();
+        if (!client.program().isEmpty()) {
+            details.add(KeyText.escaped(client.program()));
+        }
+        details.add(client.pid().isPresent() ? "pid " + client.pid().getAsLong() : "process unknown");
+        return "Client " + client.id() + " (" + String.join(", ", details) + ")";
+    }
+
+    String sentence(Overrun overrun) {
+        Hold hold = overrun.hold();
+        String start = name(overrun.client()) + " got " + keys(hold.keys()) + " with token "
+                + Long.toUnsignedString(hold.token()) + " at " + at(hold.receivedNanos()) + ". Its lease ended at "
+                + at(hold.leaseEndNanos());
+        String release = overrun.isReleased()
+                ? ", and it sent the release " + seconds(overrun.untilNanos() - hold.leaseEndNanos()) + " later. "
+                : ", and no release reached the relay. ";
+        return start + release + overrun.takeover().map(this::sentence).orElse("Nobody else got the key in that time.");
+    }
+
+    private String sentence(Takeover takeover) {
+        String taker =
+                takeover.client().isPresent() ? "Client " + takeover.client().getAsInt() : "Another client";
+        return taker + " was granted " + takeover.key() + " with token " + Long.toUnsignedString(takeover.token())
+                + " at " + at(takeover.atNanos()) + ".";
+    }
+
+    /** Returns a sentence for each lost grant, in the order of time. */
+    List<String> lostGrants() {
+        return run.activity().clients().stream()
+                .flatMap(client -> client.lostGrants().stream().map(lost -> Map.entry(client, lost)))
+                .sorted(Comparator.comparingLong(entry -> entry.getValue().grantedNanos()))
+                .map(entry -> sentence(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    private String sentence(Client client, LostGrant lost) {
+        return name(client) + " never received the grant of " + keys(lost.keys()) + " with token "
+                + Long.toUnsignedString(lost.token()) + " at " + at(lost.grantedNanos()) + ". Its lease ran until "
+                + at(lost.leaseEndNanos()) + ".";
+    }
+
+    static String withEvidence(Violation violation) {
+        return violation.sentence() + "\n" + DrillReportFormatter.ENGLISH.evidence(violation);
+    }
+
+    /** Returns the first entries of a list, followed by a note on how many were left out. */
+    static List<String> first(int max, List<String> sentences) {
+        if (sentences.size() <= max) {
+            return sentences;
+        }
+        List<String> shown = new ArrayList<>(sentences.subList(0, max));
+        shown.add("The JSON report lists " + (sentences.size() - max) + " more.");
+        return shown;
+    }
+
+    /** Formats an instant as the time since the start of the application. */
+    String at(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", (nanos - run.startNanos()) / 1e9);
+    }
+
+    static String seconds(long nanos) {
+        return nanos < 999_500_000
+                ? Math.round(nanos / 1e6) + " ms"
+                : String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+    }
+
+    static String printable(String text) {
+        return UNPRINTABLE.matcher(text).replaceAll("").stripTrailing();
+    }
+
+    private static String keys(List<Key> keys) {
+        return keys.stream().map(KeyText::escaped).collect(Collectors.joining(" + "));
+    }
+
+    private static String times(long count) {
+        return count == 1 ? "once" : count(count, "time");
+    }
+
+    private static String count(long count, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,98 @@
+package io.ticketing.app.drills.cluster;
+
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.Setting;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Builds the command that runs this program in a child process, with the same JVM and class path. The child inherits
+ * the JVM flags and the environment, except for the entries listed in {@link #UNINHERITED_FLAGS} and
+ * {@link #NOT_INHERITED}.
+ */
+final class NodeProcessLauncher {
+    /** The main class is given by name, because the module that contains it depends on this module. */
+    private static final String MAIN_CLASS = "io.ticketing.app.boot.Main";
+
+    private static final List<String> NEEDED_FLAGS =
+            List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+
+    /**
+     * The prefixes of the JVM flags that a child must not inherit: agents, debugger and JMX ports, the package
+     * launcher's properties, the writing of a start-up cache, and the console's options in {@code .mvn/console.jvm}.
+     */
+    private static final List<String> UNINHERITED_FLAGS = List.of(
+            "-agentlib:",
+            "-agentpath:",
+            "-javaagent:",
+            "-Xrunjdwp",
+            "-Dcom.sun.management.jmxremote",
+            "-Djpackage.",
+            "-XX:-AOTReplayTraining",
+            "-XX:CompilationMode=",
+            "-XX:InitialRAMPercentage=",
+            "-XX:MaxNewSize=",
+            "-XX:TrimNativeHeapInterval=",
+            "-XX:MinHeapFreeRatio=",
+            "-XX:MaxHeapFreeRatio=",
+            "-XX:G1PeriodicGCInterval=",
+            "-XX:AOTCacheOutput=",
+            "-XX:+AutoCreateSharedArchive");
+
+    /** The environment variables that would give the child a different server configuration than intended. */
+    static final Set<String> NOT_INHERITED = Stream.of(
+                    ServerSettings.SELF,
+                    ServerSettings.PEERS,
+                    ServerSettings.HEARTBEAT,
+                    ServerSettings.ELECTION_TIMEOUT,
+                    ServerSettings.BIND,
+                    ServerSettings.PORT,
+                    ServerSettings.RAFT_LISTEN,
+                    ServerSettings.RAFT_VIA,
+                    ServerSettings.DATA_DIRECTORY,
+                    ServerSettings.CLIENT_TOKENS_DIRECTORY,
+                    ServerSettings.HISTORY,
+                    ServerSettings.METRICS)
+            .map(Setting::variable)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private NodeProcessLauncher() {}
+
+    static ProcessBuilder with(List<String> arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(java());
+        command.addAll(flags(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().removeAll(NOT_INHERITED);
+        return builder;
+    }
+
+    /**
+     * Locates the JVM through {@code java.home}, because the running executable may be a packaged launcher that accepts
+     * no JVM flags.
+     */
+    private static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    /**
+     * Returns the JVM flags for a child process: the flags that it always needs, plus those of its parent that are safe
+     * to inherit.
+     */
+    static List<String> flags(List<String> ofParent) {
+        return Stream.concat(NEEDED_FLAGS.stream(), ofParent.stream().filter(NodeProcessLauncher::isInheritable))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isInheritable(String flag) {
+        return UNINHERITED_FLAGS.stream().noneMatch(flag::startsWith);
+    }
+}

@@ -1,0 +1,57 @@
+package io.ticketing.app.drills.demo;
+
+import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.Service;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The services that the demo's clients belong to. Each has its own range of loopback addresses. */
+public enum DemoService {
+    WEB_SHOP("Storefront"),
+    BILLING("Payments"),
+    CHECKOUT("Storefront"),
+    INVOICING("Payments"),
+    SHARD_WORKER("Platform"),
+    FULFILMENT("Logistics"),
+    REPORTING("Data"),
+    ORDER_API("Logistics"),
+    TRANSFERS("Payments"),
+    MAILER("Platform"),
+    IMPORTER("Data"),
+    NOTIFIER("Platform"),
+    SCHEDULER("Platform"),
+    SEARCH_INDEXER("Data"),
+    MEDIA("Storefront");
+
+    private static final int FIRST_HOST = 10;
+    private static final NameTable NAMES =
+            new NameTable(Stream.of(values()).map(DemoService::row).toList());
+
+    private final String team;
+
+    DemoService(String team) {
+        this.team = team;
+    }
+
+    /** Returns the service names of the demo's client addresses. They exist only in memory. */
+    public static NameTable names() {
+        return NAMES;
+    }
+
+    private NameRow row() {
+        String service = name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String channel = "#" + team.toLowerCase(Locale.ROOT) + "-on-call";
+        return new NameRow("", network() + "0/24", new Service(service, "Team " + team, channel, ""));
+    }
+
+    /** Returns the IP address of one of this service's machines, which are numbered from 0. */
+    String host(int number) {
+        return network() + (FIRST_HOST + number);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // The networks only need to differ, and are not stored.
+    private String network() {
+        return "127.0." + (ordinal() + 1) + ".";
+    }
+}

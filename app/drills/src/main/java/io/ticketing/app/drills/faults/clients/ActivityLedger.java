@@ -1,0 +1,137 @@
+package io.ticketing.app.drills.faults.clients;
+
+import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
+import io.ticketing.app.drills.faults.clients.ClientActivity.LostGrant;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
+import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
+import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Records the waits and holds of all connections in bounded memory. The lock of {@link ClientTraffic} guards it. */
+final class ActivityLedger {
+    static final int MAX_RECENT = 100_000;
+    private static final int MAX_NOTABLE = 10_000;
+
+    private final Deque<Span> recent = new ArrayDeque<>();
+    /** The spans that are too old to be recent, but matter for a verdict. */
+    private final Deque<Span> notable = new ArrayDeque<>();
+
+    private final Map<Long, Span.Holding> unreleasedByToken = new HashMap<>();
+    private final Map<Key, Span.Holding> unreleasedByKey = new HashMap<>();
+    private long acquires;
+    private long grants;
+    private long omitted;
+
+    Span.Waiting acquired(TrackedConnection connection, List<Key> keys, long atNanos) {
+        acquires++;
+        Span.Waiting wait = new Span.Waiting(connection, keys, atNanos);
+        add(wait);
+        return wait;
+    }
+
+    Span.Holding granted(Span.Waiting acquire, long token, long atNanos, long leaseEndNanos) {
+        grants++;
+        Span.Holding hold = new Span.Holding(acquire, token, atNanos, leaseEndNanos);
+        for (Key key : hold.keys) {
+            Span.Holding previous = unreleasedByKey.put(key, hold);
+            if (previous != null) {
+                previous.takenOverBy(hold, key);
+            }
+        }
+        unreleasedByToken.put(token, hold);
+        add(hold);
+        return hold;
+    }
+
+    /** Ends the hold with this token and these keys, and returns it. */
+    Optional<Span.Holding> released(long token, List<Key> keys, long atNanos) {
+        Span.Holding hold = unreleasedByToken.get(token);
+        if (hold == null || !hold.keys.equals(keys)) {
+            return Optional.empty();
+        }
+        hold.releasedNanos = OptionalLong.of(atNanos);
+        forget(hold);
+        return Optional.of(hold);
+    }
+
+    void lost(Span.Holding hold, long atNanos) {
+        hold.lost = true;
+        hold.acquire.end(WaitOutcome.UNANSWERED, atNanos);
+        forget(hold);
+    }
+
+    Stream<Span.Holding> unreleased() {
+        return unreleasedByToken.values().stream();
+    }
+
+    private void forget(Span.Holding hold) {
+        unreleasedByToken.remove(hold.token, hold);
+        hold.keys.forEach(key -> unreleasedByKey.remove(key, hold));
+    }
+
+    private void add(Span span) {
+        recent.addLast(span);
+        if (recent.size() > MAX_RECENT) {
+            Span oldest = recent.removeFirst();
+            if (oldest.isNotable()) {
+                notable.addLast(oldest);
+            } else {
+                omitted++;
+            }
+        }
+        if (notable.size() > MAX_NOTABLE) {
+            omitted++;
+            if (notable.removeFirst() instanceof Span.Holding hold) {
+                forget(hold);
+            }
+        }
+    }
+
+    ClientActivity snapshot(ClientDirectory directory, List<InjectedFault> faults, long nowNanos) {
+        List<Lane> lanes = directory.clients().stream().map(Lane::new).toList();
+        Stream.concat(notable.stream(), recent.stream())
+                .forEach(span -> span.connection.client.ifPresent(
+                        client -> lanes.get(client.id() - 1).add(span, nowNanos)));
+        List<Client> clients =
+                lanes.stream().map(lane -> lane.toClient(directory)).toList();
+        return new ClientActivity(clients, faults, acquires, grants, omitted);
+    }
+
+    private record Lane(TrackedClient client, List<Wait> waits, List<Hold> holds, List<LostGrant> lostGrants) {
+        Lane(TrackedClient client) {
+            this(client, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        }
+
+        void add(Span span, long nowNanos) {
+            switch (span) {
+                case Span.Waiting wait -> waits.add(wait.asOf(nowNanos));
+                case Span.Holding hold when hold.lost -> lostGrants.add(hold.asLostGrant());
+                case Span.Holding hold -> {
+                    if (nowNanos - hold.receivedNanos >= 0) {
+                        holds.add(hold.asHold());
+                    }
+                }
+            }
+        }
+
+        Client toClient(ClientDirectory directory) {
+            return new Client(
+                    client.id(),
+                    client.process().map(ClientProcess::program).orElse(""),
+                    client.process().stream().mapToLong(ClientProcess::pid).findFirst(),
+                    !directory.connectionsOf(client.id()).isEmpty(),
+                    waits,
+                    holds,
+                    lostGrants);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.ticketing.app.drills.faults.clients;
+
+import io.ticketing.app.drills.faults.clients.InjectedFault.State;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/** The changing state of one ordered fault. The lock of {@link ClientTraffic} guards it. */
+final class ArmedFault {
+    final int id;
+    final FaultOrder order;
+
+    /** Whether a pause has chosen its hold, and waits for the middle of the work. */
+    boolean aiming;
+    /** The process that this fault keeps paused. */
+    OptionalLong pausedPid = OptionalLong.empty();
+
+    Optional<Problem> obstacle = Optional.empty();
+
+    private final long orderedNanos;
+    private final EventCounter counter;
+    private Optional<TrackedConnection> victim = Optional.empty();
+    private OptionalLong startNanos = OptionalLong.empty();
+    private long endNanos;
+    private boolean withdrawn;
+
+    ArmedFault(int id, FaultOrder order, long orderedNanos) {
+        this.id = id;
+        this.order = order;
+        this.orderedNanos = orderedNanos;
+        this.counter = new EventCounter(order.event().orElse(ClientEvent.NEXT_GRANT));
+    }
+
+    boolean isWaiting() {
+        return startNanos.isEmpty() && !withdrawn;
+    }
+
+    /** Counts the event, and returns whether the fault should try to hit it. */
+    boolean isStartedBy(TrackedConnection connection, ClientEvent.Kind kind, List<Key> keys) {
+        return isWaiting()
+                && !aiming
+                && order.fault().canStartOn(kind)
+                && (order.client().isEmpty()
+                        || connection.belongsTo(order.client().getAsInt()))
+                && counter.count(kind, keys);
+    }
+
+    void hit(TrackedConnection connection, long fromNanos, long untilNanos) {
+        victim = Optional.of(connection);
+        startNanos = OptionalLong.of(fromNanos);
+        endNanos = untilNanos;
+        obstacle = Optional.empty();
+    }
+
+    void endAt(long atNanos) {
+        endNanos = atNanos;
+    }
+
+    void withdraw() {
+        withdrawn = startNanos.isEmpty();
+    }
+
+    InjectedFault asOf(long nowNanos) {
+        State state = stateAt(nowNanos);
+        OptionalInt client = victim.map(TrackedConnection::clientId).orElse(order.client());
+        OptionalLong end = state == State.OVER ? OptionalLong.of(endNanos) : OptionalLong.empty();
+        return new InjectedFault(id, order, state, client, orderedNanos, startNanos, end, obstacle);
+    }
+
+    private State stateAt(long nowNanos) {
+        if (startNanos.isEmpty()) {
+            return withdrawn ? State.NOT_EXERCISED : State.WAITING;
+        }
+        return pausedPid.isPresent() || endNanos - nowNanos > 0 ? State.ACTIVE : State.OVER;
+    }
+}

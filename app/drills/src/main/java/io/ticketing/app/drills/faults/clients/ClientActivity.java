@@ -1,0 +1,110 @@
+package io.ticketing.app.drills.faults.clients;
+
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * What the clients of an application did, as the relay saw it. Instances are immutable. All instants are values of
+ * {@link System#nanoTime}, and all lists are ordered by time.
+ *
+ * @param faults the faults of all clients, including those that hit nothing
+ * @param acquires the number of all acquires, including those whose waits are omitted
+ * @param grants the number of all grants, including those whose holds are omitted
+ * @param omitted how many old waits and holds were dropped to bound the memory. Lost grants, holds that outlasted their
+ *     lease and the holds that followed them are dropped last.
+ */
+public record ClientActivity(
+        List<Client> clients, List<InjectedFault> faults, long acquires, long grants, long omitted) {
+    public static final ClientActivity NONE = new ClientActivity(List.of(), List.of(), 0, 0, 0);
+
+    public ClientActivity {
+        clients = List.copyOf(clients);
+        faults = List.copyOf(faults);
+    }
+
+    /**
+     * One process or, if the process of a connection is unknown, one connection. All connections that closed before
+     * their process was found are one client.
+     *
+     * @param id the client's number, counted from 1 in the order of appearance
+     * @param program the file name of the process's program, such as {@code python3}; empty text if it is unknown
+     * @param connected whether the client has an open connection
+     */
+    public record Client(
+            int id,
+            String program,
+            OptionalLong pid,
+            boolean connected,
+            List<Wait> waits,
+            List<Hold> holds,
+            List<LostGrant> lostGrants) {
+        public Client {
+            waits = List.copyOf(waits);
+            holds = List.copyOf(holds);
+            lostGrants = List.copyOf(lostGrants);
+        }
+    }
+
+    /** The time from an acquire until its reply reached the client, or until its connection closed. */
+    public record Wait(List<Key> keys, long startNanos, OptionalLong endNanos, WaitOutcome outcome) {}
+
+    /** How a wait ended. */
+    public enum WaitOutcome {
+        STILL_WAITING,
+        GRANTED,
+        TIMED_OUT,
+        /** The node answered with an error, or was busy or not the leader. */
+        REFUSED,
+        /** The reply was lost, or the connection closed first. */
+        UNANSWERED
+    }
+
+    /**
+     * A grant that reached its client.
+     *
+     * @param grantedNanos when the node's reply reached the relay
+     * @param receivedNanos when the relay passed the reply on, which is later if a fault delayed it
+     * @param leaseEndNanos the grant's time plus the lease; the node's own deadline is slightly earlier
+     * @param releasedNanos when the client first sent a release, which is taken as the end of its work
+     * @param goneNanos when the client's process was found to have ended without a release
+     * @param takeover the next grant of one of the keys, if it came before the client sent a release
+     */
+    public record Hold(
+            List<Key> keys,
+            long token,
+            long grantedNanos,
+            long receivedNanos,
+            long leaseEndNanos,
+            OptionalLong releasedNanos,
+            OptionalLong goneNanos,
+            Optional<Takeover> takeover) {
+        /** Returns whether the client sent its release after the lease had ended. */
+        public boolean outlastedLease() {
+            return releasedNanos.isPresent() && releasedNanos.getAsLong() - leaseEndNanos > 0;
+        }
+    }
+
+    /**
+     * A grant of a key whose previous holder had not released it.
+     *
+     * @param client the id of the new holder; empty if it is not known yet
+     */
+    public record Takeover(Key key, OptionalInt client, long token, long atNanos) {}
+
+    /** A grant that a node sent, but that never reached the client. Its keys stay locked until the lease ends. */
+    public record LostGrant(List<Key> keys, long token, long grantedNanos, long leaseEndNanos) {}
+
+    public Optional<Client> client(int id) {
+        return clients.stream().filter(client -> client.id() == id).findFirst();
+    }
+
+    /** Returns the faults that hit this client or wait for it. */
+    public List<InjectedFault> faultsOf(int client) {
+        return faults.stream()
+                .filter(fault -> fault.client().equals(OptionalInt.of(client)))
+                .toList();
+    }
+}

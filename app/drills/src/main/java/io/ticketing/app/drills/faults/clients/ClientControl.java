@@ -1,0 +1,25 @@
+package io.ticketing.app.drills.faults.clients;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/** Injects faults into clients and reports on their traffic. No method blocks, and all are thread-safe. */
+public interface ClientControl {
+    /** Lets a fault wait for its event, and returns the fault's id. */
+    int inject(FaultOrder order);
+
+    /** Returns the present state of the fault with this id. */
+    InjectedFault fault(int id);
+
+    /** Withdraws a fault that has not hit yet, or resumes the process that it paused. A delayed reply stays delayed. */
+    void undo(int id);
+
+    /** Starts to count events, and returns whether this one has happened since. It replaces the previous watch. */
+    BooleanSupplier watch(ClientEvent event);
+
+    /** Returns whether a client has sent a request since this instant, or is waiting for a lock or holding one. */
+    boolean wasActiveSince(long nanos);
+
+    /** Returns the longest lease that a client has asked for; zero before the first acquire. */
+    Duration longestLease();
+}

@@ -1,0 +1,40 @@
+package io.ticketing.app.drills.faults.clients;
+
+/** The faults that affect one client of an application. See {@code docs/fault-plans.md}. */
+public enum ClientFault {
+    /** A reply never reaches the client. The connection stays open. */
+    LOSE_REPLY("lose-reply"),
+    /** A reply reaches the client late. */
+    DELAY_REPLY("delay-reply"),
+    /** The client's connection is closed. If a reply starts the fault, that reply is lost. */
+    CUT_CONNECTION("cut-connection"),
+    /** A grant is held back for so long that its lease ends while the client works. */
+    END_LEASE("end-lease"),
+    /** The client's process is paused with SIGSTOP while it holds a lock, by default until after the lease. */
+    PAUSE("pause-client");
+
+    private final String label;
+
+    ClientFault(String label) {
+        this.label = label;
+    }
+
+    /** Returns the fault's name in a plan. */
+    public String label() {
+        return label;
+    }
+
+    /** Returns whether the user can say how long the fault lasts. */
+    public boolean hasDuration() {
+        return this == DELAY_REPLY || this == PAUSE;
+    }
+
+    /** Returns whether an event of this kind can start the fault. */
+    public boolean canStartOn(ClientEvent.Kind kind) {
+        return switch (this) {
+            case LOSE_REPLY, DELAY_REPLY -> kind != ClientEvent.Kind.ACQUIRE;
+            case CUT_CONNECTION -> true;
+            case END_LEASE, PAUSE -> kind == ClientEvent.Kind.GRANT;
+        };
+    }
+}

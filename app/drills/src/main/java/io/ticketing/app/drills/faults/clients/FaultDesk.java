@@ -1,0 +1,201 @@
+package io.ticketing.app.drills.faults.clients;
+
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.protocol.Key;
+import io.ticketing.server.relay.ReplyGate;
+import io.ticketing.server.relay.ReplyGate.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/** Keeps the ordered faults, and decides which event each of them hits. The lock of {@link ClientTraffic} guards it. */
+final class FaultDesk {
+    /** Above this number, the oldest fault is undone and forgotten. A plan has fewer faults. */
+    private static final int MAX_FAULTS = 1_000;
+    /** How long after the end of its wait a client still accepts a reply. Our own client allows 5 s. */
+    private static final Duration CLIENT_GRACE = Duration.ofSeconds(4);
+
+    /** A grant of one of these keys is delayed until the instant at which their previous holder gets its own grant. */
+    private record Rendezvous(List<Key> keys, long atNanos) {}
+
+    private final Machine machine;
+    private final ClientDirectory directory;
+    private final ActivityLedger ledger;
+    private final ClientPauses pauses;
+    private final SequencedMap<Integer, ArmedFault> faults = new LinkedHashMap<>();
+    private final List<ArmedFault> waiting = new ArrayList<>();
+    private final List<Rendezvous> rendezvous = new ArrayList<>();
+    private int lastId;
+
+    FaultDesk(Machine machine, ClientDirectory directory, ActivityLedger ledger, ClientPauses pauses) {
+        this.machine = machine;
+        this.directory = directory;
+        this.ledger = ledger;
+        this.pauses = pauses;
+    }
+
+    int inject(FaultOrder order) {
+        if (faults.size() == MAX_FAULTS) {
+            undo(faults.firstEntry().getKey());
+            faults.pollFirstEntry();
+        }
+        ArmedFault fault = new ArmedFault(++lastId, order, machine.nanos());
+        faults.put(fault.id, fault);
+        waiting.add(fault);
+        if (order.event().isEmpty()) {
+            order.client().ifPresent(client -> startAtOnce(fault, client));
+        }
+        return fault.id;
+    }
+
+    private void startAtOnce(ArmedFault fault, int client) {
+        switch (fault.order.fault()) {
+            case CUT_CONNECTION -> directory.connectionsOf(client).forEach(connection -> cut(fault, connection));
+            case PAUSE ->
+                ledger.unreleased()
+                        .filter(hold -> hold.connection.belongsTo(client) && hold.isHeldAt(machine.nanos()))
+                        .min(Comparator.comparingLong(hold -> hold.leaseEndNanos))
+                        .ifPresent(hold -> aimPause(fault, hold, Duration.ZERO));
+            case LOSE_REPLY, DELAY_REPLY, END_LEASE -> {}
+        }
+    }
+
+    private void cut(ArmedFault fault, TrackedConnection connection) {
+        machine.cut(connection.relayed);
+        fault.hit(connection, machine.nanos(), machine.nanos());
+    }
+
+    void undo(int id) {
+        ArmedFault fault = faults.get(id);
+        if (fault != null) {
+            fault.withdraw();
+            waiting.remove(fault);
+            pauses.resume(fault);
+        }
+    }
+
+    void undoAll() {
+        faults.keySet().forEach(this::undo);
+    }
+
+    InjectedFault fault(int id) {
+        ArmedFault fault = faults.get(id);
+        if (fault == null) {
+            throw new IllegalArgumentException("There is no fault " + id + ".");
+        }
+        return fault.asOf(machine.nanos());
+    }
+
+    List<InjectedFault> all(long nowNanos) {
+        return faults.values().stream().map(fault -> fault.asOf(nowNanos)).toList();
+    }
+
+    void onAcquire(TrackedConnection connection, List<Key> keys) {
+        startedBy(connection, ClientEvent.Kind.ACQUIRE, keys).ifPresent(fault -> cut(fault, connection));
+    }
+
+    Verdict onRelease(TrackedConnection connection, List<Key> keys) {
+        return startedBy(connection, ClientEvent.Kind.RELEASE, keys)
+                .map(fault -> hitReply(fault, connection))
+                .orElse(ReplyGate.PASS);
+    }
+
+    /**
+     * Decides about a grant.
+     *
+     * @param waitEndNanos when the wait that the client asked for ends
+     */
+    Verdict onGrant(Span.Holding hold, long waitEndNanos) {
+        rendezvous.removeIf(meeting -> meeting.atNanos() - hold.grantedNanos <= 0);
+        for (Rendezvous meeting : rendezvous) {
+            if (!Collections.disjoint(meeting.keys(), hold.keys)) {
+                return new ReplyGate.Delay(Duration.ofNanos(meeting.atNanos() - hold.grantedNanos));
+            }
+        }
+        return startedBy(hold.connection, ClientEvent.Kind.GRANT, hold.keys)
+                .map(fault -> hitGrant(fault, hold, waitEndNanos))
+                .orElse(ReplyGate.PASS);
+    }
+
+    /** Lets every waiting fault count the event. If it starts several, the others take a later event. */
+    private Optional<ArmedFault> startedBy(TrackedConnection connection, ClientEvent.Kind kind, List<Key> keys) {
+        waiting.removeIf(fault -> !fault.isWaiting());
+        Optional<ArmedFault> first = Optional.empty();
+        for (ArmedFault fault : waiting) {
+            if (fault.isStartedBy(connection, kind, keys)
+                    && (first.isEmpty() || first.get().obstacle.isPresent())) {
+                first = Optional.of(fault);
+            }
+        }
+        return first;
+    }
+
+    private Verdict hitGrant(ArmedFault fault, Span.Holding hold, long waitEndNanos) {
+        return switch (fault.order.fault()) {
+            case LOSE_REPLY, DELAY_REPLY, CUT_CONNECTION -> hitReply(fault, hold.connection);
+            case END_LEASE -> holdBack(fault, hold, waitEndNanos);
+            case PAUSE -> {
+                aimPause(fault, hold, FaultTiming.midWork(typicalWork(hold), lease(hold)));
+                yield ReplyGate.PASS;
+            }
+        };
+    }
+
+    private Verdict hitReply(ArmedFault fault, TrackedConnection connection) {
+        long nowNanos = machine.nanos();
+        if (fault.order.fault() == ClientFault.DELAY_REPLY) {
+            Duration delay = fault.order.duration().orElse(FaultTiming.DEFAULT_DELAY);
+            fault.hit(connection, nowNanos, nowNanos + delay.toNanos());
+            return new ReplyGate.Delay(delay);
+        }
+        fault.hit(connection, nowNanos, nowNanos);
+        return fault.order.fault() == ClientFault.LOSE_REPLY ? ReplyGate.DROP : ReplyGate.CUT;
+    }
+
+    private Verdict holdBack(ArmedFault fault, Span.Holding hold, long waitEndNanos) {
+        if (refusesLease(fault, hold)) {
+            return ReplyGate.PASS;
+        }
+        Duration delay = FaultTiming.holdBack(typicalWork(hold), lease(hold));
+        long deliveryNanos = hold.grantedNanos + delay.toNanos();
+        if (deliveryNanos - waitEndNanos > CLIENT_GRACE.toNanos()) {
+            fault.obstacle =
+                    Optional.of(AppProblem.of("client.impatient", lease(hold).toSeconds()));
+            return ReplyGate.PASS;
+        }
+        rendezvous.add(new Rendezvous(hold.keys, deliveryNanos));
+        fault.hit(hold.connection, hold.grantedNanos, hold.leaseEndNanos + FaultTiming.HANDOVER.toNanos());
+        return new ReplyGate.Delay(delay);
+    }
+
+    private void aimPause(ArmedFault fault, Span.Holding hold, Duration delay) {
+        if (fault.order.duration().isPresent() || !refusesLease(fault, hold)) {
+            pauses.aim(fault, hold, delay);
+        }
+    }
+
+    private static boolean refusesLease(ArmedFault fault, Span.Holding hold) {
+        boolean tooLong = lease(hold).compareTo(FaultTiming.MAX_LEASE) > 0;
+        if (tooLong) {
+            fault.obstacle = Optional.of(
+                    AppProblem.of("client.longlease", lease(hold).toSeconds(), FaultTiming.MAX_LEASE.toSeconds()));
+        }
+        return tooLong;
+    }
+
+    private static Duration lease(Span.Holding hold) {
+        return Duration.ofNanos(hold.leaseEndNanos - hold.grantedNanos);
+    }
+
+    /** A client that has not released a lock yet is assumed to work as long as the others. */
+    private Optional<Duration> typicalWork(Span.Holding hold) {
+        return hold.connection.client.flatMap(TrackedClient::typicalWork).or(() -> directory.clients().stream()
+                .flatMap(client -> client.typicalWork().stream())
+                .findFirst());
+    }
+}

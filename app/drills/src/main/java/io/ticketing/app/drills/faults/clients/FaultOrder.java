@@ -1,0 +1,21 @@
+package io.ticketing.app.drills.faults.clients;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * A request to inject a fault into a client.
+ *
+ * @param client the id of the client; if it is empty, the fault hits the client to which the event happens
+ * @param event the event that starts the fault. Without one, the fault starts at the next grant, except that a given
+ *     client is cut at once, and is paused at once if it holds a lock.
+ * @param duration how long a reply is delayed or a process is paused, if not for the default time
+ */
+public record FaultOrder(
+        ClientFault fault, OptionalInt client, Optional<ClientEvent> event, Optional<Duration> duration) {
+    /** Returns an order that hits this client as soon as possible. */
+    public static FaultOrder of(ClientFault fault, int client) {
+        return new FaultOrder(fault, OptionalInt.of(client), Optional.empty(), Optional.empty());
+    }
+}

@@ -1,0 +1,31 @@
+package io.ticketing.app.drills.faults.clients;
+
+import io.ticketing.problem.Problem;
+import io.ticketing.server.relay.RelayedConnection;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The clock, the processes and the connections on which faults act. Tests replace them with fakes. */
+interface Machine {
+    long nanos();
+
+    /** Runs the task after this time, on a thread other than the relay's. */
+    void schedule(Duration delay, Runnable task);
+
+    /** Looks for the connection's process, and passes the result on a thread other than the relay's. */
+    void identify(RelayedConnection connection, Consumer<Optional<ClientProcess>> found);
+
+    /** Returns whether the process still runs. Do not call it on the relay's thread. */
+    boolean isAlive(long pid);
+
+    /** Gets ready to pause the process, or returns why it cannot be paused. Do not call it on the relay's thread. */
+    Optional<Problem> preparePause(long pid);
+
+    /** Pauses a process for which {@link #preparePause} succeeded, or returns why that failed. It does not block. */
+    Optional<Problem> pause(long pid);
+
+    void resume(long pid);
+
+    void cut(RelayedConnection connection);
+}

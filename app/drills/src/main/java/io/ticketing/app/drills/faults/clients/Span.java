@@ -1,0 +1,118 @@
+package io.ticketing.app.drills.faults.clients;
+
+import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
+import io.ticketing.app.drills.faults.clients.ClientActivity.LostGrant;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Takeover;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
+import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A wait or a hold that can still change. It refers to its connection, because the connection's client may become known
+ * only later. The lock of {@link ClientTraffic} guards it.
+ */
+abstract sealed class Span {
+    final TrackedConnection connection;
+    final List<Key> keys;
+
+    private Span(TrackedConnection connection, List<Key> keys) {
+        this.connection = connection;
+        this.keys = keys;
+    }
+
+    /** Returns whether the span is kept when older ones are dropped. */
+    abstract boolean isNotable();
+
+    /** The time from an acquire to its reply. */
+    static final class Waiting extends Span {
+        private final long startNanos;
+        private OptionalLong endNanos = OptionalLong.empty();
+        private WaitOutcome outcome = WaitOutcome.STILL_WAITING;
+
+        Waiting(TrackedConnection connection, List<Key> keys, long startNanos) {
+            super(connection, keys);
+            this.startNanos = startNanos;
+        }
+
+        void end(WaitOutcome how, long atNanos) {
+            outcome = how;
+            endNanos = OptionalLong.of(atNanos);
+        }
+
+        @Override
+        boolean isNotable() {
+            return outcome == WaitOutcome.STILL_WAITING;
+        }
+
+        Wait asOf(long nowNanos) {
+            return endNanos.isPresent() && endNanos.getAsLong() - nowNanos > 0
+                    ? new Wait(keys, startNanos, OptionalLong.empty(), WaitOutcome.STILL_WAITING)
+                    : new Wait(keys, startNanos, endNanos, outcome);
+        }
+    }
+
+    /** A grant, whether or not it reached the client. */
+    static final class Holding extends Span {
+        /** Where the next holder of a key came from. It omits the next hold, which would chain all holds in memory. */
+        private record Successor(Key key, TrackedConnection connection, long token, long atNanos) {}
+
+        final Waiting acquire;
+        final long token;
+        final long grantedNanos;
+        final long leaseEndNanos;
+
+        long receivedNanos;
+        boolean lost;
+        OptionalLong releasedNanos = OptionalLong.empty();
+        OptionalLong goneNanos = OptionalLong.empty();
+
+        private Optional<Successor> successor = Optional.empty();
+        private boolean tookOver;
+
+        Holding(Waiting acquire, long token, long grantedNanos, long leaseEndNanos) {
+            super(acquire.connection, acquire.keys);
+            this.acquire = acquire;
+            this.token = token;
+            this.grantedNanos = grantedNanos;
+            this.leaseEndNanos = leaseEndNanos;
+            this.receivedNanos = grantedNanos;
+        }
+
+        void takenOverBy(Holding next, Key key) {
+            next.tookOver = true;
+            if (successor.isEmpty()) {
+                successor = Optional.of(new Successor(key, next.connection, next.token, next.grantedNanos));
+            }
+        }
+
+        /** Returns whether the client has the grant and has not released it, and the lease has not ended. */
+        boolean isHeldAt(long nowNanos) {
+            return !lost && releasedNanos.isEmpty() && nowNanos - receivedNanos >= 0 && leaseEndNanos - nowNanos > 0;
+        }
+
+        @Override
+        boolean isNotable() {
+            return tookOver || releasedNanos.isEmpty() || releasedNanos.getAsLong() - leaseEndNanos > 0;
+        }
+
+        Hold asHold() {
+            return new Hold(
+                    keys,
+                    token,
+                    grantedNanos,
+                    receivedNanos,
+                    leaseEndNanos,
+                    releasedNanos,
+                    goneNanos,
+                    successor.map(next ->
+                            new Takeover(next.key(), next.connection().clientId(), next.token(), next.atNanos())));
+        }
+
+        LostGrant asLostGrant() {
+            return new LostGrant(keys, token, grantedNanos, leaseEndNanos);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.ticketing.app.drills.plans;
+
+import io.ticketing.app.drills.faults.ClickedFault;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.run.LocalLab;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Turns the faults that the user clicked in the console into a plan. */
+public final class ClickedPlan {
+    /** The time of the first fault. How long the user watched before the first click is of no interest. */
+    private static final Duration LEAD_TIME = Duration.ofSeconds(2);
+
+    private static final Duration MIN_DURATION = Duration.ofMillis(100);
+
+    private ClickedPlan() {}
+
+    /**
+     * Returns a plan that keeps the intervals between the clicks. It names nodes by their role, because another run may
+     * elect another leader.
+     *
+     * @param nowNanos the end of the nodes' faults that still last
+     */
+    public static FaultPlan of(int nodes, List<ClickedFault> clicks, long nowNanos) {
+        List<ClickedFault> ordered = clicks.stream()
+                .sorted(Comparator.comparingLong(ClickedFault::atNanos))
+                .toList();
+        return FaultPlan.of(
+                nodes,
+                LocalLab.WIRE,
+                ordered.stream()
+                        .map(click -> planned(click, ordered.getFirst().atNanos(), nowNanos))
+                        .toList());
+    }
+
+    private static PlannedFault planned(ClickedFault click, long firstNanos, long nowNanos) {
+        Duration time = LEAD_TIME.plus(between(firstNanos, click.atNanos()));
+        Duration lasted = between(click.atNanos(), click.undoneNanos().orElse(nowNanos));
+        Optional<Duration> duration = Optional.of(lasted.compareTo(MIN_DURATION) < 0 ? MIN_DURATION : lasted);
+        return switch (click.target()) {
+            case ClickedFault.OnNode node ->
+                PlannedFault.at(
+                        time, new PlannedFault.OnNode(node.fault(), role(node)), duration.filter(_ -> node.fault()
+                                .isUndone()));
+            case ClickedFault.OnClient client ->
+                PlannedFault.at(
+                        time,
+                        new PlannedFault.OnClient(client.fault(), OptionalInt.of(client.ordinal())),
+                        duration.filter(_ -> client.fault().hasDuration()
+                                && click.undoneNanos().isPresent()));
+        };
+    }
+
+    /** A plan can take the leadership only from the leader, even if the click came just after an election. */
+    private static NodeChoice role(ClickedFault.OnNode node) {
+        return node.onLeader() || node.fault() == Fault.TRANSFER ? NodeChoice.LEADER : NodeChoice.FOLLOWER;
+    }
+
+    private static Duration between(long fromNanos, long toNanos) {
+        return Duration.ofNanos(toNanos - fromNanos).truncatedTo(ChronoUnit.MILLIS);
+    }
+}

@@ -1,0 +1,141 @@
+package io.ticketing.app.drills.plans;
+
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.clients.ClientEvent;
+import io.ticketing.app.drills.faults.clients.ClientFault;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.yaml.YamlFields;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.file.NameSuggester;
+import io.ticketing.problem.Problem;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads one entry of a plan's list of faults. */
+final class FaultReader {
+    private static final List<String> NAMES = List.of("fault", "node", "client", "at", "after", "on", "within", "for");
+    private static final List<Fault> NODE_FAULTS = Arrays.stream(Fault.values())
+            .filter(fault -> fault != Fault.BY_HAND)
+            .toList();
+    private static final List<String> LABELS = Stream.concat(
+                    NODE_FAULTS.stream().map(Fault::label),
+                    Arrays.stream(ClientFault.values()).map(ClientFault::label))
+            .toList();
+    private static final Duration MAX_TIME = Duration.ofHours(24);
+    private static final int MAX_CLIENT = 200;
+
+    private final YamlFields fields;
+    private final int nodes;
+
+    FaultReader(YamlFields fields, int nodes) {
+        this.fields = fields;
+        this.nodes = nodes;
+    }
+
+    Optional<PlannedFault> read() {
+        fields.allowOnly(NAMES);
+        String label = fields.required("fault", AppProblem.of("scenario.is.word", String.join(", ", LABELS)));
+        Optional<PlannedFault.Action> action = onNode(label).or(() -> onClient(label));
+        if (action.isEmpty() && !label.isEmpty()) {
+            fields.problem("fault", AppProblem.of("plan.fault", label, NameSuggester.hint(label, LABELS)));
+        }
+        PlannedFault.Start start = start();
+        Optional<ClientEvent> event = fields.parsed("on", AppProblem.of("plan.is.event"), EventText::parse);
+        Optional<Duration> patience = time("within");
+        Optional<Duration> duration = time("for");
+        return action.map(known -> checked(new PlannedFault(known, start, event, patience, duration)));
+    }
+
+    private Optional<PlannedFault.Action> onNode(String label) {
+        return NODE_FAULTS.stream()
+                .filter(fault -> fault.label().equals(label))
+                .findFirst()
+                .map(fault -> new PlannedFault.OnNode(
+                        fault,
+                        fields.parsed("node", AppProblem.of("plan.is.node", nodes - 1), this::node)
+                                .orElse(NodeChoice.LEADER)));
+    }
+
+    private Optional<NodeChoice> node(String text) {
+        return switch (text) {
+            case "leader" -> Optional.of(NodeChoice.LEADER);
+            case "follower" -> Optional.of(NodeChoice.FOLLOWER);
+            default ->
+                IntStream.range(0, nodes)
+                        .filter(slot -> Integer.toString(slot).equals(text)
+                                || NodeState.nameOf(slot).equals(text))
+                        .<NodeChoice>mapToObj(NodeChoice.Slot::new)
+                        .findFirst();
+        };
+    }
+
+    private Optional<PlannedFault.Action> onClient(String label) {
+        return Arrays.stream(ClientFault.values())
+                .filter(fault -> fault.label().equals(label))
+                .findFirst()
+                .map(fault -> new PlannedFault.OnClient(
+                        fault,
+                        fields.number("client", 1, MAX_CLIENT).stream()
+                                .mapToInt(Math::toIntExact)
+                                .findFirst()));
+    }
+
+    private PlannedFault.Start start() {
+        if (fields.has("at") && fields.has("after")) {
+            fields.problem("after", AppProblem.of("plan.start"));
+        }
+        Optional<PlannedFault.Start> after = fields.parsed("after", AppProblem.of("plan.is.range"), FaultReader::range)
+                .map(range -> new PlannedFault.After(range.min(), range.max()));
+        return time("at")
+                .<PlannedFault.Start>map(PlannedFault.At::new)
+                .or(() -> after)
+                .orElse(PlannedFault.Start.NEXT);
+    }
+
+    private Optional<Duration> time(String name) {
+        return fields.parsed(name, AppProblem.of("plan.is.time"), text -> range(text)
+                .filter(TimeRange::isSingle)
+                .map(TimeRange::min));
+    }
+
+    private static Optional<TimeRange> range(String text) {
+        return TimeRange.parse(text, ChronoUnit.SECONDS)
+                .filter(range -> range.max().compareTo(MAX_TIME) <= 0);
+    }
+
+    /** Reports the fields that do not fit the kind of fault. */
+    private PlannedFault checked(PlannedFault planned) {
+        String label = planned.label();
+        if (!planned.action().hasDuration()) {
+            refuse("for", AppProblem.of("plan.instant", label));
+        }
+        switch (planned.action()) {
+            case PlannedFault.OnNode onNode -> {
+                refuse("client", AppProblem.of("plan.ofnode", label));
+                if (onNode.fault() == Fault.TRANSFER && onNode.node().equals(NodeChoice.FOLLOWER)) {
+                    refuse("node", AppProblem.of("plan.transfer"));
+                }
+            }
+            case PlannedFault.OnClient onClient -> {
+                refuse("node", AppProblem.of("plan.ofclient", label));
+                if (planned.event()
+                        .filter(event -> !onClient.fault().canStartOn(event.kind()))
+                        .isPresent()) {
+                    refuse("on", AppProblem.of("plan.event", label));
+                }
+            }
+        }
+        return planned;
+    }
+
+    private void refuse(String name, Problem problem) {
+        if (fields.has(name)) {
+            fields.problem(name, problem);
+        }
+    }
+}

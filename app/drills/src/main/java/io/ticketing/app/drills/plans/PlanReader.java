@@ -1,0 +1,126 @@
+package io.ticketing.app.drills.plans;
+
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.yaml.YamlFields;
+import io.ticketing.app.operations.platform.yaml.YamlProblem;
+import io.ticketing.app.operations.platform.yaml.YamlProblems;
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
+import io.ticketing.protocol.WireVersion;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/** Parses a plan's YAML file strictly, and reports each problem with its line. See {@code docs/fault-plans.md}. */
+public final class PlanReader {
+    private static final List<String> NAMES = List.of("nodes", "wire", "election-timeout", "seed", "faults");
+    private static final String BUILT_IN = "built-in.yaml";
+    private static final int MAX_BYTES = 256 * 1_024;
+    private static final int MAX_FAULTS = 500;
+    private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(10);
+    private static final Duration MAX_ELECTION_TIMEOUT = Duration.ofSeconds(30);
+
+    /** The result of reading a plan. */
+    public sealed interface Outcome {}
+
+    /** The plan can be played. */
+    public record Valid(FaultPlan plan) implements Outcome {}
+
+    /** The file has at least one error. The text of each begins with the file and the line. */
+    public record Unreadable(List<YamlProblem> problems) implements Outcome {}
+
+    private final YamlProblems problems;
+
+    private PlanReader(String file) {
+        this.problems = new YamlProblems(file);
+    }
+
+    /** Returns the plan with the faults that break most applications. */
+    public static FaultPlan builtIn() {
+        try (InputStream resource = Objects.requireNonNull(PlanReader.class.getResourceAsStream(BUILT_IN))) {
+            return switch (read(BUILT_IN, new String(resource.readAllBytes(), StandardCharsets.UTF_8))) {
+                case Valid valid -> valid.plan();
+                case Unreadable broken -> throw new IllegalStateException(broken.toString());
+            };
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    public static Outcome read(Path path) {
+        String file = path.toString().replace('\\', '/');
+        try {
+            return read(file, TextFile.read(path, MAX_BYTES));
+        } catch (UnreadableText failure) {
+            return new Unreadable(List.of(new YamlProblem(file, failure.problem())));
+        }
+    }
+
+    /** Parses the text of a plan. {@code file} is the name to use in messages. */
+    public static Outcome read(String file, String text) {
+        PlanReader reader = new PlanReader(file);
+        Optional<FaultPlan> plan = YamlFields.compose(text, reader.problems, AppProblem.of("plan.faults"))
+                .flatMap(reader::plan);
+        List<YamlProblem> found = reader.problems.list();
+        return plan.isPresent() && found.isEmpty() ? new Valid(plan.get()) : new Unreadable(found);
+    }
+
+    private Optional<FaultPlan> plan(Node root) {
+        if (!(root instanceof MappingNode)) {
+            problems.add(root, AppProblem.of("plan.faults"));
+            return Optional.empty();
+        }
+        YamlFields fields = YamlFields.of(root, problems);
+        fields.allowOnly(NAMES);
+        int nodes = Integer.parseInt(fields.word("nodes", List.of("3", "5")));
+        return Optional.of(new FaultPlan(
+                nodes,
+                fields.word("wire", List.of("0.3", "0.4")).equals("0.3") ? WireVersion.V0_3 : WireVersion.V0_4,
+                fields.parsed("election-timeout", AppProblem.of("plan.is.election"), PlanReader::electionTimeout),
+                fields.number("seed", Long.MIN_VALUE, Long.MAX_VALUE),
+                faults(fields, nodes)));
+    }
+
+    /** As in the server's setting, a single time means the range up to twice that time. */
+    private static Optional<FaultPlan.ElectionTimeout> electionTimeout(String text) {
+        return TimeRange.parse(text, ChronoUnit.MILLIS)
+                .filter(range -> range.min().compareTo(MIN_ELECTION_TIMEOUT) >= 0
+                        && range.max().compareTo(MAX_ELECTION_TIMEOUT) <= 0)
+                .map(range -> {
+                    int min = (int) range.min().toMillis();
+                    int max = (int) range.max().toMillis();
+                    return new FaultPlan.ElectionTimeout(min, max == min ? 2 * min : max);
+                });
+    }
+
+    private List<PlannedFault> faults(YamlFields fields, int nodes) {
+        if (!(fields.find("faults").orElse(null) instanceof SequenceNode list)) {
+            fields.problem("faults", AppProblem.of("plan.faults"));
+            return List.of();
+        }
+        if (list.getValue().size() > MAX_FAULTS) {
+            fields.problem("faults", AppProblem.of("plan.many", MAX_FAULTS));
+            return List.of();
+        }
+        List<PlannedFault> faults = new ArrayList<>();
+        for (Node entry : list.getValue()) {
+            if (entry instanceof MappingNode) {
+                new FaultReader(YamlFields.of(entry, problems), nodes).read().ifPresent(faults::add);
+            } else {
+                problems.add(entry, AppProblem.of("plan.entry"));
+            }
+        }
+        return faults;
+    }
+}

@@ -1,0 +1,84 @@
+package io.ticketing.app.drills.reports;
+
+import io.ticketing.app.drills.results.DrillResult;
+import io.ticketing.app.drills.results.DrillVerdict;
+import io.ticketing.app.operations.output.drawing.Html;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.history.Violation;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** Writes the results of drills as a self-contained HTML page. */
+public final class ReportHtml {
+    private final DrillReportFormatter formatter;
+    private final Texts texts;
+    private final Html html;
+
+    private ReportHtml(DrillReportFormatter formatter) {
+        this.formatter = formatter;
+        this.texts = formatter.texts();
+        this.html = ReportPage.start(formatter.language(), texts.text("page.title"), "");
+    }
+
+    /** Returns a page with all runs in the given order, in the language of {@code formatter}. */
+    public static String of(List<DrillResult> results, Instant when, DrillReportFormatter formatter) {
+        return new ReportHtml(formatter).page(results, when);
+    }
+
+    private String page(List<DrillResult> results, Instant when) {
+        DrillVerdict verdict = DrillVerdict.of(results);
+        html.text("h1", texts.text("page.title"));
+        html.text("p", when.truncatedTo(ChronoUnit.SECONDS).toString());
+        html.text("p class=" + verdict, formatter.verdict(verdict));
+        table(formatter.summary(results));
+        results.forEach(this::run);
+        html.text("h2", texts.text("page.method"));
+        html.text("p", formatter.method());
+        return html.done();
+    }
+
+    private void run(DrillResult result) {
+        html.text("h2", formatter.faults(result));
+        chart(result);
+        table(formatter.lines(result));
+        result.violations().forEach(this::violation);
+    }
+
+    private void chart(DrillResult result) {
+        ReportChart chart = new ReportChart(result, formatter);
+        html.within("figure", () -> {
+            html.drawing(chart.draw());
+            html.within("figcaption", () -> {
+                html.text("span", texts.text("page.strip", chart.peak()));
+                html.text("span", markerLegend(result));
+            });
+        });
+    }
+
+    private String markerLegend(DrillResult result) {
+        if (!result.otherFaults().isEmpty()) {
+            return texts.text("page.several");
+        }
+        return texts.text(result.undoneTenth().isPresent() ? "page.undone" : "page.fault");
+    }
+
+    private void table(List<DrillReportFormatter.Line> lines) {
+        html.within("table", () -> lines.forEach(this::row));
+    }
+
+    private void row(DrillReportFormatter.Line line) {
+        html.within("tr", () -> {
+            html.text("th", line.name());
+            html.text("td", line.value());
+        });
+    }
+
+    private void violation(Violation violation) {
+        html.text(
+                "h3 class=" + DrillVerdict.WRONG,
+                formatter.localize(violation.rule().problem()));
+        html.text("p", formatter.localize(violation.problem()));
+        html.text("pre", formatter.evidence(violation));
+    }
+}

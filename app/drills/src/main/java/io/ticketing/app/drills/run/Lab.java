@@ -1,0 +1,35 @@
+package io.ticketing.app.drills.run;
+
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.clients.ClientFault;
+
+/**
+ * Controls the local cluster that this process has started, which is the only cluster whose nodes it can make fail. No
+ * method blocks.
+ */
+public interface Lab {
+    LabStatus status();
+
+    /**
+     * Injects a fault into a node and measures what clients see. The fault lasts until it is undone. The exception is
+     * {@link Fault#SIGTERM}, which restarts the node and ends all the node's faults.
+     */
+    void inject(Fault fault, int slot);
+
+    void undo(Fault fault, int slot);
+
+    /** Returns the addresses for the user's application, what its clients did, and which faults were clicked. */
+    ApplicationStatus application();
+
+    /** Injects a fault into the user's client with this id. Most faults first wait for the client's next grant. */
+    void inject(ClientFault fault, int client);
+
+    /** Withdraws a client's fault that still waits, or resumes the process that it paused. */
+    void undoClientFault(int faultId);
+
+    /** Empties {@link ApplicationStatus#clicked}. The faults themselves stay as they are. */
+    void forgetClicks();
+
+    /** Stops the nodes and deletes their data. */
+    void stop();
+}

@@ -1,0 +1,195 @@
+package io.ticketing.app.drills.run;
+
+import io.ticketing.app.drills.cluster.ClusterPlan;
+import io.ticketing.app.drills.cluster.LeaderWatch;
+import io.ticketing.app.drills.cluster.LeadershipTransfers;
+import io.ticketing.app.drills.cluster.LocalNode;
+import io.ticketing.app.drills.cluster.TemporaryCluster;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.FaultInjector;
+import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.LocalFaults;
+import io.ticketing.app.drills.faults.clients.ApplicationClients;
+import io.ticketing.app.drills.results.DrillRecord;
+import io.ticketing.app.drills.results.DrillResults;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A running local cluster into which faults can be injected, together with the light lock traffic that measures their
+ * effect. This class is thread-safe. Methods other than {@link #status} may block for seconds.
+ */
+final class LabCluster implements FaultInjector, AutoCloseable {
+    private static final long TICK_MILLIS = 100;
+    private static final int KEPT_INJECTIONS = 200;
+
+    private final TemporaryCluster processes;
+    private final ClusterPlan plan;
+    private final LocalFaults faults;
+    private final LeaderLog nodes;
+    private final LeaderWatch watch;
+    private final SteadyLoad load;
+    private final ClickLog clicks = new ClickLog();
+    private final LabApplication application;
+    private final RepeatingTask ticks;
+    private final List<Injection> injections = new ArrayList<>();
+    private Optional<Problem> problem = Optional.empty();
+    private boolean isClosed;
+    private volatile boolean isManualDrillRunning;
+    private volatile LabStatus status = LabStatus.NONE;
+
+    /** Starts light, continuous lock traffic on nodes that are already serving. Closing this object stops the nodes. */
+    LabCluster(TemporaryCluster processes, DrillResults results) throws IOException {
+        this.processes = processes;
+        this.plan = processes.cluster().plan();
+        this.application = new LabApplication(ApplicationClients.open(plan), clicks);
+        this.nodes = new LeaderLog(plan.size());
+        this.faults = new LocalFaults(processes.cluster(), LeadershipTransfers.forPlan(plan)::transferFrom);
+        this.watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), nodes);
+        DrillRecord.Setup setup = DrillRecord.Setup.of(LocalLab.NAME, plan.size(), SteadyLoad.PLAN);
+        this.load = new SteadyLoad(
+                NettyTicketingClient.open(plan.clientOptions().withoutRetry()),
+                nodes,
+                result -> results.add(new DrillRecord(
+                        System.currentTimeMillis(),
+                        nodes.release(),
+                        setup,
+                        !result.otherFaults().isEmpty(),
+                        result)));
+        this.ticks = new RepeatingTask(TICK_MILLIS, this::tick);
+        tick();
+    }
+
+    ClusterPlan plan() {
+        return plan;
+    }
+
+    LabStatus status() {
+        return status;
+    }
+
+    LabApplication application() {
+        return application;
+    }
+
+    void awaitCaughtUp() throws IOException, InterruptedException {
+        processes.awaitCaughtUp();
+    }
+
+    /** Sets whether a drill measures the faults that the user injects, so that they do not get a second result. */
+    void setManualDrillRunning(boolean isRunning) {
+        isManualDrillRunning = isRunning;
+    }
+
+    private synchronized void tick() {
+        if (!isClosed) {
+            long nowNanos = System.nanoTime();
+            injections.replaceAll(each ->
+                    each.lasts() && !faults.of(each.slot()).contains(each.fault()) ? each.undoneAt(nowNanos) : each);
+            load.tick(nowNanos, injections, slot -> node(slot).isRunning());
+            status = new LabStatus(
+                    plan.observers(),
+                    plan.slots().mapToObj(this::faultsOf).toList(),
+                    List.copyOf(injections),
+                    load.spans().all(),
+                    load.gaps(),
+                    processes.cluster().failures(),
+                    load.isMeasuring(),
+                    problem);
+        }
+    }
+
+    private Set<Fault> faultsOf(int slot) {
+        Set<Fault> all = new HashSet<>(faults.of(slot));
+        if (!node(slot).isRunning()) {
+            all.add(Fault.SIGKILL);
+        }
+        return Set.copyOf(all);
+    }
+
+    private LocalNode node(int slot) {
+        return processes.cluster().node(slot);
+    }
+
+    /** Injects a fault without measuring it, because a drill takes its own measurements. */
+    @Override
+    public synchronized Injection inject(Fault fault, int slot) throws IOException, InterruptedException {
+        nodes.awaitLeader();
+        boolean leads = nodes.leader() == slot;
+        injections.add(new Injection(fault, slot, faults.inject(fault, slot).atNanos(), leads));
+        if (injections.size() > KEPT_INJECTIONS) {
+            injections.removeFirst();
+        }
+        return injections.getLast();
+    }
+
+    @Override
+    public synchronized void repair() throws IOException, InterruptedException {
+        if (!isClosed) {
+            faults.repair();
+        }
+    }
+
+    /** Injects a fault into a node and measures what clients see, as described at {@link Lab#inject}. */
+    synchronized void injectAndMeasure(Fault fault, int slot) {
+        attempt(() -> {
+            if (!faultsOf(slot).contains(Fault.SIGKILL) && !faultsOf(slot).contains(fault)) {
+                Injection injection = inject(fault, slot);
+                clicks.injected(injection);
+                if (!isManualDrillRunning) {
+                    load.measure(injection);
+                }
+                tick();
+            }
+            if (fault == Fault.SIGTERM) {
+                faults.repair(slot);
+                node(slot).start();
+                clicks.restarted(slot, System.nanoTime());
+            }
+        });
+    }
+
+    synchronized void undo(Fault fault, int slot) {
+        attempt(() -> {
+            faults.undo(fault, slot);
+            clicks.undone(fault, slot, System.nanoTime());
+        });
+    }
+
+    private interface Change {
+        void make() throws IOException, InterruptedException;
+    }
+
+    private void attempt(Change change) {
+        try {
+            problem = Optional.empty();
+            if (!isClosed) {
+                change.make();
+            }
+        } catch (IOException cannot) {
+            problem = Optional.of(Problem.from(cannot));
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+        tick();
+    }
+
+    @Override
+    public void close() {
+        ticks.close();
+        application.close();
+        synchronized (this) {
+            isClosed = true;
+            load.close();
+            watch.close();
+            processes.close();
+        }
+    }
+}

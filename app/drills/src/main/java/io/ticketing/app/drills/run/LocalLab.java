@@ -1,0 +1,120 @@
+package io.ticketing.app.drills.run;
+
+import io.ticketing.app.drills.cluster.TemporaryCluster;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.clients.ClientFault;
+import io.ticketing.app.drills.results.DrillResults;
+import io.ticketing.app.operations.connection.Endpoint;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.platform.SerialExecutor;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/** Starts a cluster as processes on this machine, and injects faults into it on request. This class is thread-safe. */
+public final class LocalLab implements Lab, AutoCloseable {
+    /** The name of the cluster in stored results. The console translates it for display. */
+    public static final String NAME = "Local cluster";
+
+    /** The cluster's protocol version, whose clients need not know the cluster's identity fingerprint. */
+    public static final WireVersion WIRE = WireVersion.V0_3;
+
+    private final DrillResults results;
+    private final Executor commandExecutor = new SerialExecutor("lab");
+    /** The clients' faults have their own thread, so that they do not queue behind the restart of a node. */
+    private final Executor clientExecutor = new SerialExecutor("lab-clients");
+
+    private volatile Optional<LabCluster> running = Optional.empty();
+
+    /** Creates an instance without starting a cluster. */
+    public LocalLab(DrillResults results) {
+        this.results = results;
+    }
+
+    /**
+     * Starts 3 or 5 nodes, unless a cluster of that size is running, and waits until they serve.
+     *
+     * @throws IOException with a message for the user; no node is left running
+     */
+    public synchronized Target start(int size) throws IOException, InterruptedException {
+        if (running.filter(cluster -> cluster.plan().size() == size).isEmpty()) {
+            close();
+            TemporaryCluster processes = TemporaryCluster.start(size, WIRE);
+            try {
+                processes.awaitCaughtUp();
+                running = Optional.of(new LabCluster(processes, results));
+            } catch (IOException | InterruptedException failed) {
+                processes.close();
+                throw failed;
+            }
+        }
+        return new Target(
+                NAME,
+                running.orElseThrow().plan().clients().stream()
+                        .map(Endpoint::at)
+                        .toList(),
+                Tokens.NONE);
+    }
+
+    DrillResults results() {
+        return results;
+    }
+
+    /** Returns the running cluster if it has these observer addresses. */
+    Optional<LabCluster> at(List<HostPort> observers) {
+        return running.filter(cluster -> cluster.plan().observers().equals(observers));
+    }
+
+    @Override
+    public LabStatus status() {
+        return running.map(LabCluster::status).orElse(LabStatus.NONE);
+    }
+
+    @Override
+    public void inject(Fault fault, int slot) {
+        running.ifPresent(cluster -> commandExecutor.execute(() -> cluster.injectAndMeasure(fault, slot)));
+    }
+
+    @Override
+    public void undo(Fault fault, int slot) {
+        running.ifPresent(cluster -> commandExecutor.execute(() -> cluster.undo(fault, slot)));
+    }
+
+    @Override
+    public ApplicationStatus application() {
+        return running.map(cluster -> cluster.application().status()).orElse(ApplicationStatus.NONE);
+    }
+
+    @Override
+    public void inject(ClientFault fault, int client) {
+        running.ifPresent(
+                cluster -> clientExecutor.execute(() -> cluster.application().inject(fault, client)));
+    }
+
+    @Override
+    public void undoClientFault(int faultId) {
+        running.ifPresent(
+                cluster -> clientExecutor.execute(() -> cluster.application().undo(faultId)));
+    }
+
+    @Override
+    public void forgetClicks() {
+        running.ifPresent(cluster -> cluster.application().forgetClicks());
+    }
+
+    @Override
+    public void stop() {
+        commandExecutor.execute(this::close);
+    }
+
+    /** Stops the cluster and waits until it has stopped. Another cluster may be started afterwards. */
+    @Override
+    public synchronized void close() {
+        running.ifPresent(LabCluster::close);
+        running = Optional.empty();
+    }
+}

@@ -1,0 +1,43 @@
+package io.ticketing.app.drills.application;
+
+import static io.ticketing.app.drills.application.RunBuilder.nanos;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.drills.application.RoleSpan.NodeRole;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import org.junit.jupiter.api.Test;
+
+final class RoleLogTest {
+    private final RoleLog log = new RoleLog();
+
+    @Test
+    void aLeaderThatFellSilentOrSteppedDownIsNoLongerTheLeader() {
+        report(Role.ROLE_LEADER, 0);
+        log.onLeader(0, 1, 0);
+        assertThat(log.leaderAt(nanos(0.1))).hasValue(0);
+        assertThat(log.leaderAt(nanos(1))).isEmpty();
+
+        report(Role.ROLE_FOLLOWER, 2);
+        assertThat(log.leaderAt(nanos(2))).isEmpty();
+    }
+
+    @Test
+    void aNewRoleLeavesThePastAloneAndSilenceLeavesAGap() {
+        report(Role.ROLE_LEADER, 0);
+        report(Role.ROLE_LEADER, 0.5);
+        report(Role.ROLE_FOLLOWER, 1);
+        report(Role.ROLE_FOLLOWER, 1.5);
+        report(Role.ROLE_FOLLOWER, 6);
+
+        assertThat(log.spans())
+                .containsExactly(
+                        new RoleSpan(0, NodeRole.LEADER, 0, nanos(1)),
+                        new RoleSpan(0, NodeRole.FOLLOWER, nanos(1), nanos(1.5)),
+                        new RoleSpan(0, NodeRole.FOLLOWER, nanos(6), nanos(6)));
+    }
+
+    private void report(Role role, double second) {
+        log.onStatus(0, NodeFigures.newBuilder().setRole(role).build(), nanos(second));
+    }
+}

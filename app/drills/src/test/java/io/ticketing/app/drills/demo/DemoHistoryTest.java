@@ -1,0 +1,134 @@
+package io.ticketing.app.drills.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.operations.action.Sandbox;
+import io.ticketing.app.operations.analysis.InsightFeed;
+import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
+import io.ticketing.app.operations.analysis.alarms.ThresholdParser;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.statistics.activity.Activity;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.recording.history.Backfill;
+import io.ticketing.app.operations.settings.AlarmSettings;
+import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.problem.Problem;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Observes the demo as the console does, and checks its simulated hour and the change to real time. */
+class DemoHistoryTest {
+    private final Deque<AutoCloseable> running = new ArrayDeque<>();
+    private final Store store = keep(new Store(System::nanoTime));
+    private final InsightFeed insights = keep(new InsightFeed(store, System::nanoTime));
+    private final AlarmFeed alarms = keep(new AlarmFeed(store, System::nanoTime, InstantSource.system()));
+    private final List<Problem> problems = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void stop() throws Exception {
+        while (!running.isEmpty()) {
+            running.pop().close();
+        }
+    }
+
+    @Test
+    void theEverydayDemoOpensOnAnUnbrokenHourWithTwoEndedFindingsAndAnActiveOne() {
+        observe(keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {})).start(true));
+        awaitHistory();
+        long joinedEvents = diagnosis().scope().events();
+        await("the clients go on in real time").until(() -> diagnosis().scope().events() > joinedEvents + 50);
+
+        Diagnosis diagnosis = diagnosis();
+        assertThat(diagnosis.active()).extracting(Finding::kind).containsExactly(FindingKind.HOT_KEY);
+        assertThat(diagnosis.ended())
+                .extracting(Finding::kind)
+                .containsExactlyInAnyOrder(FindingKind.HOT_KEY, FindingKind.HANGING_HOLDER);
+        assertThat(diagnosis.active().getFirst().clients())
+                .hasSizeGreaterThan(1)
+                .allSatisfy(client -> assertThat(DemoService.names().ofAddress(client.host()))
+                        .map(Service::name)
+                        .contains("checkout"));
+        FindingFormatter formatter = new FindingFormatter(DemoService.names(), new ClockMapping(System.nanoTime(), 0));
+        assertThat(diagnosis.ended())
+                .extracting(formatter::summary)
+                .as("the waiting that the hanging holder caused is still counted in its last moment")
+                .anyMatch(summary -> summary.matches("billing .* have waited \\d min .*"));
+        assertThat(diagnosis.scope().unobservedNanos()).isZero();
+        Activity activity = insights.newest().activity();
+        assertThat(activity.markers()).isEmpty();
+        assertThat(activity.grants().values()).hasSizeGreaterThan(715).allMatch(rate -> rate > 0);
+        assertThat(problems).isEmpty();
+    }
+
+    @Test
+    void aStoryHasTheSameHistoryButOnlyItsOwnActiveFinding() {
+        observe(keep(new DemoSandbox(Story.DEADLOCK, 0, _ -> {})).start(true));
+        awaitHistory();
+
+        assertThat(diagnosis().ended()).hasSize(2);
+        assertThat(diagnosis().active()).allMatch(finding -> finding.kind() == FindingKind.DEADLOCK);
+    }
+
+    @Test
+    void aSandboxThatAlreadyRunsGetsTheClientsAndLosesThemAgain() {
+        Sandbox sandbox = keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {}));
+        Sandbox.Start quiet = sandbox.start(false);
+        observe(quiet);
+
+        assertThat(sandbox.start(true)).isEqualTo(quiet);
+        await().until(() -> diagnosis().scope().events() > 0 && connections() > 0);
+
+        sandbox.start(false);
+        await().until(() -> connections() == 0);
+        assertThat(store.state().facts().figures().getWaiters()).isZero();
+    }
+
+    private long connections() {
+        return store.state().facts().figures().getConnections();
+    }
+
+    private void observe(Sandbox.Start start) {
+        Target target = ((Sandbox.Start.Running) start).target();
+        alarms.watch(AlarmSettings.DEFAULT.everywhere().stream()
+                .map(text -> ((ThresholdParser.Reading.Valid) ThresholdParser.read(text)).threshold())
+                .toList());
+        keep(new Backfill(store, insights, alarms, problems::add));
+        keep(new ObserveOnlyConnections(
+                store,
+                target,
+                (node, wanted, signals) ->
+                        ObserverClient.start(target.observerOptions(node, "test"), wanted, signals)));
+    }
+
+    private void awaitHistory() {
+        await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> diagnosis().scope(),
+                        scope -> !scope.isLoadingHistory()
+                                && scope.toNanos() - scope.fromNanos() > TimeUnit.MINUTES.toNanos(59));
+    }
+
+    private Diagnosis diagnosis() {
+        return insights.newest().diagnosisWith(alarms.newest());
+    }
+
+    private <T extends AutoCloseable> T keep(T part) {
+        running.push(part);
+        return part;
+    }
+}

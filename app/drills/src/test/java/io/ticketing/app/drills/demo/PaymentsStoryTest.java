@@ -1,0 +1,32 @@
+package io.ticketing.app.drills.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import io.ticketing.app.operations.testing.Servers;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.server.TicketingServer;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PaymentsStoryTest {
+    @Test
+    void continuesWhenAnotherClientHoldsOneOfItsKeys() {
+        try (TicketingServer server = Servers.start();
+                NettyTicketingClient visitor = Servers.client(server);
+                PaymentsStory story =
+                        new PaymentsStory(server.addresses().getFirst().address())) {
+            assertThat(visitor.acquire(new AcquireRequest(KeySet.of(Key.of("payment:settle")), 0, 600, 1))
+                            .join())
+                    .isInstanceOf(AcquireOutcome.Granted.class);
+
+            assertTimeoutPreemptively(
+                    Duration.ofMinutes(1), () -> IntStream.range(0, 7).forEach(_ -> story.playSecond()));
+        }
+    }
+}

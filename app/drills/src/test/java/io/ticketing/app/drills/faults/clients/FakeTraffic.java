@@ -1,0 +1,153 @@
+package io.ticketing.app.drills.faults.clients;
+
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.relay.RelayedConnection;
+import io.ticketing.server.relay.RelayedReply;
+import io.ticketing.server.relay.RelayedRequest;
+import io.ticketing.server.relay.ReplyGate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Plays a relay and a machine in virtual time. A connection's client port is its pid, and 0 means an unknown process. */
+public final class FakeTraffic implements Machine {
+    private record Task(long dueNanos, long order, Runnable action) {}
+
+    final ClientTraffic traffic = new ClientTraffic(this);
+    final Set<Long> paused = new HashSet<>();
+    final Set<Long> foreign = new HashSet<>();
+    final Set<Long> ended = new HashSet<>();
+    final List<RelayedConnection> cut = new ArrayList<>();
+    int failingLookups;
+
+    private final PriorityQueue<Task> tasks =
+            new PriorityQueue<>(Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::order));
+    private long nowNanos;
+    private long lastId;
+
+    public ClientControl control() {
+        return traffic;
+    }
+
+    public void pass(Duration time) {
+        long endNanos = nowNanos + time.toNanos();
+        while (!tasks.isEmpty() && tasks.peek().dueNanos() <= endNanos) {
+            Task task = tasks.remove();
+            nowNanos = Math.max(nowNanos, task.dueNanos());
+            task.action().run();
+        }
+        nowNanos = endNanos;
+    }
+
+    void passMillis(long millis) {
+        pass(Duration.ofMillis(millis));
+    }
+
+    public RelayedConnection connect(int pid) {
+        RelayedConnection connection = open(pid);
+        pass(Duration.ZERO);
+        return connection;
+    }
+
+    /** Opens a connection whose process is looked up only when time passes. */
+    RelayedConnection open(int pid) {
+        HostPort address = new HostPort("127.0.0.1", pid);
+        RelayedConnection connection = new RelayedConnection(++lastId, 0, address, address, WireVersion.V0_3);
+        traffic.opened(connection, nowNanos);
+        return connection;
+    }
+
+    /** Acquires the key with a wait of 10 s and a lease of 3 s, and lets the node grant it. */
+    public ReplyGate.Verdict grant(RelayedConnection connection, String key, long token) {
+        return grant(connection, key, token, 10, 3);
+    }
+
+    ReplyGate.Verdict grant(RelayedConnection connection, String key, long token, int waitSeconds, int leaseSeconds) {
+        RelayedRequest request =
+                new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, waitSeconds, leaseSeconds, nowNanos);
+        return exchange(connection, request, RelayedReply.Outcome.GRANTED, token);
+    }
+
+    public ReplyGate.Verdict release(RelayedConnection connection, String key, long token) {
+        RelayedRequest request = new RelayedRequest.Release(++lastId, KeySet.of(Key.of(key)), token, nowNanos);
+        return exchange(connection, request, RelayedReply.Outcome.RELEASED, token);
+    }
+
+    private ReplyGate.Verdict exchange(
+            RelayedConnection connection, RelayedRequest request, RelayedReply.Outcome outcome, long token) {
+        traffic.requested(connection, request);
+        return traffic.decide(connection, new RelayedReply.Answer(request, outcome, token, nowNanos));
+    }
+
+    void answer(RelayedConnection connection, RelayedReply.Outcome outcome) {
+        exchange(
+                connection,
+                new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of("k")), 1, 10, 3, nowNanos),
+                outcome,
+                0);
+    }
+
+    /** Sends an acquire that gets no reply. */
+    void acquire(RelayedConnection connection, String key) {
+        traffic.requested(connection, new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, 10, 3, nowNanos));
+    }
+
+    void close(RelayedConnection connection) {
+        traffic.closed(connection, nowNanos);
+    }
+
+    @Override
+    public long nanos() {
+        return nowNanos;
+    }
+
+    @Override
+    public void schedule(Duration delay, Runnable task) {
+        tasks.add(new Task(nowNanos + delay.toNanos(), ++lastId, task));
+    }
+
+    @Override
+    public void identify(RelayedConnection connection, Consumer<Optional<ClientProcess>> found) {
+        int pid = failingLookups-- > 0 ? 0 : connection.client().port();
+        schedule(
+                Duration.ZERO,
+                () -> found.accept(pid == 0 ? Optional.empty() : Optional.of(new ClientProcess(pid, "bank"))));
+    }
+
+    @Override
+    public boolean isAlive(long pid) {
+        return !ended.contains(pid);
+    }
+
+    @Override
+    public Optional<Problem> preparePause(long pid) {
+        return foreign.contains(pid) ? Optional.of(AppProblem.of("client.foreign", pid)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Problem> pause(long pid) {
+        paused.add(pid);
+        return Optional.empty();
+    }
+
+    @Override
+    public void resume(long pid) {
+        paused.remove(pid);
+    }
+
+    @Override
+    public void cut(RelayedConnection connection) {
+        cut.add(connection);
+    }
+}

@@ -1,0 +1,60 @@
+package io.ticketing.app.drills.plans;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.drills.faults.ClickedFault;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.clients.ClientFault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class ClickedPlanTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    @Test
+    void thePlanKeepsTheIntervalsAndDurationsAndNamesNodesByRole() {
+        List<ClickedFault> clicks = List.of(
+                new ClickedFault(
+                        new ClickedFault.OnNode(Fault.SIGKILL, 2, true), 600 * SECOND, OptionalLong.of(604 * SECOND)),
+                new ClickedFault(new ClickedFault.OnClient(ClientFault.PAUSE, 2), 601 * SECOND, OptionalLong.empty()),
+                new ClickedFault(new ClickedFault.OnNode(Fault.PAUSE, 0, false), 610 * SECOND, OptionalLong.empty()));
+        assertThat(ClickedPlan.of(3, clicks, 617 * SECOND).faults())
+                .containsExactly(
+                        PlannedFault.at(
+                                Duration.ofSeconds(2),
+                                new PlannedFault.OnNode(Fault.SIGKILL, NodeChoice.LEADER),
+                                Optional.of(Duration.ofSeconds(4))),
+                        PlannedFault.at(
+                                Duration.ofSeconds(3),
+                                new PlannedFault.OnClient(ClientFault.PAUSE, OptionalInt.of(2)),
+                                Optional.empty()),
+                        PlannedFault.at(
+                                Duration.ofSeconds(12),
+                                new PlannedFault.OnNode(Fault.PAUSE, NodeChoice.FOLLOWER),
+                                Optional.of(Duration.ofSeconds(7))));
+    }
+
+    @Test
+    void everyFaultThatCanBeClickedIsReadBackFromTheFile() {
+        List<ClickedFault> clicks = new ArrayList<>();
+        for (Fault fault : Fault.values()) {
+            if (fault != Fault.BY_HAND) {
+                clicks.add(new ClickedFault(
+                        new ClickedFault.OnNode(fault, 1, false),
+                        clicks.size() * 1_234_567_891L,
+                        OptionalLong.empty()));
+            }
+        }
+        for (ClientFault fault : ClientFault.values()) {
+            long atNanos = clicks.size() * 1_234_567_891L;
+            clicks.add(new ClickedFault(new ClickedFault.OnClient(fault, 1), atNanos, OptionalLong.of(atNanos)));
+        }
+        FaultPlan plan = ClickedPlan.of(5, clicks, 60 * SECOND);
+        assertThat(PlanReader.read("plan.yaml", PlanWriter.write(plan))).isEqualTo(new PlanReader.Valid(plan));
+    }
+}

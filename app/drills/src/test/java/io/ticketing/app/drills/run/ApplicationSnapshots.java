@@ -1,0 +1,55 @@
+package io.ticketing.app.drills.run;
+
+import io.ticketing.app.drills.faults.ClickedFault;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.clients.ClientActivity;
+import io.ticketing.app.drills.faults.clients.ClientFault;
+import io.ticketing.app.drills.faults.clients.FaultOrder;
+import io.ticketing.app.drills.faults.clients.InjectedFault;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/** Provides made-up states of a user's application on the local cluster. Everything in them happens at instant 0. */
+public final class ApplicationSnapshots {
+    private ApplicationSnapshots() {}
+
+    /** Returns a client whose only acquire timed out. */
+    public static ClientActivity.Client client(int id, boolean connected) {
+        ClientActivity.Wait wait = new ClientActivity.Wait(
+                List.of(Key.of("account:1")), 0, OptionalLong.of(0), ClientActivity.WaitOutcome.TIMED_OUT);
+        return new ClientActivity.Client(
+                id, "python3", OptionalLong.of(4_000L + id), connected, List.of(wait), List.of(), List.of());
+    }
+
+    public static InjectedFault fault(int id, ClientFault fault, int client, InjectedFault.State state) {
+        boolean isOver = state == InjectedFault.State.OVER;
+        return new InjectedFault(
+                id,
+                FaultOrder.of(fault, client),
+                state,
+                OptionalInt.of(client),
+                0,
+                isOver || state == InjectedFault.State.ACTIVE ? OptionalLong.of(0) : OptionalLong.empty(),
+                isOver ? OptionalLong.of(0) : OptionalLong.empty(),
+                Optional.empty());
+    }
+
+    public static ClientActivity activity(List<ClientActivity.Client> clients, InjectedFault... faults) {
+        return new ClientActivity(clients, List.of(faults), clients.size(), 0, 0);
+    }
+
+    /** Returns the status of three nodes with two connected clients, after a kill of the leader was clicked. */
+    public static ApplicationStatus twoClients(InjectedFault... faults) {
+        return new ApplicationStatus(
+                IntStream.range(0, 3)
+                        .mapToObj(slot -> new HostPort("127.0.0.1", 40_000 + slot))
+                        .toList(),
+                activity(List.of(client(1, true), client(2, true)), faults),
+                List.of(new ClickedFault(new ClickedFault.OnNode(Fault.SIGKILL, 0, true), 0, OptionalLong.empty())));
+    }
+}

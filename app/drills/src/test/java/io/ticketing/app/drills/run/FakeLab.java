@@ -1,0 +1,58 @@
+package io.ticketing.app.drills.run;
+
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.clients.ClientFault;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * A fake for the controls of the local cluster. It returns the status set by the test and records the calls that it
+ * gets.
+ */
+public final class FakeLab implements Lab {
+    public final List<String> calls = new CopyOnWriteArrayList<>();
+    public volatile LabStatus status = LabStatus.NONE;
+    public volatile ApplicationStatus application = ApplicationStatus.NONE;
+
+    FakeLab() {}
+
+    @Override
+    public LabStatus status() {
+        return status;
+    }
+
+    @Override
+    public void inject(Fault fault, int slot) {
+        calls.add(fault.label() + " " + slot);
+    }
+
+    @Override
+    public void undo(Fault fault, int slot) {
+        calls.add("undo " + fault.label() + " " + slot);
+    }
+
+    @Override
+    public ApplicationStatus application() {
+        return application;
+    }
+
+    @Override
+    public void inject(ClientFault fault, int client) {
+        calls.add(fault.label() + " " + client);
+    }
+
+    @Override
+    public void undoClientFault(int faultId) {
+        calls.add("undo " + faultId);
+    }
+
+    @Override
+    public void forgetClicks() {
+        calls.add("forget");
+    }
+
+    @Override
+    public void stop() {
+        calls.add("stop");
+    }
+}

@@ -1,5 +1,0 @@
-/** The learners of a class, and the web page on which they compete for a real lock. */
-@NullMarked
-package io.ticketing.app.classroom;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Simulated clients for the demo and the sandbox server: realistic lock traffic, and scripted incidents. */
-@NullMarked
-package io.ticketing.app.demo;
-
-import org.jspecify.annotations.NullMarked;

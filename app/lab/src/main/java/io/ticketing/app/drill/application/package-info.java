@@ -1,5 +1,0 @@
-/** Drills that run the user's application through faults, and their reports. See {@code docs/application-drills.md}. */
-@NullMarked
-package io.ticketing.app.drill.application;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Watches the clients of a user's application through a relay, and injects faults into single clients. */
-@NullMarked
-package io.ticketing.app.drill.clients;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Fault plans: YAML files that list the faults of a drill, and the player that injects them in order. */
-@NullMarked
-package io.ticketing.app.drill.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs a cluster as processes on this machine, for experiments, drills and tests. */
-@NullMarked
-package io.ticketing.app.localcluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** TCP proxies that can be cut and healed. They simulate network faults on one machine without administrator rights. */
-@NullMarked
-package io.ticketing.app.network;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Lock servers that run inside this process: the sandbox server for experiments, and the classroom server. */
-@NullMarked
-package io.ticketing.app.sandbox;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads scenario files, and finds those that are bundled with the program. */
-@NullMarked
-package io.ticketing.app.scenario.read;
-
-import org.jspecify.annotations.NullMarked;

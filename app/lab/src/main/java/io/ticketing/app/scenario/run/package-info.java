@@ -1,5 +1,0 @@
-/** Plays a scenario in the simulated world or on a real server, and checks its expectations. */
-@NullMarked
-package io.ticketing.app.scenario.run;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.ticketing.app.scene;
-
-/**
- * One message between two parties.
- *
- * @param id a number that is unique within a run, by which a delayed message is recognized when it arrives
- */
-public record Message(long id, Party from, Party to, Content content) {}

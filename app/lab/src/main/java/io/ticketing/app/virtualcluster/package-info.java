@@ -1,5 +1,0 @@
-/** A cluster for lessons: the server's real leader and replica code on a small model of Raft, in virtual time. */
-@NullMarked
-package io.ticketing.app.virtualcluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.ticketing.app.world;
-
-import io.ticketing.app.scene.SceneEvent.Fate;
-
-/** What the network does to a request and to its reply. */
-public record Route(Fate request, Fate reply) {
-    public static final Route DIRECT = new Route(Fate.DELIVERED, Fate.DELIVERED);
-}

@@ -1,5 +1,0 @@
-/** Strict reading of YAML files, with the line of each error. */
-@NullMarked
-package io.ticketing.app.yaml;
-
-import org.jspecify.annotations.NullMarked;

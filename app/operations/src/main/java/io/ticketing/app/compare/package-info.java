@@ -1,5 +1,0 @@
-/** Compares two recordings of a server's lock activity, which are aligned at their starts. */
-@NullMarked
-package io.ticketing.app.compare;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Shows the console's notifications on the desktop, outside its window. */
-@NullMarked
-package io.ticketing.app.desktop;
-
-import org.jspecify.annotations.NullMarked;

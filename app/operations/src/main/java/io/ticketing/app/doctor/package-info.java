@@ -1,8 +1,0 @@
-/**
- * Checks step by step whether a server can be used, and reports why not. The checks work from outside the server, as
- * any client does. See {@code docs/troubleshooting.md}.
- */
-@NullMarked
-package io.ticketing.app.doctor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Represents charts as lists of shapes, so that they look the same on the screen and in a file. */
-@NullMarked
-package io.ticketing.app.drawing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Computes the activity of the whole server in the last hour, for the charts of the overview. */
-@NullMarked
-package io.ticketing.app.insight.activity;
-
-import org.jspecify.annotations.NullMarked;

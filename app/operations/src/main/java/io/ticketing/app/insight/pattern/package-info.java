@@ -1,5 +1,0 @@
-/** Groups keys into patterns by replacing their ids, and keeps statistics for each pattern. */
-@NullMarked
-package io.ticketing.app.insight.pattern;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Provides the building blocks of time series: sliding windows, histograms, and the record of which periods were
- * observed.
- */
-@NullMarked
-package io.ticketing.app.insight.series;
-
-import org.jspecify.annotations.NullMarked;

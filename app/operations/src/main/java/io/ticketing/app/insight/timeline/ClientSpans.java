@@ -1,8 +1,0 @@
-package io.ticketing.app.insight.timeline;
-
-import io.ticketing.app.insight.client.ClientSnapshot;
-import io.ticketing.app.insight.locks.LockSpan;
-import java.util.List;
-
-/** The holds and waits that one client has in a timeline, over all its connections. Instances are immutable. */
-public record ClientSpans(ClientSnapshot client, List<LockSpan> spans) {}

@@ -1,5 +1,0 @@
-/** The operator's commands (intents), and the runner that executes them by opening connections and sending requests. */
-@NullMarked
-package io.ticketing.app.intent;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Configures the destination and format of this program's log. See {@code docs/service.md}. */
-@NullMarked
-package io.ticketing.app.log;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,107 @@
+package io.ticketing.app.operations.action;
+
+import io.ticketing.app.operations.action.release.ForceReleaseRequest;
+import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A command from the operator to the console, such as to connect or to release a lock. A command returns no result; its
+ * effect appears in the console's state.
+ */
+public sealed interface Intent {
+    /** Connects to this server or cluster, and disconnects from the previous one. */
+    record Connect(Target target) implements Intent {}
+
+    /** Starts the embedded server, optionally with a demo load, and connects to it. */
+    record StartSandbox(boolean withLoad) implements Intent {}
+
+    /**
+     * Starts a cluster of 3 or 5 nodes on this machine and connects to it. The cluster stops when the console exits.
+     */
+    record StartLocalCluster(int nodes) implements Intent {
+        /** Starts three nodes. */
+        public StartLocalCluster() {
+            this(3);
+        }
+    }
+
+    /** Disconnects from the current server or cluster. */
+    record Disconnect() implements Intent {}
+
+    /** Subscribes to the wait queues of these keys. */
+    record WatchQueues(Set<Key> keys) implements Intent {}
+
+    /** An operator's command that sends a lock request to the server. */
+    sealed interface Request extends Intent {}
+
+    /**
+     * A request that may be sent only to the server that was shown when the operator made it. The console may have
+     * connected to another server by the time the request runs.
+     *
+     * @param shown the server that was shown, or empty if there was none
+     */
+    record RequestTo(Optional<Target> shown, Request request) implements Intent {}
+
+    /**
+     * Binds a lock request to the server that is shown now, so that it cannot be sent to another server. Commands that
+     * send no request are returned unchanged.
+     */
+    default Intent to(Optional<Target> shown) {
+        return this instanceof Request request ? new RequestTo(shown, request) : this;
+    }
+
+    /** Acquires a key. The owner id is an unsigned number. */
+    record Acquire(Key key, int waitSeconds, int leaseSeconds, long owner) implements Request {}
+
+    /**
+     * Releases a lock that was granted to this console. A release of any other lock is refused; that needs a
+     * {@link ForceRelease}.
+     *
+     * @param key the key that the operator acts on
+     * @param keys all keys of the grant, because keys that were acquired together are always released together
+     */
+    record Release(Key key, KeySet keys, long fencingToken) implements Request {
+        /** Releases a key that was acquired alone, not together with other keys. */
+        public Release(Key key, long fencingToken) {
+            this(key, KeySet.of(key), fencingToken);
+        }
+
+        /** Returns whether this console holds the key with this fencing token. */
+        public boolean isOursIn(ConsoleState state) {
+            return state.requests().stream()
+                    .anyMatch(entry -> entry.key().equals(key)
+                            && entry.status().equals(new RequestStatus.Granted(fencingToken, true)));
+        }
+    }
+
+    /**
+     * Releases locks that other clients hold. Each lock is released only if it is still held with the fencing token
+     * that the operator saw.
+     */
+    record ForceRelease(ForceReleaseRequest request) implements Request {
+        /** Releases a single lock. See {@link SeenLock} and {@link ForceReleaseRequest} for the parameters. */
+        public ForceRelease(Key key, KeySet keys, long seenToken, String reason, String typedKey) {
+            this(new ForceReleaseRequest(List.of(new SeenLock(key, keys, seenToken)), reason, typedKey));
+        }
+    }
+
+    /** Removes the finished requests from the console's list of requests. */
+    record ClearRequests() implements Intent {}
+
+    /**
+     * Compares the keys of the follower that has this observer (monitoring) address with the leader's keys. An empty
+     * address ends the comparison.
+     */
+    record ShowReplica(Optional<HostPort> node) implements Intent {}
+
+    /** Acknowledges the warning that some nodes of the cluster have different lock states. */
+    record AcknowledgeDivergences() implements Intent {}
+}

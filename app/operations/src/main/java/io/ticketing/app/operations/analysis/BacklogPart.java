@@ -1,0 +1,76 @@
+package io.ticketing.app.operations.analysis;
+
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Several consecutive updates of the console's state, merged into one. It keeps their events, the latest full list of
+ * keys, and at most one later change per key.
+ */
+final class BacklogPart {
+    private final boolean isOtherServer;
+    private ConsoleState state;
+    private long missed;
+    private boolean replaceAll;
+    private List<ReportedKey> snapshot = List.of();
+    private final Map<Key, Optional<ReportedKey>> keys = new LinkedHashMap<>();
+    private final List<ReportedEvent> events = new ArrayList<>();
+
+    /**
+     * Takes only the "new server" flag and the count of missed events from the first update. The caller must still add
+     * that update's keys and events with {@link #add}.
+     */
+    BacklogPart(ConsoleState state, Changes first) {
+        this.isOtherServer = first.newServer() && first.replaceAll();
+        this.state = state;
+        this.missed = first.missedEvents();
+    }
+
+    void add(ConsoleState after, Changes changes) {
+        state = after;
+        if (changes.replaceAll()) {
+            replaceAll = true;
+            snapshot = changes.keys();
+            keys.clear();
+        } else {
+            changes.keys().forEach(key -> keys.put(key.key(), Optional.of(key)));
+        }
+        changes.gone().forEach(key -> keys.put(key, Optional.empty()));
+        events.addAll(changes.events());
+    }
+
+    /** Merges later updates into this object. */
+    void merge(BacklogPart later) {
+        add(later.state, later.changes());
+        missed += later.missed;
+    }
+
+    ConsoleState state() {
+        return state;
+    }
+
+    void dropEvents() {
+        missed += events.size();
+        events.clear();
+    }
+
+    Changes changes() {
+        List<ReportedKey> there = Stream.concat(
+                        snapshot.stream(), keys.values().stream().flatMap(Optional::stream))
+                .toList();
+        List<Key> gone = keys.entrySet().stream()
+                .filter(entry -> entry.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        return new Changes(replaceAll, isOtherServer, there, gone, List.copyOf(events), missed, "");
+    }
+}

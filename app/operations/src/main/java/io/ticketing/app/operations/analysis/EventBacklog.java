@@ -1,0 +1,84 @@
+package io.ticketing.app.operations.analysis;
+
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ConsoleState;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A bounded queue that passes updates of the console's state to the thread that computes statistics. When too many
+ * events are queued, all of them are dropped and counted as missed. Key changes are merged so that each key is kept
+ * only once. This class is thread-safe.
+ */
+final class EventBacklog {
+    private static final int MAX_PARTS = 64;
+
+    private final int maxEvents;
+    private final ArrayDeque<BacklogPart> parts = new ArrayDeque<>();
+    private int events;
+
+    /** The changes of several state updates merged into one, with the state after the last of them. */
+    record Step(ConsoleState state, Changes changes) {}
+
+    EventBacklog(int maxEvents) {
+        this.maxEvents = maxEvents;
+    }
+
+    synchronized void add(ConsoleState state, Changes changes) {
+        if (changes.newServer() && changes.replaceAll()) {
+            parts.clear();
+            events = 0;
+        }
+        if (parts.isEmpty()
+                || changes.newServer()
+                || changes.missedEvents() > 0
+                || isOtherSource(parts.getLast().state(), state)) {
+            parts.addLast(new BacklogPart(state, changes));
+        }
+        parts.getLast().add(state, changes);
+        events += changes.events().size();
+        if (events > maxEvents || parts.size() > MAX_PARTS) {
+            shed();
+        }
+        notifyAll();
+    }
+
+    /**
+     * Returns whether the connection went up or down, or the Raft term or the server process has changed. Updates from
+     * before and after such a change must not be merged.
+     */
+    private static boolean isOtherSource(ConsoleState before, ConsoleState now) {
+        return before.link().isLive() != now.link().isLive()
+                || before.facts().figures().getTerm() != now.facts().figures().getTerm()
+                || !before.facts()
+                        .welcome()
+                        .getServerId()
+                        .equals(now.facts().welcome().getServerId());
+    }
+
+    private void shed() {
+        BacklogPart all = parts.removeFirst();
+        parts.forEach(all::merge);
+        all.dropEvents();
+        parts.clear();
+        parts.addLast(all);
+        events = 0;
+    }
+
+    /** Removes and returns all queued updates in order. If there are none, waits up to {@code millis} for one. */
+    synchronized List<Step> take(long millis) throws InterruptedException {
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        long leftNanos = endNanos - System.nanoTime();
+        while (parts.isEmpty() && leftNanos > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
+            leftNanos = endNanos - System.nanoTime();
+        }
+        List<Step> taken = new ArrayList<>(parts.size());
+        parts.forEach(part -> taken.add(new Step(part.state(), part.changes())));
+        parts.clear();
+        events = 0;
+        return taken;
+    }
+}

@@ -1,0 +1,204 @@
+package io.ticketing.app.operations.analysis;
+
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.locks.InsightLimits;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes statistics and detects problems from the successive updates of the console's state. Live data, a server's
+ * history and a recording all pass through this class, so they give the same results. The statistics survive a restart
+ * or a change of leader, and are reset only when another server is selected.
+ *
+ * <p>This class has no clock or thread of its own and is not thread-safe. Times are from the local monotonic clock.
+ */
+public final class Insight {
+    /**
+     * A server always keeps more keys than this in its history. If it reports fewer keys in total, the history has
+     * omitted none, and a mismatch only means that the total is newer than the list of keys.
+     */
+    private static final int ALWAYS_KEPT_KEYS = 1_000;
+
+    private final InsightLimits limits;
+    private InsightStatistics statistics;
+    private List<String> prefixes = List.of();
+    private ConsoleState state = ConsoleState.EMPTY;
+    private boolean isLoadingHistory;
+    private long begunNanos;
+    private String serverId = "";
+    private @Nullable Term term;
+    private @Nullable Reported reported;
+
+    private record Term(int slot, long number) {}
+
+    /** The number of keys that had a holder according to the server's statistics. */
+    private record Reported(long held, long atNanos) {}
+
+    /** Creates empty statistics with the default size limits. */
+    public Insight() {
+        this(InsightLimits.DEFAULT);
+    }
+
+    Insight(InsightLimits limits) {
+        this.limits = limits;
+        this.statistics = new InsightStatistics(limits);
+    }
+
+    /**
+     * Applies one update of the console's state, given as the new state and the changes to keys and events. Time
+     * advances only through this method, {@link #diagnosis} and {@link #snapshot}.
+     */
+    public void accept(ConsoleState next, Changes changes, long nowNanos) {
+        if (changes.newServer() && changes.replaceAll()) {
+            reset(nowNanos);
+        }
+        LockTracker tracker = statistics.tracker;
+        boolean lackedHistory = lacksHistory(state);
+        state = next;
+        if (next.nodes().isCluster()) {
+            noteLeader(nowNanos);
+        } else {
+            noteProcess(lackedHistory, nowNanos);
+        }
+        tracker.setForcedReleaseTest(this::isOwnForcedRelease);
+        tracker.accept(changes, nowNanos);
+        noteTotals(nowNanos);
+        // A recording begins with several updates at the same instant. The server was already connected before them, so
+        // they must not count as a reconnect.
+        if (nowNanos != begunNanos || next.link().isLive()) {
+            tracker.setConnected(next.link().isLive(), nowNanos);
+        }
+        advance(nowNanos);
+    }
+
+    private void reset(long nowNanos) {
+        statistics = new InsightStatistics(limits);
+        statistics.patterns.usePrefixes(prefixes);
+        state = ConsoleState.EMPTY;
+        begunNanos = nowNanos;
+        serverId = "";
+        term = null;
+        reported = null;
+    }
+
+    private static boolean lacksHistory(ConsoleState state) {
+        return !state.nodes().isCluster() && state.link() instanceof Link.Lost lost && lost.isHistoryGap();
+    }
+
+    private void noteLeader(long nowNanos) {
+        state.nodes().leader().ifPresent(leader -> {
+            Term before = term;
+            term = new Term(leader.slot(), leader.term());
+            if (!term.equals(before)) {
+                long sinceNanos = Math.min(nowNanos, leader.claimedSinceNanos());
+                statistics.tracker.newLeader(
+                        leader.name(), sinceNanos, before == null || before.slot() != leader.slot(), nowNanos);
+            }
+        });
+    }
+
+    private void noteProcess(boolean lackedHistory, long nowNanos) {
+        Welcome welcome = state.facts().welcome();
+        if (!serverId.isEmpty() && state.facts().isWelcomed() && !serverId.equals(welcome.getServerId())) {
+            statistics.tracker.restarted(welcome.getKeepsLocks(), nowNanos);
+        } else if (lackedHistory && state.link().isLive()) {
+            statistics.tracker.skipUnobservedTime(false, nowNanos);
+        }
+        serverId = state.facts().isWelcomed() ? welcome.getServerId() : serverId;
+    }
+
+    private boolean isOwnForcedRelease(long fencingToken) {
+        for (RequestEntry entry : state.requests()) {
+            if (entry.forces(fencingToken)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Records the key counts that the server itself reports. If a server has very many keys, its history contains only
+     * the contended keys and these counts.
+     */
+    private void noteTotals(long nowNanos) {
+        if (reported != null) {
+            statistics.activity.reportedHeld(reported.held(), reported.atNanos(), nowNanos);
+        }
+        boolean isHeard = state.link().isLive();
+        NodeFigures figures = state.facts().figures();
+        reported = isHeard ? new Reported((long) figures.getHeld() + figures.getExpired(), nowNanos) : null;
+        KeyMirror keys = statistics.tracker.keys();
+        int known = keys.all().size();
+        boolean isPartial = isHeard
+                && known == keys.contended().size()
+                && state.facts().keysInAll() > Math.max(known, ALWAYS_KEPT_KEYS);
+        statistics.tracker.setKeysLeftOut(isPartial ? state.facts().keysInAll() - known : 0);
+        if (isPartial) {
+            statistics.activity.partialAt(nowNanos);
+        }
+    }
+
+    private void advance(long nowNanos) {
+        statistics.tracker.endStaleEntries(nowNanos);
+        statistics.engine.advance(state, isLoadingHistory, nowNanos);
+    }
+
+    /**
+     * Sets the key prefixes that the user has given service names, which help to group keys into patterns.
+     * {@link #snapshot} overwrites them with those of its query.
+     */
+    public void usePrefixes(List<String> next) {
+        if (!next.equals(prefixes)) {
+            prefixes = next;
+            statistics.patterns.usePrefixes(next);
+        }
+    }
+
+    /**
+     * Sets whether the server's history is being loaded, in which case problems of earlier times may still be detected.
+     */
+    void setLoadingHistory(boolean isLoading) {
+        isLoadingHistory = isLoading;
+    }
+
+    /** Returns the waiters for this key in queue order, as far as they are known from events. */
+    public List<ObservedWaiter> queueOf(Key key) {
+        return statistics.tracker.queues().of(new Subject.OfKey(key)).stream()
+                .map(Wait::asObserved)
+                .toList();
+    }
+
+    /**
+     * Returns the detected problems, without the alarms of the user's thresholds. This is much cheaper than
+     * {@link #snapshot}.
+     */
+    public Diagnosis diagnosis(long nowNanos) {
+        advance(nowNanos);
+        return statistics.engine.diagnosis();
+    }
+
+    /** Like {@link #diagnosis}, but runs the checks at once instead of when they are next due. */
+    public Diagnosis diagnoseNow(long nowNanos) {
+        statistics.engine.makeDue();
+        return diagnosis(nowNanos);
+    }
+
+    /** Returns the detected problems and the current statistics that this query selects. */
+    public InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
+        usePrefixes(query.prefixes());
+        advance(nowNanos);
+        return statistics.snapshot(query, nowNanos);
+    }
+}

@@ -1,0 +1,66 @@
+package io.ticketing.app.operations.analysis;
+
+import io.ticketing.app.operations.analysis.client.Grouping;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Selects which statistics are computed for the views. Instances are immutable.
+ *
+ * @param grouping whether the contention statistics are listed by key, owner id, connection or host
+ * @param window the time window of the contention statistics and the heat map
+ * @param focus the key, owner id, connection or host whose timeline is wanted
+ * @param selected the key whose queue length over time is wanted
+ * @param patternWindow the time window of the statistics for key patterns such as {@code user:*}
+ * @param prefixes the key prefixes that the user has given service names; they add patterns to those that are detected
+ *     automatically
+ */
+public record InsightQuery(
+        Grouping grouping,
+        TimeWindow window,
+        Optional<Subject> focus,
+        Optional<Key> selected,
+        TimeWindow patternWindow,
+        List<String> prefixes) {
+    /** The default query, which is used until a view changes it. */
+    public static final InsightQuery DEFAULT = new InsightQuery(
+            Grouping.KEY,
+            TimeWindow.FIVE_MINUTES,
+            Optional.empty(),
+            Optional.empty(),
+            TimeWindow.FIVE_MINUTES,
+            List.of());
+
+    /** Returns a copy that groups the contention statistics in another way: by key, owner id, connection or host. */
+    public InsightQuery withGrouping(Grouping next) {
+        return new InsightQuery(next, window, focus, selected, patternWindow, prefixes);
+    }
+
+    /** Returns this query with another window for the contention statistics and the heat map. */
+    public InsightQuery withWindow(TimeWindow next) {
+        return new InsightQuery(grouping, next, focus, selected, patternWindow, prefixes);
+    }
+
+    /** Returns a copy that asks for the timeline of another key, owner id, connection or host. */
+    public InsightQuery withFocus(Subject next) {
+        return new InsightQuery(grouping, window, Optional.of(next), selected, patternWindow, prefixes);
+    }
+
+    /** Returns this query with another selected key, or with none. */
+    public InsightQuery withSelected(Optional<Key> next) {
+        return new InsightQuery(grouping, window, focus, next, patternWindow, prefixes);
+    }
+
+    /** Returns a copy with another time window for the statistics of key patterns such as {@code user:*}. */
+    public InsightQuery withPatternWindow(TimeWindow next) {
+        return new InsightQuery(grouping, window, focus, selected, next, prefixes);
+    }
+
+    /** Returns this query with other key prefixes. */
+    public InsightQuery withPrefixes(List<String> next) {
+        return new InsightQuery(grouping, window, focus, selected, patternWindow, next);
+    }
+}

@@ -1,0 +1,109 @@
+package io.ticketing.app.operations.analysis;
+
+import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.statistics.activity.Activity;
+import io.ticketing.app.operations.analysis.statistics.blocking.Blockers;
+import io.ticketing.app.operations.analysis.statistics.blocking.FairnessReport;
+import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraph;
+import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
+import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
+import java.util.List;
+
+/**
+ * The statistics and the detected problems at one instant. Instances are immutable.
+ *
+ * @param atNanos when the snapshot was taken, from the local monotonic clock
+ * @param statisticsNanos when {@code rows}, {@code blockers} and the time series were computed
+ * @param query the query that {@code rows} and {@code timeline} answer
+ * @param rows the statistics of each contended key, owner id, connection or host, as the query's grouping selects, in
+ *     no particular order
+ * @param events the number of events that were seen
+ * @param missed the number of events that were missed
+ * @param leftOut what was dropped because of size limits
+ * @param heatMap the heat map for the query's window
+ * @param queue the average length of the selected key's queue over the last five minutes
+ * @param patterns the statistics of each key pattern, such as {@code user:*}, for the query's pattern window, in no
+ *     particular order
+ * @param diagnosis the detected problems, without the alarms of the user's thresholds
+ */
+public record InsightSnapshot(
+        long atNanos,
+        long statisticsNanos,
+        InsightQuery query,
+        List<ContentionStatistics> rows,
+        long events,
+        long missed,
+        LeftOut leftOut,
+        WaitGraph graph,
+        FairnessReport fairness,
+        TimelineSnapshot timeline,
+        Blockers blockers,
+        Activity activity,
+        HeatMap heatMap,
+        Series queue,
+        List<PatternSummary> patterns,
+        Diagnosis diagnosis) {
+    /** The snapshot before anything has been observed. */
+    public static final InsightSnapshot NONE = new InsightSnapshot(
+            0,
+            0,
+            InsightQuery.DEFAULT,
+            List.of(),
+            0,
+            0,
+            new LeftOut(0, 0, 0, 0),
+            WaitGraph.NONE,
+            FairnessReport.NONE,
+            TimelineSnapshot.NONE,
+            Blockers.NONE,
+            Activity.NONE,
+            HeatMap.NONE,
+            Series.NONE,
+            List.of(),
+            Diagnosis.NONE);
+
+    /** Returns a copy whose diagnosis is marked as interrupted, for when no further snapshots will follow. */
+    InsightSnapshot interrupted() {
+        return new InsightSnapshot(
+                atNanos,
+                statisticsNanos,
+                query,
+                rows,
+                events,
+                missed,
+                leftOut,
+                graph,
+                fairness,
+                timeline,
+                blockers,
+                activity,
+                heatMap,
+                queue,
+                patterns,
+                diagnosis.interrupted());
+    }
+
+    /**
+     * Returns the detected problems together with the threshold alarms that none of them explains. All code that shows
+     * problems should use this method.
+     */
+    public Diagnosis diagnosisWith(AlarmsSnapshot alarms) {
+        return ThresholdFindings.add(diagnosis, alarms, activity);
+    }
+
+    /**
+     * Counts what was dropped because of size limits.
+     *
+     * @param subjects the keys, owner ids, connections or hosts (as the query's grouping selects) whose statistics were
+     *     evicted
+     * @param waits the waits that were not tracked
+     * @param holds the holds that were not tracked to their end
+     * @param keys the keys that the server had at this point in time but did not keep in its history
+     */
+    public record LeftOut(long subjects, long waits, long holds, int keys) {}
+}

@@ -1,0 +1,109 @@
+package io.ticketing.app.operations.analysis.alarms;
+
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** Formats alarms and thresholds in the current language. */
+public final class AlarmFormatter {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    private final Texts texts = Texts.forPackageOf(AlarmFormatter.class);
+
+    /** Returns the name of the key, node or server that the alarm is about, in a form that is safe to display. */
+    public String subject(Alarm alarm, NameLookup lookup) {
+        return switch (alarm.about()) {
+            case AlarmSubject.OfKey(Key key) -> lookup.key(key);
+            case AlarmSubject.OfNode(HostPort client) -> client.toString();
+            case AlarmSubject.OfServer _ -> texts.text("about.server");
+        };
+    }
+
+    /** Formats the alarm's worst value with its unit. */
+    public String worst(Alarm alarm) {
+        return switch (alarm.threshold()) {
+            case Threshold.Waiters _ -> texts.text("figure.waiters", count(alarm));
+            case Threshold.WaitTime _ -> Formats.seconds(Math.round(alarm.worst()));
+            case Threshold.Share _ -> texts.text("figure.share", decimal(alarm.worst()));
+            case Threshold.Rate _ -> texts.text("figure.rate", decimal(alarm.worst()));
+            case Threshold.Expiries _ -> texts.text("figure.expiries", count(alarm));
+            case Threshold.LeaderChanges _ -> texts.text("figure.changes", count(alarm));
+            case Threshold.NodeDown _ ->
+                texts.text(
+                        alarm.isReachableByPeers() ? "figure.unreached" : "figure.unseen",
+                        Formats.seconds(Math.round(alarm.worst())));
+        };
+    }
+
+    /** Formats the alarm's duration, or its duration so far if it is active. */
+    public String duration(Alarm alarm, long nowNanos) {
+        long until = alarm.end().map(ClockReading::nanos).orElse(nowNanos);
+        return Formats.seconds(until - alarm.start().nanos());
+    }
+
+    /** Returns a sentence that explains what the threshold measures and what its limit is. */
+    public String meaning(Threshold threshold) {
+        return switch (threshold) {
+            case Threshold.Waiters waiters -> texts.text("meaning.waiters", Formats.count(waiters.limit()));
+            case Threshold.WaitTime wait -> texts.text("meaning.wait", limit(wait.limitNanos()));
+            case Threshold.Share share ->
+                texts.text("meaning.share." + share.refusal(), limit(share.percent()), limit(share.windowNanos()));
+            case Threshold.Rate rate ->
+                texts.text("meaning.rate." + rate.refusal(), limit(rate.perSecond()), limit(rate.windowNanos()));
+            case Threshold.Expiries expiries ->
+                texts.text("meaning.expiries", Formats.count(expiries.limit()), limit(expiries.windowNanos()));
+            case Threshold.LeaderChanges changes ->
+                texts.text("meaning.changes", Formats.count(changes.limit()), limit(changes.windowNanos()));
+            case Threshold.NodeDown _ -> texts.text("meaning.down", limit(Threshold.NodeDown.GRACE_NANOS));
+        };
+    }
+
+    /** Formats a duration that the user has typed, without the zeros that a measurement would have. */
+    private static String limit(long nanos) {
+        return Formats.seconds(nanos).replaceFirst("[.,]0+ (m?s)$", " $1").replaceFirst(" 00 (s|min)$", "");
+    }
+
+    private static String limit(double number) {
+        return decimal(number).replaceFirst("[.,]0{1,2}$", "");
+    }
+
+    /** Describes where a threshold has a syntax error and what was expected there. */
+    public String problem(ThresholdParser.Reading.Unreadable unreadable) {
+        return texts.text("expected." + unreadable.expected(), unreadable.character());
+    }
+
+    /** Formats a time of day in the system's time zone, with the date unless it is today. */
+    public String timestamp(ClockReading reading, long nowNanos) {
+        LocalDate date = dateOf(reading.wallMillis());
+        // Derive the current date from the monotonic clock, so that a change of the wall clock does not affect it.
+        long nowMillis = reading.wallMillis() + (nowNanos - reading.nanos()) / NANOS_PER_MILLI;
+        String time = Formats.clockTime(reading.wallMillis());
+        return date.equals(dateOf(nowMillis))
+                ? time
+                : texts.text(
+                        "when",
+                        DateTimeFormatter.ofLocalizedPattern("MMMd")
+                                .withLocale(Locale.getDefault())
+                                .format(date),
+                        time);
+    }
+
+    private static LocalDate dateOf(long wallMillis) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(wallMillis), ZoneId.systemDefault());
+    }
+
+    private static String count(Alarm alarm) {
+        return Formats.count(Math.round(alarm.worst()));
+    }
+
+    private static String decimal(double figure) {
+        return String.format(Locale.getDefault(), figure < 9.95 ? "%.2f" : "%.0f", figure);
+    }
+}

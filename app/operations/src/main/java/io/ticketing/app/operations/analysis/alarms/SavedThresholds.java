@@ -1,0 +1,42 @@
+package io.ticketing.app.operations.analysis.alarms;
+
+import io.ticketing.app.operations.analysis.alarms.ThresholdParser.Reading;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.AlarmSettings;
+import io.ticketing.app.operations.settings.SettingsFile;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Looks up the alarm thresholds for a server in the user's settings. This class is thread-safe. */
+public final class SavedThresholds {
+    private SavedThresholds() {}
+
+    /**
+     * Returns a server's alarm thresholds from the settings file, the defaults if the file does not exist, or empty if
+     * it cannot be read. A damaged file is left in place, not renamed.
+     */
+    public static Optional<List<Threshold>> of(Target target, SettingsFile file) {
+        return Files.exists(file.path())
+                ? file.tryRead().map(settings -> of(target, settings.alarms()))
+                : Optional.of(of(target, AlarmSettings.DEFAULT));
+    }
+
+    /** Returns the server's own thresholds if they are in use, and otherwise the global ones. */
+    public static List<Threshold> of(Target target, AlarmSettings alarms) {
+        return read(alarms.of(target.id())
+                .filter(AlarmSettings.ServerThresholds::inUse)
+                .map(AlarmSettings.ServerThresholds::thresholds)
+                .orElse(alarms.everywhere()));
+    }
+
+    /** Parses thresholds and skips those that are invalid. */
+    public static List<Threshold> read(List<String> written) {
+        return written.stream()
+                .flatMap(text -> ThresholdParser.read(text) instanceof Reading.Valid(Threshold threshold)
+                        ? Stream.of(threshold)
+                        : Stream.empty())
+                .toList();
+    }
+}

@@ -1,0 +1,112 @@
+package io.ticketing.app.operations.analysis.alarms;
+
+/** A measured quantity and its limit. {@link ThresholdParser} parses its text form. Instances are immutable. */
+public sealed interface Threshold {
+    /** Returns the text form, such as {@code waiters>10}. */
+    String text();
+
+    /** Returns the length of the window over which the value is counted, or 0 if it is measured at one instant. */
+    default long windowNanos() {
+        return 0;
+    }
+
+    /** Returns whether the threshold can be evaluated only while keys and events are arriving. */
+    default boolean needsTheLiveState() {
+        return true;
+    }
+
+    /** Exceeded if one key has more than this many waiters. */
+    record Waiters(int limit) implements Threshold {
+        @Override
+        public String text() {
+            return "waiters>" + limit;
+        }
+    }
+
+    /** Exceeded if a request waits, or has waited, longer than this for a key. */
+    record WaitTime(long limitNanos) implements Threshold {
+        @Override
+        public String text() {
+            return "wait>" + ThresholdDurations.text(limitNanos);
+        }
+    }
+
+    /**
+     * Exceeded if more than this share of the acquires that were answered within the window got this kind of refusal.
+     * The share is not computed for fewer than {@value #MIN_ANSWERS} replies.
+     *
+     * @param percent the limit, from 0 to 100
+     */
+    record Share(RefusalKind refusal, double percent, long windowNanos) implements Threshold {
+        /** The minimum number of replies for a meaningful share. One refusal in two replies means nothing. */
+        public static final int MIN_ANSWERS = 10;
+
+        /** The default window, which is one minute. */
+        public static final long DEFAULT_WINDOW_NANOS = 60_000_000_000L;
+
+        @Override
+        public String text() {
+            return refusal.text() + ">" + ThresholdDurations.number(percent) + "%"
+                    + over(windowNanos, DEFAULT_WINDOW_NANOS);
+        }
+    }
+
+    /** Exceeded if the average number of refusals per second over the window is higher than this. */
+    record Rate(RefusalKind refusal, double perSecond, long windowNanos) implements Threshold {
+        /** The default window, which is ten seconds. */
+        public static final long DEFAULT_WINDOW_NANOS = 10_000_000_000L;
+
+        @Override
+        public String text() {
+            return refusal.text() + ">" + ThresholdDurations.number(perSecond) + "/s"
+                    + over(windowNanos, DEFAULT_WINDOW_NANOS);
+        }
+    }
+
+    /** Exceeded if more than this many leases expired within the window. */
+    record Expiries(int limit, long windowNanos) implements Threshold {
+        @Override
+        public String text() {
+            return "expiries>" + limit + "/" + ThresholdDurations.unitText(windowNanos);
+        }
+    }
+
+    /** Exceeded if the leader changed more than this many times within the window. */
+    record LeaderChanges(int limit, long windowNanos) implements Threshold {
+        @Override
+        public String text() {
+            return "leader-changes>" + limit + "/" + ThresholdDurations.unitText(windowNanos);
+        }
+
+        @Override
+        public boolean needsTheLiveState() {
+            return false;
+        }
+    }
+
+    /**
+     * Exceeded if a server or a cluster node is unreachable: its connection is lost, silent or refused, or was never
+     * established.
+     */
+    record NodeDown() implements Threshold {
+        /**
+         * How long a node may be unreachable without an alarm, so that a reconnect does not count as a node that is
+         * down.
+         */
+        public static final long GRACE_NANOS = 3_000_000_000L;
+
+        @Override
+        public String text() {
+            return "node-down";
+        }
+
+        @Override
+        public boolean needsTheLiveState() {
+            return false;
+        }
+    }
+
+    private static String over(long windowNanos, long usualNanos) {
+        return windowNanos == usualNanos ? "" : " over " + ThresholdDurations.text(windowNanos);
+    }
+}

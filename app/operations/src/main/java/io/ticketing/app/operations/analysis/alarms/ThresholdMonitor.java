@@ -1,0 +1,136 @@
+package io.ticketing.app.operations.analysis.alarms;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Checks the console's state and the server's events against alarm thresholds. Events from before the server was
+ * selected are ignored. While keys and events are not arriving, alarms that depend on them neither start nor end. This
+ * class is thread-safe.
+ */
+public final class ThresholdMonitor {
+    private final Predicate<Key> keyFilter;
+    private ThresholdInputs watched;
+    private final AlarmTracker alarms = new AlarmTracker();
+    private final Map<Threshold, ThresholdGauge> gauges = new LinkedHashMap<>();
+    private Optional<Target> target = Optional.empty();
+    private long sinceNanos;
+    private boolean hasSeenEvents;
+    private long missedEvents;
+
+    /**
+     * Creates a monitor without any thresholds.
+     *
+     * @param keyFilter selects the keys that are considered
+     */
+    public ThresholdMonitor(Predicate<Key> keyFilter) {
+        this.keyFilter = keyFilter;
+        this.watched = new ThresholdInputs(keyFilter);
+    }
+
+    /** Replaces the watched thresholds. Those that were already watched keep their state. */
+    public synchronized void watch(List<Threshold> thresholds, ClockReading now) {
+        gauges.keySet().retainAll(thresholds);
+        thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, ThresholdGauge::new));
+        alarms.retain(gauges::containsKey, now);
+    }
+
+    /** Applies one update of the console's state. */
+    public synchronized void accept(ConsoleState state, Changes step, long nowNanos) {
+        if (!state.target().equals(target)) {
+            target = state.target();
+            reset(nowNanos);
+        }
+        Changes changes = watched.apply(state, step, nowNanos);
+        List<Long> leaderChanges = watched.newLeaderChanges(state).stream()
+                .filter(atNanos -> atNanos - sinceNanos >= 0)
+                .toList();
+        countMissed(changes);
+        List<ReportedKey> keys = changes.keys().stream()
+                .filter(key -> key.waiters() > 0 && keyFilter.test(key.key()))
+                .toList();
+        List<ReportedEvent> events =
+                changes.events().stream().filter(this::counts).toList();
+        gauges.values().forEach(gauge -> gauge.accept(keys, events, leaderChanges));
+    }
+
+    private void reset(long nowNanos) {
+        sinceNanos = nowNanos;
+        hasSeenEvents = false;
+        missedEvents = 0;
+        watched = new ThresholdInputs(keyFilter);
+        alarms.clear();
+        gauges.replaceAll((threshold, _) -> new ThresholdGauge(threshold));
+    }
+
+    /** Counts missed events. Those before the first received event predate the observation and are ignored. */
+    private void countMissed(Changes changes) {
+        missedEvents += hasSeenEvents ? changes.missedEvents() : 0;
+        hasSeenEvents = hasSeenEvents || !changes.events().isEmpty();
+    }
+
+    private boolean counts(ReportedEvent event) {
+        return event.atNanos() - sinceNanos >= 0 && event.keys().stream().anyMatch(keyFilter);
+    }
+
+    /**
+     * Evaluates the thresholds, and returns the alarms that started or ended since the last call. Call this method
+     * several times a second.
+     */
+    public synchronized List<Alarm> evaluate(ClockReading now) {
+        Map<AlarmTracker.Cause, AlarmTracker.Excess> passed = new HashMap<>();
+        gauges.forEach((threshold, gauge) -> {
+            if (canEvaluate(threshold)) {
+                gauge.measure(watched, now.nanos())
+                        .forEach((about, figure) -> passed.put(
+                                new AlarmTracker.Cause(threshold, about),
+                                new AlarmTracker.Excess(figure, watched.unseen().isReachableByPeers(about))));
+            }
+        });
+        return alarms.evaluate(passed, this::canEnd, cause -> startOf(cause, now), now);
+    }
+
+    private ClockReading startOf(AlarmTracker.Cause cause, ClockReading now) {
+        OptionalLong since =
+                Objects.requireNonNull(gauges.get(cause.threshold())).exceededSince(cause.about(), watched);
+        long agoNanos = Math.max(0, now.nanos() - since.orElse(now.nanos()));
+        return new ClockReading(now.nanos() - agoNanos, now.wallMillis() - TimeUnit.NANOSECONDS.toMillis(agoNanos));
+    }
+
+    synchronized long lastNumber() {
+        return alarms.lastNumber();
+    }
+
+    synchronized void numberAfter(long taken) {
+        alarms.numberAfter(taken);
+    }
+
+    private boolean canEnd(AlarmTracker.Cause cause) {
+        boolean mayWaitLonger = cause.threshold() instanceof Threshold.WaitTime
+                && cause.about() instanceof AlarmSubject.OfKey(Key key)
+                && watched.mayWaitLonger(key);
+        return canEvaluate(cause.threshold()) && !mayWaitLonger;
+    }
+
+    private boolean canEvaluate(Threshold threshold) {
+        return watched.isLive() || !threshold.needsTheLiveState();
+    }
+
+    /** Returns the current alarms. */
+    public synchronized AlarmsSnapshot snapshot() {
+        return alarms.snapshot(missedEvents);
+    }
+}

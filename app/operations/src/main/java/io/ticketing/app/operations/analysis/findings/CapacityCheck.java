@@ -1,0 +1,255 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.series.RateCounter;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.ServerFacts;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds server limits that are causing refusals or are almost reached. A B (busy) reply does not name the limit, so
+ * this check infers the limit from the server's statistics.
+ */
+final class CapacityCheck implements Check {
+    private static final long QUIET_NANOS = 10 * SECOND;
+    private static final double NEAR = 0.9;
+
+    /**
+     * The fraction of a limit that must be in use before that limit is blamed for B (busy) replies. The server's
+     * statistics are a quarter of a second old, so a limit that refuses requests may not look fully used.
+     */
+    private static final double LIKELY = 0.7;
+
+    private static final int MAX_REMEMBERED = 200;
+
+    private final LockTracker tracker;
+    private final Map<ReachedLimit, Refusals> refusals = new BoundedMap<>(MAX_REMEMBERED, false);
+    private ServerFacts facts = ServerFacts.NONE;
+
+    /** A server limit. The constants are named after the server's settings. */
+    private enum Limit {
+        WAITERS_PER_KEY,
+        WAITERS,
+        KEYS,
+        CONNECTIONS,
+        PIPELINED_PER_CONNECTION;
+
+        String setting() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** A limit that was reached. The key is present only for the limit on the waiters of one key. */
+    private record ReachedLimit(Limit limit, Optional<Key> key) {}
+
+    private static final class Refusals {
+        final long firstNanos;
+        final RateCounter rate = new RateCounter();
+        final Set<Client> clients = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
+        long lastNanos;
+        long count;
+        long maxUsed;
+
+        Refusals(long firstNanos) {
+            this.firstNanos = firstNanos;
+        }
+    }
+
+    CapacityCheck(LockTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.CAPACITY;
+    }
+
+    @Override
+    public boolean worksThroughRelay() {
+        return false;
+    }
+
+    @Override
+    public long lingerNanos() {
+        return 5 * SECOND;
+    }
+
+    @Override
+    public void refused(ReportedEvent event, Client client) {
+        if (event.kind() == ObservedEvent.Kind.BUSY) {
+            count(reachedLimitOf(event), event.atNanos()).clients.add(client);
+        }
+    }
+
+    private ReachedLimit reachedLimitOf(ReportedEvent busy) {
+        boolean isTaken = false;
+        for (Key key : busy.keys()) {
+            if (waiters(key) >= LIKELY * limit(Limit.WAITERS_PER_KEY) && limit(Limit.WAITERS_PER_KEY) > 0) {
+                return new ReachedLimit(Limit.WAITERS_PER_KEY, Optional.of(key));
+            }
+            isTaken |= tracker.keys().all().containsKey(key);
+        }
+        Limit limit = Stream.of(isTaken ? Limit.WAITERS : Limit.KEYS, isTaken ? Limit.KEYS : Limit.WAITERS)
+                .filter(each -> isAbove(LIKELY, each))
+                .findFirst()
+                .orElse(Limit.PIPELINED_PER_CONNECTION);
+        return new ReachedLimit(limit, Optional.empty());
+    }
+
+    private Refusals count(ReachedLimit limit, long atNanos) {
+        Refusals known = refusals.compute(
+                limit, (_, old) -> old == null || atNanos - old.lastNanos > QUIET_NANOS ? new Refusals(atNanos) : old);
+        known.rate.count(atNanos);
+        known.lastNanos = atNanos;
+        known.count++;
+        known.maxUsed = Math.max(known.maxUsed, used(limit));
+        return known;
+    }
+
+    private int waiters(Key key) {
+        ReportedKey state = tracker.keys().contended().get(key);
+        return Math.max(
+                state == null ? 0 : state.waiters(),
+                tracker.queues().of(new Subject.OfKey(key)).size());
+    }
+
+    private long limit(Limit limit) {
+        var limits = facts.welcome().getLimits();
+        return switch (limit) {
+            case WAITERS_PER_KEY -> limits.getWaitersPerKey();
+            case WAITERS -> limits.getWaiters();
+            case KEYS -> limits.getKeys();
+            case CONNECTIONS -> limits.getConnections();
+            case PIPELINED_PER_CONNECTION -> limits.getPipelinedPerConnection();
+        };
+    }
+
+    private long used(Limit limit) {
+        return switch (limit) {
+            case WAITERS ->
+                Math.max(facts.figures().getWaiters(), tracker.queues().all().size());
+            case KEYS ->
+                Math.max(facts.figures().getKeys(), tracker.keys().all().size());
+            case CONNECTIONS -> facts.figures().getConnections();
+            case WAITERS_PER_KEY, PIPELINED_PER_CONNECTION -> 0;
+        };
+    }
+
+    private long used(ReachedLimit limit) {
+        return limit.key().map(key -> (long) waiters(key)).orElseGet(() -> used(limit.limit()));
+    }
+
+    private boolean isAbove(double share, Limit limit) {
+        return limit(limit) > 0 && used(limit) >= share * limit(limit);
+    }
+
+    @Override
+    public void examine(CheckRound now) {
+        ServerFacts before = facts;
+        facts = now.state().facts();
+        if (before.welcome().getServerId().equals(facts.welcome().getServerId())
+                && isAbove(LIKELY, Limit.CONNECTIONS)) {
+            long more =
+                    facts.figures().getConnectionsRefused() - before.figures().getConnectionsRefused();
+            LongStream.range(0, Math.min(more, 100_000))
+                    .forEach(_ -> count(new ReachedLimit(Limit.CONNECTIONS, Optional.empty()), now.nanos()));
+        }
+        refusals.values().removeIf(known -> !now.isWithin(QUIET_NANOS, known.lastNanos));
+        if (refusals.size() > 1) {
+            // The first B (busy) replies can arrive before the statistics show which limit was reached. Those replies
+            // are attributed to the pipelining limit, so drop that entry once there is another one.
+            refusals.remove(new ReachedLimit(Limit.PIPELINED_PER_CONNECTION, Optional.empty()));
+        }
+        refusals.forEach((place, known) -> {
+            if (place.key().flatMap(now::causeAt).isEmpty()) {
+                reportRefusals(place, known, now);
+            }
+        });
+        Stream.concat(
+                        Stream.of(Limit.WAITERS, Limit.KEYS, Limit.CONNECTIONS)
+                                .filter(limit -> isAbove(NEAR, limit))
+                                .map(limit -> new ReachedLimit(limit, Optional.empty())),
+                        tracker.keys().contended().values().stream()
+                                .filter(state -> limit(Limit.WAITERS_PER_KEY) > 0
+                                        && state.waiters() >= NEAR * limit(Limit.WAITERS_PER_KEY))
+                                .map(state -> new ReachedLimit(Limit.WAITERS_PER_KEY, Optional.of(state.key()))))
+                .filter(place -> !refusals.containsKey(place)
+                        && place.key().flatMap(now::causeAt).isEmpty())
+                .forEach(place -> reportNear(place, now));
+    }
+
+    private void reportRefusals(ReachedLimit limit, Refusals known, CheckRound now) {
+        double perSecond = known.rate.perSecond(known.firstNanos, now.nanos());
+        known.maxUsed = Math.max(known.maxUsed, used(limit));
+        boolean isGuess = limit.limit() != Limit.PIPELINED_PER_CONNECTION && known.maxUsed < limit(limit.limit());
+        Symptom symptom = symptom(limit, known.firstNanos)
+                .clients(known.clients)
+                .withLostTime(known.clients.size() * (known.lastNanos - known.firstNanos))
+                .addSentence(
+                        isGuess
+                                ? "capacity.likely"
+                                : "capacity.full." + limit.limit().setting(),
+                        limit(limit.limit()),
+                        limit.key().<Object>map(key -> key).orElse(""),
+                        limit.limit().setting(),
+                        known.maxUsed)
+                .addSentence(
+                        limit.limit() == Limit.CONNECTIONS
+                                ? "capacity.closed"
+                                : perSecond >= 1 ? "capacity.rate" : "capacity.count",
+                        limit.limit() != Limit.CONNECTIONS && perSecond >= 1 ? Math.round(perSecond) : known.count)
+                .count("refused", known.count)
+                .rate("refusedPerSecond", perSecond)
+                .chart(() -> new EvidenceChart(
+                        EvidenceChart.Metric.REFUSALS, known.rate.series(tracker.coverage(), now.nanos())));
+        now.reportCause(symptom);
+    }
+
+    private void reportNear(ReachedLimit place, CheckRound now) {
+        long used = used(place);
+        OptionalDouble limit = OptionalDouble.of((double) limit(place.limit()));
+        Symptom symptom = symptom(place, now.nanos())
+                .addSentence(
+                        "capacity.near." + place.limit().setting(),
+                        used,
+                        limit(place.limit()),
+                        place.key().<Object>map(key -> key).orElse(""))
+                .count("used", used);
+        if (place.limit() != Limit.CONNECTIONS) {
+            symptom.chart(() -> place.limit() == Limit.KEYS
+                    ? new EvidenceChart(
+                            EvidenceChart.Metric.HELD_KEYS, now.activity().held(), limit)
+                    : new EvidenceChart(
+                            EvidenceChart.Metric.WAITERS,
+                            place.key().map(now::queue).orElseGet(() -> now.activity()
+                                    .waiting()),
+                            limit));
+        }
+        now.reportCause(symptom);
+    }
+
+    private Symptom symptom(ReachedLimit limit, long sinceNanos) {
+        return new Symptom(kind(), limit, Severity.WARNING, sinceNanos)
+                .withSubject(
+                        limit.key().<Object>map(key -> key).orElse(limit.limit().setting()))
+                .keys(limit.key().stream().toList())
+                .count("limit", limit(limit.limit()))
+                .withAdvice(
+                        limit.key().<NextStep>map(NextStep.ShowTimeline::new).orElseGet(NextStep.ShowEvents::new),
+                        "capacity.advice",
+                        limit.limit().setting());
+    }
+}

@@ -1,0 +1,262 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.statistics.blocking.WaitCycle;
+import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraphBuilder;
+import io.ticketing.app.operations.analysis.statistics.blocking.WaitLink;
+import io.ticketing.app.operations.analysis.statistics.pattern.TypicalHold;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Finds clients that wait for each other, or for themselves. The server knows nothing about a client's threads, so one
+ * thread may be working while another waits. A cycle through a multi-threaded client must therefore last longer before
+ * it is reported, and is then labelled as a guess.
+ */
+final class DeadlockCheck implements Check {
+    /**
+     * How long a cycle of waiting clients must last to be reported if it is certainly a deadlock. This is shorter than
+     * the five seconds after which many clients time out and retry.
+     */
+    private static final long CERTAIN_CYCLE_NANOS = 7 * SECOND / 2;
+
+    private static final long UNCERTAIN_CYCLE_NANOS = 10 * SECOND;
+
+    /**
+     * How long a cycle of waiting clients is remembered after it was last seen. A cycle breaks briefly whenever a wait
+     * times out and is retried.
+     */
+    private static final long RETRY_NANOS = 3 * SECOND;
+
+    private static final long RECURRENCE_NANOS = 60 * SECOND;
+    private static final int MAX_CYCLES = 1_000;
+
+    /** The recently seen cycles of waiting clients, keyed by the fencing tokens of the grants in each cycle. */
+    private final Map<Set<Long>, Cycle> cycles = new BoundedMap<>(MAX_CYCLES, false);
+
+    private final Map<Set<Key>, Long> reportedNanos = new BoundedMap<>(MAX_CYCLES, false);
+
+    /**
+     * The evidence that each holder in a cycle is also the one that waits for the next key: both requests have the same
+     * owner id, the same client or only the same host. The strongest evidence comes first.
+     */
+    private enum Proof {
+        SAME_OWNERS,
+        SAME_CLIENTS,
+        SAME_HOSTS
+    }
+
+    private record Cycle(List<Key> keys, Proof proof, long closedNanos, long seenNanos) {}
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.DEADLOCK;
+    }
+
+    @Override
+    public void examine(CheckRound now) {
+        Map<Key, BlockedGrant> grants = new HashMap<>();
+        now.blockers().forEach(client -> now.blockedBy(client).forEach(grant -> grants.put(grant.key(), grant)));
+        List<Client> waiting =
+                now.blockers().stream().filter(client -> client.openWaits() > 0).toList();
+        if (!waiting.isEmpty()) {
+            noteCycles(grants, client -> client, false, now);
+            waiting.forEach(client -> noteWaitsForOwnKeys(client, now));
+        }
+        if (now.blockers().size() > 1) {
+            Map<String, Client> byHost = new HashMap<>();
+            noteCycles(
+                    grants,
+                    client -> client.host().isEmpty() ? client : byHost.computeIfAbsent(client.host(), _ -> client),
+                    true,
+                    now);
+        }
+        cycles.entrySet()
+                .removeIf(each -> !now.isWithin(RETRY_NANOS, each.getValue().seenNanos())
+                        || !each.getValue().keys().stream()
+                                .allMatch(key -> grants.containsKey(key)
+                                        && each.getKey()
+                                                .contains(now.observations()
+                                                        .tracker()
+                                                        .keys()
+                                                        .token(key))));
+        for (Cycle cycle : cycles.values()) {
+            List<BlockedGrant> members = cycle.keys().stream()
+                    .map(key -> Objects.requireNonNull(grants.get(key)))
+                    .toList();
+            if (hasLasted(cycle, members, now)
+                    && cycle.keys().stream().allMatch(key -> now.causeAt(key).isEmpty())) {
+                report(cycle, members, now);
+            }
+        }
+    }
+
+    /**
+     * Records the cycles of waiting clients among these grants. Protocol version 0.4 does not reveal which connections
+     * belong to one program, so for that version a cycle between hosts is recorded too, as a guess.
+     */
+    private void noteCycles(
+            Map<Key, BlockedGrant> grants, UnaryOperator<Client> together, boolean isByHost, CheckRound now) {
+        for (WaitCycle cycle : WaitGraphBuilder.cyclesAmong(
+                grants.keySet(), together, now.observations().tracker(), now.nanos())) {
+            List<BlockedGrant> members = cycle.links().stream()
+                    .map(link -> Objects.requireNonNull(grants.get(link.key())))
+                    .toList();
+            List<Wait> waits = cycle.links().stream().map(WaitLink::request).toList();
+            if (!isByHost) {
+                note(members, waits, cycle.certain() ? Proof.SAME_OWNERS : Proof.SAME_CLIENTS, now);
+            } else if (cycle.links().stream()
+                    .allMatch(
+                            link -> link.waits() == 1 && link.request().queued().wire() == WireVersion.V0_4)) {
+                note(members, waits, Proof.SAME_HOSTS, now);
+            }
+        }
+    }
+
+    /**
+     * Records a cycle if the client waits for keys that it holds itself. In a deadlock within one program, each thread
+     * has one wait, which began within the usual hold time. If there are more waits, or they began later, other threads
+     * are merely queued behind a slow thread.
+     */
+    private void noteWaitsForOwnKeys(Client client, CheckRound now) {
+        List<BlockedGrant> own = new ArrayList<>();
+        List<Wait> waits = new ArrayList<>();
+        for (BlockedGrant grant : now.blockedBy(client)) {
+            List<Wait> itself = now.observations().tracker().queues().of(new Subject.OfKey(grant.key())).stream()
+                    .filter(wait -> wait.client().equals(client))
+                    .toList();
+            if (!itself.isEmpty()) {
+                own.add(grant);
+                waits.addAll(itself);
+            }
+        }
+        if (own.isEmpty() || waits.size() > own.size()) {
+            return;
+        }
+        // A single wait is no deadlock if this client's threads are known to take turns, or if the wait has the same
+        // owner id as the hold. Such a wait on another connection is a retry or comes from a forked process.
+        if (own.size() == 1
+                && (client.queuesBehindItself()
+                        || waits.getFirst().owner() == own.getFirst().holder().owner())) {
+            return;
+        }
+        boolean beganInTime = IntStream.range(0, own.size()).allMatch(each -> {
+            long afterNanos =
+                    waits.get(each).sinceNanos() - own.get(each).holder().grantedNanos();
+            return afterNanos >= 0
+                    && afterNanos
+                            <= Math.max(
+                                    2 * SECOND,
+                                    now.typicalHold(own.get(each).key())
+                                            .map(TypicalHold::p90Nanos)
+                                            .orElse(0L));
+        });
+        if (beganInTime || cycles.containsKey(tokensOf(own))) {
+            note(own, waits, Proof.SAME_CLIENTS, now);
+        }
+    }
+
+    private void note(List<BlockedGrant> members, List<Wait> waits, Proof proof, CheckRound now) {
+        long closedNanos = LongStream.concat(
+                        members.stream().mapToLong(grant -> grant.holder().grantedNanos()),
+                        waits.stream().mapToLong(Wait::sinceNanos))
+                .max()
+                .orElseThrow();
+        List<Key> keys = CheckRound.keysOf(members).stream().distinct().sorted().toList();
+        cycles.merge(
+                tokensOf(members),
+                new Cycle(keys, proof, closedNanos, now.nanos()),
+                (first, again) -> new Cycle(
+                        keys, Collections.min(List.of(first.proof(), proof)), first.closedNanos(), again.seenNanos()));
+    }
+
+    private static Set<Long> tokensOf(List<BlockedGrant> grants) {
+        return grants.stream().map(grant -> grant.holder().fencingToken()).collect(Collectors.toSet());
+    }
+
+    private boolean hasLasted(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
+        Long reported = reportedNanos.get(Set.copyOf(cycle.keys()));
+        if (reported != null && now.isWithin(RECURRENCE_NANOS, reported)) {
+            return true;
+        }
+        long lastedNanos =
+                now.observations().tracker().coverage().observedNanos(cycle.closedNanos(), cycle.seenNanos());
+        if (isCertain(cycle, members)
+                || members.stream().allMatch(grant -> isOverdue(grant, 10, now).orElse(false))) {
+            return lastedNanos >= CERTAIN_CYCLE_NANOS;
+        }
+        return lastedNanos >= UNCERTAIN_CYCLE_NANOS
+                && members.stream().allMatch(grant -> isOverdue(grant, 3, now).orElse(true));
+    }
+
+    private static Optional<Boolean> isOverdue(BlockedGrant grant, int times, CheckRound now) {
+        return now.typicalHold(grant.key()).map(usual -> usual.isExceeded(times, now.heldNanos(grant)));
+    }
+
+    private static boolean isCertain(Cycle cycle, List<BlockedGrant> members) {
+        return cycle.proof() == Proof.SAME_OWNERS
+                || (cycle.proof() == Proof.SAME_CLIENTS
+                        && clientsOf(members).size() > 1
+                        && members.stream().noneMatch(grant -> grant.client().isConcurrent()));
+    }
+
+    private static List<Client> clientsOf(List<BlockedGrant> members) {
+        return members.stream().map(BlockedGrant::client).distinct().toList();
+    }
+
+    private void report(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
+        reportedNanos.put(Set.copyOf(cycle.keys()), now.nanos());
+        List<Client> clients = clientsOf(members);
+        // Suggest releasing the newest grant, because its holder loses the least work.
+        BlockedGrant youngest = Collections.max(
+                members, Comparator.comparingLong(grant -> grant.holder().grantedNanos()));
+        Symptom symptom = new Symptom(kind(), Set.copyOf(cycle.keys()), Severity.WARNING, cycle.closedNanos())
+                .withSubject(cycle.keys().getFirst())
+                .keys(cycle.keys())
+                .clients(clients)
+                .count("clients", clients.size())
+                .count("keys", cycle.keys().size())
+                .seconds("lastedSeconds", now.nanos() - cycle.closedNanos())
+                .withAdvice(
+                        CheckRound.release(List.of(youngest)),
+                        clients.size() > 1 || members.size() > 1 ? "deadlock.advice" : "deadlock.advice.own",
+                        youngest.key())
+                .chart(() -> now.demandChart(cycle.keys()));
+        if (clients.size() > 1) {
+            symptom.addSentence("deadlock.cycle", clients.size(), cycle.keys());
+        } else {
+            symptom.addSentence("deadlock.own", clients.getFirst().snapshot(), cycle.keys());
+        }
+        if (!isCertain(cycle, members)) {
+            symptom.addSentence(
+                    cycle.proof() == Proof.SAME_HOSTS ? "deadlock.guess.hosts" : "deadlock.guess",
+                    FindingMessage.span(now.nanos() - cycle.closedNanos()));
+        }
+        now.reportCause(BlockedClients.of(members, now).describe(symptom));
+    }
+
+    /**
+     * Keeps a deadlock active for two seconds after it was last seen. Clients that time out often deadlock again at
+     * once, and that is still the same problem.
+     */
+    @Override
+    public long lingerNanos() {
+        return 2 * SECOND;
+    }
+}

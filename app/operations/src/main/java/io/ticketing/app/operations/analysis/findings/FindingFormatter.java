@@ -1,0 +1,183 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.alarms.AlarmFormatter;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Formats findings (the problems detected on a server) in the current language. Keys and addresses are escaped and
+ * shown with their configured names. This class is thread-safe.
+ */
+public final class FindingFormatter {
+    private static final int MAX_NAMED = 3;
+    private static final long UNAMBIGUOUS_NANOS = TimeUnit.HOURS.toNanos(12);
+
+    private final Texts texts = Texts.forPackageOf(FindingFormatter.class);
+    private final NameLookup lookup;
+    private final ClockMapping now;
+
+    /**
+     * Creates a formatter.
+     *
+     * @param now the instant being displayed, which is used to convert monotonic times to times of day
+     */
+    public FindingFormatter(NameLookup lookup, ClockMapping now) {
+        this.lookup = lookup;
+        this.now = now;
+    }
+
+    /** Returns a heading of one to three words, such as "Hot key". */
+    public String title(Finding finding) {
+        boolean isNearMiss = finding.kind() == FindingKind.LEASE_OVERRUN && finding.severity() == Severity.NOTICE;
+        return texts.text(
+                isNearMiss ? "title.tight-lease" : "title." + finding.kind().id());
+    }
+
+    public String severity(Severity severity) {
+        return texts.text("severity." + severity.id());
+    }
+
+    /**
+     * Describes the problem and its evidence in whole sentences. If the problem has ended, the sentences describe its
+     * last moment.
+     */
+    public String summary(Finding finding) {
+        return finding.summary().stream().map(this::formatSentence).collect(Collectors.joining(" "));
+    }
+
+    /** Returns what the operator should do about the problem, in whole sentences. */
+    public String advice(Finding finding) {
+        return formatSentence(finding.advice());
+    }
+
+    /** Returns "since 15:35:08", or "15:35:08 to 15:41:00" for a finding that has ended. */
+    public String period(Finding finding) {
+        return finding.isActive()
+                ? texts.text("when.since", time(finding.sinceNanos()))
+                : texts.text(
+                        "when.ended",
+                        time(finding.sinceNanos()),
+                        time(finding.untilNanos().getAsLong()));
+    }
+
+    /** Returns the label of the button that performs a suggested action. */
+    public String step(NextStep step) {
+        return switch (step) {
+            case NextStep.Release release ->
+                texts.text("step.release", release.keys().size());
+            case NextStep.ShowKeys _ -> texts.text("step.keys");
+            case NextStep.ShowTimeline _ -> texts.text("step.timeline");
+            case NextStep.ShowPattern _ -> texts.text("step.pattern");
+            case NextStep.ShowNodes _ -> texts.text("step.nodes");
+            case NextStep.ShowEvents _ -> texts.text("step.events");
+            case NextStep.CheckConnection _ -> texts.text("step.connection");
+        };
+    }
+
+    /** Returns the label of a chart's metric, including the unit. */
+    public String metric(EvidenceChart.Metric metric) {
+        return texts.text("metric." + metric);
+    }
+
+    /**
+     * Describes what was observed and for how long, or why no diagnosis is possible now. The text never claims that the
+     * server is healthy.
+     */
+    public String scope(DiagnosisScope scope) {
+        return scope(
+                scope,
+                texts.text(
+                        "scope.live",
+                        scope.events(),
+                        time(scope.fromNanos()),
+                        span(scope.toNanos() - scope.fromNanos())));
+    }
+
+    /** Does the same as {@link #scope}, but in whole minutes and without a count, so that the text seldom changes. */
+    public String coarseScope(DiagnosisScope scope) {
+        long minutes = Math.round((scope.toNanos() - scope.fromNanos()) / (60.0 * Check.SECOND));
+        return scope(scope, minutes > 1 ? texts.text("scope.minutes", minutes) : texts.text("scope.minute"));
+    }
+
+    private String scope(DiagnosisScope scope, String whileLive) {
+        List<String> sentences = new ArrayList<>();
+        sentences.add(
+                switch (scope.observationState()) {
+                    case NO_SERVER -> texts.text("scope.none");
+                    case NOT_YET -> texts.text("scope.waiting");
+                    case INTERRUPTED -> texts.text("scope.interrupted", time(scope.toNanos()));
+                    case LIVE -> whileLive;
+                });
+        if (scope.observationState() == DiagnosisScope.ObservationState.LIVE) {
+            if (scope.isLoadingHistory()) {
+                sentences.add(texts.text("scope.loading"));
+            } else if (scope.startedNanos().isPresent()) {
+                sentences.add(
+                        texts.text("scope.started", time(scope.startedNanos().getAsLong())));
+            }
+            if (scope.unobservedNanos() >= Check.SECOND) {
+                sentences.add(texts.text("scope.gaps", span(scope.unobservedNanos())));
+            }
+        }
+        return String.join(" ", sentences);
+    }
+
+    private String formatSentence(FindingMessage message) {
+        return texts.text(
+                message.name(),
+                message.arguments().stream().map(this::formatPart).toArray());
+    }
+
+    private Object formatPart(Object part) {
+        return switch (part) {
+            case Key key -> lookup.key(key);
+            case KeyPattern pattern -> pattern.shown();
+            case ClientSnapshot snapshot -> lookup.client(snapshot.host());
+            case FindingMessage.Span span -> span(span.nanos());
+            case FindingMessage.Time time -> time(time.nanos());
+            case FindingMessage.Worst worst -> new AlarmFormatter().worst(worst.alarm());
+            case List<?> several -> formatList(several);
+            case String text -> KeyText.escaped(text);
+            default -> part;
+        };
+    }
+
+    private String formatList(List<?> all) {
+        List<String> some = all.stream()
+                .limit(MAX_NAMED)
+                .map(part -> formatPart(part).toString())
+                .toList();
+        if (all.size() > MAX_NAMED) {
+            return texts.text("list.more", String.join(", ", some), all.size() - MAX_NAMED);
+        }
+        return some.size() < 2
+                ? String.join("", some)
+                : texts.text("list", String.join(", ", some.subList(0, some.size() - 1)), some.getLast());
+    }
+
+    /**
+     * Formats a duration without trailing zeros, which read badly in a sentence: "5.0 s" becomes "5 s" and "4 min 00 s"
+     * becomes "4 min".
+     */
+    private static String span(long nanos) {
+        return Formats.duration(nanos).replaceFirst("[.,]0+ (m?s)$", " $1").replaceFirst(" 00 (s|min)$", "");
+    }
+
+    private String time(long nanos) {
+        long millis = now.wallMillisAt(nanos);
+        return now.nowNanos() - nanos < UNAMBIGUOUS_NANOS
+                ? Formats.clockTime(millis)
+                : Formats.dateTime(Instant.ofEpochMilli(millis));
+    }
+}

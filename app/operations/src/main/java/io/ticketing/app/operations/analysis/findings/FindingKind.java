@@ -1,0 +1,42 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import java.util.Locale;
+
+/** The kinds of problem that the diagnosis detects. */
+public enum FindingKind {
+    /** One grant lasts far longer than usual while other clients want its key. */
+    HANGING_HOLDER,
+    /** Holders take turns, but the queue never empties. */
+    HOT_KEY,
+    /** Holders keep working after their lease has ended, or come close to doing so. */
+    LEASE_OVERRUN,
+    /** A client has disconnected and still holds keys. */
+    DEAD_HOLDER,
+    /** A grant's reply never reached its client. */
+    ORPHANED_GRANT,
+    /** A client retries repeatedly and never gets a key, while other clients do get it. */
+    STARVATION,
+    /** The number of held keys that match one pattern, such as {@code user:*}, keeps growing. */
+    LEAK,
+    /** Clients wait for each other, or a client waits for itself. */
+    DEADLOCK,
+    /** A server limit has been reached or is almost reached. */
+    CAPACITY,
+    /** A single server has restarted and lost its locks. */
+    RESTART,
+    /** A cluster has no leader. */
+    NO_LEADER,
+    /** A node of a cluster is down or cut off from the leader. */
+    NODE_DOWN,
+    /** Two nodes have applied the same log entries but have different states. */
+    REPLICAS_DIFFER,
+    /** This program cannot reach the server, the leader or a node. */
+    UNREACHABLE,
+    /** An alarm threshold, such as {@code waiters>10}, is exceeded, and no other detected problem explains why. */
+    THRESHOLD;
+
+    /** Returns the name that scripts match on, such as {@code hot-key}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,194 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.Hold;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds grants whose reply never reached the client. With protocol version 0.3, such a client retries its acquire on a
+ * new connection with the same owner id (a number that the client sends with each acquire). That retry is good
+ * evidence, unless forked workers use the same ids.
+ *
+ * <p>Without a retry, a grant is reported as a guess if the previous leader issued it just before it failed and the
+ * grant has lasted far longer than usual.
+ */
+final class OrphanedGrantCheck implements Check {
+    private static final int MAX_REMEMBERED = 20_000;
+    private static final int LONG_HOLD_FACTOR = 10;
+
+    /**
+     * The longest time without a leader that is taken into account when estimating when the old leader stopped. After a
+     * longer time, that moment is unknown.
+     */
+    private static final long MAX_ELECTION_NANOS = 15 * SECOND;
+
+    private final LockTracker tracker;
+    private final Map<Long, Client> retriesByToken = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final Map<Long, Client> finishedByOwner = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final Set<Client> forked = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
+    private long lastOldTermNanos = Long.MAX_VALUE;
+
+    OrphanedGrantCheck(LockTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.ORPHANED_GRANT;
+    }
+
+    @Override
+    public boolean worksThroughRelay() {
+        return false;
+    }
+
+    @Override
+    public void newLeader(String node, long sinceNanos, boolean isFirst) {
+        lastOldTermNanos = isFirst
+                ? Long.MAX_VALUE
+                : Math.max(tracker.coverage().gaps().getLast().fromNanos(), sinceNanos - MAX_ELECTION_NANOS);
+    }
+
+    @Override
+    public void holdEnded(EndedSpan hold) {
+        if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED
+                && hold.request().wire() == WireVersion.V0_3) {
+            finishedByOwner.put(hold.span().owner(), hold.client());
+        }
+    }
+
+    @Override
+    public void granted(Hold hold) {
+        noteReuse(hold.grant(), hold.client());
+    }
+
+    @Override
+    public void queued(ReportedEvent event, Client client) {
+        noteReuse(event, client);
+        noteRetry(event, client);
+    }
+
+    @Override
+    public void refused(ReportedEvent event, Client client) {
+        queued(event, client);
+    }
+
+    /**
+     * Marks the client as a group of forked processes if an acquire reuses the owner id of a grant that the client has
+     * already released. A single process uses a new id for each acquire.
+     */
+    private void noteReuse(ReportedEvent acquire, Client client) {
+        if (client.equals(finishedByOwner.get(acquire.owner()))) {
+            forked.add(client);
+        }
+    }
+
+    private void noteRetry(ReportedEvent acquire, Client client) {
+        ObservedHolder holder = tracker.keys().holder(acquire.keys().getFirst());
+        if (holder != null
+                && holder.owner() == acquire.owner()
+                && acquire.wire() == WireVersion.V0_3
+                && acquire.atNanos() > holder.grantedNanos()) {
+            retriesByToken.put(holder.fencingToken(), client);
+        }
+    }
+
+    @Override
+    public void examine(CheckRound now) {
+        List<BlockedGrant> retried = new ArrayList<>();
+        List<BlockedGrant> suspected = new ArrayList<>();
+        for (Client client : now.blockers()) {
+            for (BlockedGrant grant : now.blockedBy(client)) {
+                if (isRetried(grant)) {
+                    retried.add(grant);
+                } else if (isFromLastMoment(grant, now)) {
+                    suspected.add(grant);
+                }
+            }
+        }
+        if (!retried.isEmpty()) {
+            report(retried.size() == 1 && suspected.isEmpty() ? "orphan.one" : "orphan.many", retried, suspected, now);
+        } else if (!suspected.isEmpty()) {
+            report("orphan.guess", retried, suspected, now);
+        }
+    }
+
+    private boolean isRetried(BlockedGrant grant) {
+        // The client's retry may have arrived before the server reported the key's holder, so check the queue again.
+        tracker.queues().of(new Subject.OfKey(grant.key())).stream()
+                .filter(wait -> wait.owner() == grant.holder().owner())
+                .forEach(wait -> noteRetry(wait.queued(), wait.client()));
+        Client retrier = retriesByToken.get(grant.holder().fencingToken());
+        if (retrier == null
+                || forked.contains(retrier)
+                || !new Subject.OfOwner(grant.holder().owner()).isSeries()) {
+            return false;
+        }
+        Hold hold = tracker.holds().get(grant.holder().fencingToken());
+        boolean isInherited = grant.holder().grantedNanos() < tracker.termSinceNanos();
+        if (hold == null && isInherited) {
+            // The grant's event was not seen, so only the matching owner id links the grant to the retrying client.
+            return !retrier.sharesOwnersWithOtherHosts();
+        }
+        boolean isStillConnected = !isInherited
+                && grant.holder().connection() != 0
+                && (hold == null || hold.grant().connection() == grant.holder().connection());
+        return !isStillConnected && retrier.equals(grant.client());
+    }
+
+    private boolean isFromLastMoment(BlockedGrant grant, CheckRound now) {
+        long grantedNanos = grant.holder().grantedNanos();
+        if (grantedNanos >= tracker.termSinceNanos() || grantedNanos <= lastOldTermNanos - SECOND) {
+            return false;
+        }
+        // Measure from the start of the term, because the holder could not release while there was no leader.
+        long heldNanos = now.nanos() - tracker.termSinceNanos();
+        return heldNanos > 5 * SECOND
+                && now.isWithin(15 * SECOND, grant.lastWantedNanos())
+                && now.typicalHold(grant.key())
+                        .filter(usual -> usual.isExceeded(LONG_HOLD_FACTOR, heldNanos))
+                        .isPresent();
+    }
+
+    private void report(String sentence, List<BlockedGrant> retried, List<BlockedGrant> suspected, CheckRound now) {
+        List<BlockedGrant> grants =
+                Stream.concat(retried.stream(), suspected.stream()).toList();
+        List<Key> keys = CheckRound.keysOf(grants);
+        long leftNanos = grants.stream()
+                .mapToLong(grant -> grant.holder().leaseEndsNanos() - now.nanos())
+                .max()
+                .orElseThrow();
+        long sinceNanos = grants.stream()
+                .mapToLong(grant -> grant.holder().grantedNanos())
+                .min()
+                .orElseThrow();
+        now.reportCause(BlockedClients.of(grants, now)
+                .describe(new Symptom(kind(), "", Severity.WARNING, sinceNanos)
+                        .withSubject(now.subjectOf(keys))
+                        .keys(keys)
+                        .clients(grants.stream().map(BlockedGrant::client).toList())
+                        .addSentence(sentence, now.keysOrPatterns(keys), keys.size(), retried.size())
+                        .addSentence("orphan.lease", keys.size(), FindingMessage.span(leftNanos))
+                        .count("keys", keys.size())
+                        .count("retried", retried.size())
+                        .seconds("leaseLeftSeconds", leftNanos)
+                        .withAdvice(
+                                CheckRound.release(grants),
+                                suspected.isEmpty() ? "orphan.advice" : "orphan.advice.guess")
+                        .chart(() -> now.demandChart(keys))));
+    }
+}

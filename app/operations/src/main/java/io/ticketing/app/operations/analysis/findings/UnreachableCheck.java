@@ -1,0 +1,104 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.MissingObserverPort;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Nodes;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Reports that this program cannot reach the server, the leader or a node. Lock clients may still be able to reach that
+ * machine.
+ */
+final class UnreachableCheck implements Check {
+    /** How long a follower must be unreachable to be reported. A reconnect takes less time. */
+    private static final long GRACE_NANOS = 3 * SECOND;
+
+    /** How long the server must be unreachable to be reported. A planned restart usually takes less time. */
+    private static final long RESTART_NANOS = 5 * SECOND;
+
+    private final NodeAbsenceTracker tracker;
+
+    UnreachableCheck(NodeAbsenceTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.UNREACHABLE;
+    }
+
+    @Override
+    public boolean needsKeys() {
+        return false;
+    }
+
+    @Override
+    public void examine(CheckRound now) {
+        Nodes nodes = now.state().nodes();
+        if (nodes.link() instanceof Link.NoLeader none) {
+            tracker.withoutLeaderSince(now.nanos())
+                    .ifPresent(sinceNanos -> examineLeader(none.claimed(), sinceNanos, now));
+        } else if (nodes.leader().isPresent()) {
+            nodes.all().forEach(node -> examineFollower(node, now));
+        } else if (!nodes.all().isEmpty()
+                && nodes.all().stream().allMatch(node -> tracker.absence(node).isPresent())) {
+            examineServer(nodes, now);
+        }
+    }
+
+    private void examineServer(Nodes nodes, CheckRound now) {
+        List<NodeAbsenceTracker.Absence> absences = nodes.all().stream()
+                .flatMap(node -> tracker.absence(node).stream())
+                .toList();
+        long sinceNanos = absences.stream()
+                .mapToLong(NodeAbsenceTracker.Absence::sinceNanos)
+                .max()
+                .orElseThrow();
+        if (now.nanos() - sinceNanos >= RESTART_NANOS || nodes.link() instanceof Link.Refused) {
+            Symptom symptom = symptom("", Severity.WARNING, sinceNanos, now);
+            MissingObserverPort.adviceFor(now.state())
+                    .ifPresentOrElse(
+                            advice -> symptom.addSentence("unreachable.observer")
+                                    .withAdvice(new NextStep.CheckConnection(), "unreachable.observer.advice", advice),
+                            () -> symptom.addSentence(
+                                    nodes.isCluster() ? "unreachable.cluster" : "unreachable.server",
+                                    FindingMessage.time(sinceNanos)));
+            absences.stream()
+                    .flatMap(absence -> absence.reason().stream())
+                    .findFirst()
+                    .ifPresent(reason -> symptom.addSentence("unreachable.reason", reason));
+            now.report(symptom);
+        }
+    }
+
+    private void examineLeader(String claimed, long sinceNanos, CheckRound now) {
+        now.state().nodes().all().stream()
+                .filter(node -> !claimed.isEmpty()
+                        && node.isLive()
+                        && NodeState.nameOf(node.claimedLeader()).equals(claimed))
+                .findFirst()
+                .ifPresent(witness -> now.report(symptom(claimed, Severity.WARNING, sinceNanos, now)
+                        .addSentence("unreachable.leader", witness.name(), claimed)));
+    }
+
+    private void examineFollower(NodeState node, CheckRound now) {
+        OptionalLong contactNanos =
+                NodeAbsenceTracker.lastContactNanos(now.state().nodes(), node);
+        tracker.absence(node)
+                .filter(absence -> contactNanos.orElse(Long.MIN_VALUE)
+                        > Math.max(absence.sinceNanos() + GRACE_NANOS, now.nanos() - GRACE_NANOS))
+                .filter(_ -> now.nanos() - now.observations().tracker().termSinceNanos() > 2 * GRACE_NANOS)
+                .ifPresent(absence -> now.report(symptom(node.name(), Severity.NOTICE, absence.sinceNanos(), now)
+                        .addSentence("unreachable.follower", node.name())));
+    }
+
+    private Symptom symptom(String node, Severity severity, long sinceNanos, CheckRound now) {
+        return new Symptom(kind(), node, severity, sinceNanos)
+                .withSubject(node)
+                .seconds("unseenSeconds", now.nanos() - sinceNanos)
+                .withAdvice(new NextStep.CheckConnection(), "unreachable.advice")
+                .chart(() -> tracker.chart(now.state().nodes(), now.nanos()));
+    }
+}

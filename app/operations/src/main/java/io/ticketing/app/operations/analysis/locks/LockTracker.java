@@ -1,0 +1,525 @@
+package io.ticketing.app.operations.analysis.locks;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.ClientRegistry;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.Gap;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks every request and grant from the server's events and the state of its keys, and notifies listeners when waits
+ * and holds begin and end. Events and state arrive in separate streams, so either may be slightly ahead.
+ *
+ * <p>This class has no clock or thread of its own and is not thread-safe. Times are from the local monotonic clock.
+ */
+public final class LockTracker {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    /** The time after which the server's two streams, key states and events, are assumed to agree. */
+    private static final long SETTLED_NANOS = 2 * SECOND;
+
+    private static final int MAX_FORMER_HOLDERS = 20_000;
+
+    private final List<LockListener> listeners = new ArrayList<>();
+    private final KeyMirror keys = new KeyMirror();
+    private final Coverage coverage = new Coverage();
+    private final EventLag lag = new EventLag();
+    private final ClientRegistry registry = new ClientRegistry();
+    private final ExpiredHolds expired = new ExpiredHolds();
+    /**
+     * Former holders whose grant event was not seen, by fencing token. The server may report a key without its holder
+     * before the event that ends the hold arrives.
+     */
+    private final Map<Long, ObservedHolder> formerHolders = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
+
+    private final WaitQueues queues;
+    private final OpenHolds holds;
+    private final OpenWaits open;
+    private LongPredicate isOwnForcedRelease = _ -> false;
+    private @Nullable Client lastReleaser;
+    private boolean hasLeader;
+    private long termSinceNanos = Long.MIN_VALUE;
+    private boolean hasWaitsOfEarlierTerms;
+    private long stateNanos;
+    private long tidiedNanos = Long.MIN_VALUE;
+    private long lastEventNanos;
+    private long events;
+    private long missed;
+    private int keysLeftOut;
+
+    public LockTracker(InsightLimits limits) {
+        queues = new WaitQueues(limits.waits());
+        holds = new OpenHolds(limits.holds(), registry);
+        open = new OpenWaits(queues, keys, coverage);
+    }
+
+    /** Adds a listener. Listeners are called in the order in which they were added. */
+    public <L extends LockListener> L listen(L listener) {
+        listeners.add(listener);
+        return listener;
+    }
+
+    /** Applies the changed keys and new events of one update of the console's state. */
+    public void accept(Changes changes, long nowNanos) {
+        acceptKeys(changes, nowNanos);
+        if (changes.missedEvents() > 0) {
+            missEvents(changes, nowNanos);
+        }
+        changes.events().forEach(this::applyEvent);
+        if (!changes.events().isEmpty()) {
+            lag.eventArrived(lastEventNanos, nowNanos);
+        } else if (changes.replaceAll() && events > 0) {
+            lag.stateRead(nowNanos);
+        }
+    }
+
+    private void acceptKeys(Changes changes, long nowNanos) {
+        if (changes.replaceAll()) {
+            keys.apply(changes);
+            changes.keys().forEach(state -> noteHolder(null, state.holder(), false, nowNanos));
+            listeners.forEach(LockListener::keysReplaced);
+            if (keys.isRead() || !changes.keys().isEmpty()) {
+                coverage.include(nowNanos);
+            }
+        } else if (!changes.keys().isEmpty() || !changes.gone().isEmpty()) {
+            changes.keys().forEach(state -> changeHolder(state.key(), state.holder(), nowNanos));
+            changes.gone().forEach(key -> changeHolder(key, null, nowNanos));
+            keys.apply(changes);
+        } else {
+            return;
+        }
+        stateNanos = nowNanos;
+    }
+
+    private void changeHolder(Key key, @Nullable ObservedHolder after, long nowNanos) {
+        ObservedHolder before = keys.holder(key);
+        boolean isSameGrant = before != null && after != null && before.fencingToken() == after.fencingToken();
+        if (before != null && !isSameGrant && holds.get(before.fencingToken()) == null) {
+            formerHolders.put(before.fencingToken(), before);
+        }
+        if ((before == null) != (after == null)) {
+            listeners.forEach(listener -> listener.heldChanged(key, before == null ? 1 : -1));
+        }
+        noteHolder(isSameGrant ? before : null, after, true, nowNanos);
+    }
+
+    /**
+     * Detects that a holder has disconnected. If the holder got its key in an earlier term, the server also forgets its
+     * address when its connection closes, so that disconnect shows only in a comparison with the key's previous state.
+     */
+    private void noteHolder(
+            @Nullable ObservedHolder before, @Nullable ObservedHolder after, boolean isChange, long nowNanos) {
+        if (after == null || after.connection() != 0) {
+            return;
+        }
+        if (after.presence() == ObservedHolder.Presence.GONE) {
+            disconnected(holds.clientOf(after), isChange, nowNanos);
+        } else if (before != null && before.connection() != 0 && before.grantedNanos() < termSinceNanos) {
+            Client client = holds.clientOf(before);
+            if (client.host().equals(Subject.hostOf(before.address()).host())) {
+                disconnected(client, true, nowNanos);
+            }
+        }
+    }
+
+    private void disconnected(Client client, boolean wasSeen, long nowNanos) {
+        client.noteDisconnect(nowNanos, wasSeen);
+        listeners.forEach(listener -> listener.disconnected(client));
+    }
+
+    private void missEvents(Changes changes, long nowNanos) {
+        long to = changes.events().isEmpty()
+                ? nowNanos
+                : changes.events().getFirst().atNanos();
+        if (events > 0) {
+            missed += changes.missedEvents();
+            coverage.add(new Gap(Math.min(lastEventNanos, to), to, changes.missedEvents()));
+        }
+        queues.all().forEach(Wait::markUncertain);
+    }
+
+    /**
+     * Sets whether the server is currently responding. While it is not, the tracker cannot know which holds and waits
+     * have ended.
+     */
+    public void setConnected(boolean isHeard, long nowNanos) {
+        lag.setConnected(isHeard, nowNanos);
+        coverage.setConnected(isHeard, nowNanos);
+    }
+
+    /**
+     * Sets how many of the server's keys are missing from the local copy. A server with very many keys omits some from
+     * its history.
+     */
+    public void setKeysLeftOut(int count) {
+        keysLeftOut = count;
+    }
+
+    /**
+     * Sets the predicate that tests whether this console has force-released a fencing token. The server
+     * recognises a forced release only if the operator and the holder have named tokens.
+     */
+    public void setForcedReleaseTest(LongPredicate isOwn) {
+        isOwnForcedRelease = isOwn;
+    }
+
+    /**
+     * Records a new term. Queues exist only on the leader and end with its term, even if the same node leads again.
+     * Holds continue.
+     *
+     * @param sinceNanos when the term began
+     * @param isOtherNode whether events come from a different node from now on
+     */
+    public void newLeader(String node, long sinceNanos, boolean isOtherNode, long nowNanos) {
+        boolean isFirst = !hasLeader && events == 0;
+        hasLeader = true;
+        termSinceNanos = sinceNanos;
+        if (!isFirst) {
+            open.unseen(nowNanos)
+                    .forEach(group -> listeners.forEach(
+                            listener -> listener.unseenWaitsEnded(group, Math.max(sinceNanos, group.sinceNanos()))));
+            coverage.add(new Gap(Math.min(coverage.lastContactNanos(nowNanos), sinceNanos), nowNanos, 0));
+        }
+        // End the old waits at the start of the term: their clients have been in the new queues since then, even if
+        // this program learns of the term later.
+        endWaitsBefore(isOtherNode ? Long.MAX_VALUE : sinceNanos, sinceNanos);
+        listeners.forEach(listener -> listener.newLeader(node, sinceNanos, isFirst));
+    }
+
+    /**
+     * Records that a single server has restarted as a new process. Call this method while the keys are still those of
+     * the old process.
+     */
+    public void restarted(boolean keepsLocks, long nowNanos) {
+        Collection<ReportedKey> forgotten = keepsLocks ? List.of() : keys.all().values();
+        listeners.forEach(listener -> listener.restarted(forgotten, keepsLocks, nowNanos));
+        skipUnobservedTime(keepsLocks, nowNanos);
+        if (!keepsLocks) {
+            // Older server versions restart their tokens at 1.
+            expired.clear();
+            formerHolders.clear();
+        }
+    }
+
+    /**
+     * Records that no events will ever arrive for the time since the server last responded. All waits end at the time
+     * of that last response, and so do all holds unless {@code holdsGoOn} is set.
+     */
+    public void skipUnobservedTime(boolean holdsGoOn, long nowNanos) {
+        long heardNanos = coverage.lastContactNanos(nowNanos);
+        if (heardNanos < nowNanos) {
+            coverage.add(new Gap(heardNanos, nowNanos, 0));
+            coverage.include(nowNanos);
+        }
+        endWaitsBefore(Long.MAX_VALUE, heardNanos);
+        if (!holdsGoOn) {
+            List.copyOf(holds.all()).forEach(hold -> endUnseen(hold, heardNanos));
+        }
+    }
+
+    private void endWaitsBefore(long queuedNanos, long atNanos) {
+        queues.all().stream()
+                .filter(wait -> wait.sinceNanos() < queuedNanos)
+                .toList()
+                .forEach(wait -> endUnseen(wait, Math.max(atNanos, wait.sinceNanos())));
+    }
+
+    private void applyEvent(ReportedEvent event) {
+        if (event.keys().isEmpty()) {
+            return;
+        }
+        if (hasWaitsOfEarlierTerms && event.atNanos() >= termSinceNanos) {
+            hasWaitsOfEarlierTerms = false;
+            endWaitsBefore(termSinceNanos, termSinceNanos);
+        }
+        coverage.include(event.atNanos());
+        events++;
+        lastEventNanos = event.atNanos();
+        listeners.forEach(listener -> listener.onEvent(event));
+        switch (event.kind()) {
+            case QUEUED -> queued(event);
+            case GRANTED -> granted(event);
+            case ObservedEvent.Kind kind
+            when kind == ObservedEvent.Kind.TIMED_OUT && event.row() == MatrixRow.A4 ->
+                waitEnded(event, queues.find(event), LockSpan.SpanOutcome.TIMED_OUT);
+            case TIMED_OUT, BUSY -> {
+                Client client = acquiring(event);
+                listeners.forEach(listener -> listener.refused(event, client));
+            }
+            case RELEASED -> released(event);
+            case EXPIRED -> expired.add(holdEnded(event, _ -> LockSpan.SpanOutcome.EXPIRED));
+            case GRANT_RETURNED -> holdEnded(event, _ -> LockSpan.SpanOutcome.RETURNED);
+            case WAITER_DROPPED -> waitEnded(event, queues.find(event), LockSpan.SpanOutcome.DROPPED);
+            case NOT_CURRENT -> expired.refused(event).ifPresent(this::releasedLate);
+            case ACQUIRE_REQUESTED, RELEASE_REQUESTED -> {}
+        }
+    }
+
+    private Client acquiring(ReportedEvent event) {
+        Client client = registry.of(event);
+        client.noteAcquire(event.atNanos());
+        return client;
+    }
+
+    private void queued(ReportedEvent event) {
+        Wait wait = new Wait(event, acquiring(event));
+        // A node also sends the events of its earlier terms, whose queues may have been discarded without an event.
+        if (event.atNanos() < termSinceNanos) {
+            wait.markUncertain();
+            hasWaitsOfEarlierTerms = true;
+        }
+        queues.add(wait);
+        listeners.forEach(listener -> listener.queued(event, wait.client()));
+    }
+
+    private void granted(ReportedEvent event) {
+        boolean isFromQueue = event.row() == MatrixRow.A4;
+        Wait wait = isFromQueue ? queues.find(event) : null;
+        listeners.forEach(listener -> listener.granting(event, wait));
+        Hold hold =
+                new Hold(event, isFromQueue ? waitEnded(event, wait, LockSpan.SpanOutcome.GRANTED) : acquiring(event));
+        hold.client().noteGrant(event.cause() == MatrixRow.R1 && hold.client().equals(lastReleaser));
+        expired.granted(event);
+        Hold unended = holds.put(hold);
+        if (unended != null) {
+            notifyEndUnseen(unended, event.atNanos());
+        }
+        listeners.forEach(listener -> listener.granted(hold));
+    }
+
+    private Client waitEnded(ReportedEvent event, @Nullable Wait wait, LockSpan.SpanOutcome outcome) {
+        long waited = exact(event.waitedMillis(), wait == null ? 0 : event.atNanos() - wait.sinceNanos());
+        EndedSpan ended;
+        if (wait == null) {
+            ended = new EndedSpan(
+                    LockSpan.until(event, LockSpan.Kind.WAIT, waited, outcome),
+                    registry.of(event),
+                    event,
+                    event,
+                    waited,
+                    0);
+        } else {
+            queues.remove(wait);
+            LockSpan span = LockSpan.from(wait.queued(), event.atNanos(), outcome, event.fencingToken());
+            ended = new EndedSpan(span, wait.client(), wait.queued(), event, waited, 0);
+        }
+        listeners.forEach(listener -> listener.waitEnded(ended));
+        return ended.client();
+    }
+
+    private void released(ReportedEvent event) {
+        EndedSpan hold = holdEnded(event, client -> {
+            if (event.forced() || isOwnForcedRelease.test(event.fencingToken())) {
+                return LockSpan.SpanOutcome.FORCED;
+            }
+            return isFromOtherHost(event, client)
+                    ? LockSpan.SpanOutcome.RELEASED_ELSEWHERE
+                    : LockSpan.SpanOutcome.RELEASED;
+        });
+        lastReleaser = null;
+        if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED) {
+            registry.noteRelease(event, hold.client());
+            lastReleaser = hold.client().current();
+            if (hold.leaseNanos() > 0 && hold.lastedNanos() > hold.leaseNanos()) {
+                releasedLate(new LateRelease(
+                        event.keys().getFirst(),
+                        event.fencingToken(),
+                        hold.client(),
+                        hold.span().fromNanos(),
+                        hold.leaseNanos(),
+                        event.atNanos(),
+                        event.atNanos(),
+                        false));
+            }
+        }
+    }
+
+    /**
+     * Reports a late release unless the hold overlapped an outage. A release that an outage delayed does not show how
+     * long the holder worked, and a new leader extends leases.
+     */
+    private void releasedLate(LateRelease release) {
+        if (!coverage.hasOutage(release.grantedNanos(), release.releasedNanos())) {
+            listeners.forEach(listener -> listener.releasedLate(release));
+        }
+    }
+
+    static boolean isFromOtherHost(ReportedEvent release, Client holder) {
+        return !release.address().isEmpty()
+                && !holder.host().isEmpty()
+                && !holder.host().equals(Subject.hostOf(release.address()).host());
+    }
+
+    private EndedSpan holdEnded(ReportedEvent event, Function<Client, LockSpan.SpanOutcome> outcome) {
+        Hold hold = holds.remove(event.fencingToken());
+        ObservedHolder former = formerHolders.remove(event.fencingToken());
+        long held = exact(
+                event.heldMillis(),
+                hold == null ? 0 : event.atNanos() - hold.grant().atNanos());
+        EndedSpan ended;
+        if (hold == null) {
+            ObservedHolder shown = keys.token(event.keys().getFirst()) == event.fencingToken()
+                    ? keys.holder(event.keys().getFirst())
+                    : former;
+            Client client =
+                    shown == null ? registry.of(event.holderAddress(), 0, event.owner()) : holds.clientOf(shown);
+            LockSpan span = LockSpan.until(event, LockSpan.Kind.HOLD, held, outcome.apply(client));
+            ended = new EndedSpan(
+                    span, client, event, event, held, shown == null ? 0 : shown.leaseMillis() * NANOS_PER_MILLI);
+        } else {
+            LockSpan bar = LockSpan.from(hold.grant(), event.atNanos(), outcome.apply(hold.client()), 0);
+            ended = new EndedSpan(
+                    bar, hold.client(), hold.grant(), event, held, hold.grant().leaseSeconds() * SECOND);
+        }
+        listeners.forEach(listener -> listener.holdEnded(ended));
+        return ended;
+    }
+
+    /**
+     * Refines a duration that the server reports in whole milliseconds. The locally measured duration is used only
+     * within that millisecond.
+     */
+    private static long exact(long millis, long seenNanos) {
+        long min = millis * NANOS_PER_MILLI;
+        return Math.clamp(seenNanos, min, min + NANOS_PER_MILLI - 1);
+    }
+
+    /**
+     * Ends the waits and holds that are over according to the server's key states, if their end events were missed
+     * rather than merely delayed.
+     */
+    public void endStaleEntries(long nowNanos) {
+        // Limit how often this runs: it visits all holds, and a replay may cover an hour in one second.
+        if (nowNanos < tidiedNanos + Math.max(SECOND, holds.all().size() * NANOS_PER_MILLI / 4)
+                || lag.mayStillArrive(nowNanos)) {
+            return;
+        }
+        tidiedNanos = nowNanos;
+        queues.all().stream()
+                .filter(wait -> isOver(wait, nowNanos))
+                .toList()
+                .forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.sinceNanos(), nowNanos)));
+        holds.all().stream()
+                .filter(hold -> isOver(hold.grant(), nowNanos))
+                .toList()
+                .forEach(hold -> endUnseen(hold, coverage.latestEnd(hold.grant().atNanos(), nowNanos)));
+    }
+
+    private boolean isOver(Wait wait, long nowNanos) {
+        return nowNanos - wait.endsNanos() > SETTLED_NANOS
+                || (isSettled(wait.sinceNanos(), nowNanos)
+                        && !keys.contended().containsKey(wait.queued().keys().getFirst()));
+    }
+
+    private boolean isOver(ReportedEvent grant, long nowNanos) {
+        Key key = grant.keys().getFirst();
+        // A server with very many keys omits some from its history. Such a key is still held, unless the end of its
+        // hold may be among the missed events.
+        boolean isLeftOut = keysLeftOut > 0
+                && !keys.all().containsKey(key)
+                && grant.atNanos() >= coverage.unbrokenSinceNanos(nowNanos);
+        return isSettled(grant.atNanos(), nowNanos) && !isLeftOut && keys.token(key) != grant.fencingToken();
+    }
+
+    /**
+     * Returns whether the local copy of the keys is recent enough to judge a wait or hold that began at this time. In a
+     * server's history, the keys may lag the events by seconds.
+     */
+    private boolean isSettled(long beganNanos, long nowNanos) {
+        return keys.isRead() && stateNanos >= beganNanos && nowNanos - beganNanos > SETTLED_NANOS;
+    }
+
+    private void endUnseen(Wait wait, long atNanos) {
+        queues.remove(wait);
+        EndedSpan ended = new EndedSpan(
+                LockSpan.from(wait.queued(), atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0),
+                wait.client(),
+                wait.queued(),
+                null,
+                0,
+                0);
+        listeners.forEach(listener -> listener.waitEnded(ended));
+    }
+
+    private void endUnseen(Hold hold, long atNanos) {
+        holds.remove(hold.grant().fencingToken());
+        notifyEndUnseen(hold, atNanos);
+    }
+
+    private void notifyEndUnseen(Hold hold, long atNanos) {
+        EndedSpan ended = new EndedSpan(
+                LockSpan.from(hold.grant(), atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0),
+                hold.client(),
+                hold.grant(),
+                null,
+                0,
+                0);
+        listeners.forEach(listener -> listener.holdEnded(ended));
+    }
+
+    /** Returns whether the server's key states and its events are both up to date, so that they may be combined. */
+    public boolean isCurrent(long nowNanos) {
+        return !lag.isLagging(nowNanos);
+    }
+
+    /** Returns the keys as last observed. */
+    public KeyMirror keys() {
+        return keys;
+    }
+
+    /** Returns the waits that are known from events. */
+    public WaitQueues queues() {
+        return queues;
+    }
+
+    /** Returns the waits in progress, including those that are known only from a key's count of waiters. */
+    public OpenWaits openWaits() {
+        return open;
+    }
+
+    /** Returns the holds that are known from events. */
+    public OpenHolds holds() {
+        return holds;
+    }
+
+    /** Returns which periods were observed. */
+    public Coverage coverage() {
+        return coverage;
+    }
+
+    /** Returns when the current leader's term began, or {@link Long#MIN_VALUE} for a single server. */
+    public long termSinceNanos() {
+        return termSinceNanos;
+    }
+
+    /** Returns how many events were seen. */
+    public long events() {
+        return events;
+    }
+
+    /** Returns how many events were missed since the first event that was seen. */
+    public long missedEvents() {
+        return missed;
+    }
+
+    /** Returns how many of the server's keys are missing from the local copy because its history omits them. */
+    public int keysLeftOut() {
+        return keysLeftOut;
+    }
+}

@@ -1,0 +1,92 @@
+package io.ticketing.app.operations.analysis.locks;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.ReportedEvent;
+import java.util.List;
+
+/**
+ * A queued request, as reported by its event. Waits are compared by identity, because two waits may have the same owner
+ * id.
+ */
+public final class Wait {
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+    private static final long MILLIS_PER_SECOND = 1_000L;
+
+    private final ReportedEvent queued;
+    private final Client client;
+    private boolean certain = true;
+
+    Wait(ReportedEvent queued, Client client) {
+        this.queued = queued;
+        this.client = client;
+    }
+
+    /** Returns the waiting client. Use it only on the tracker's thread. */
+    public Client client() {
+        return client.current();
+    }
+
+    public ReportedEvent queued() {
+        return queued;
+    }
+
+    /** Returns this wait in the form in which a server reports a waiter. */
+    public ObservedWaiter asObserved() {
+        return new ObservedWaiter(
+                owner(),
+                queued.connection(),
+                address(),
+                sinceNanos(),
+                endsNanos(),
+                queued.leaseSeconds() * MILLIS_PER_SECOND,
+                queued.keys().size() == 1 ? List.of() : queued.keys(),
+                queued.wire());
+    }
+
+    /** Returns the sequence number of the event that queued the request. */
+    public long sequence() {
+        return queued.sequence();
+    }
+
+    /** Returns the unsigned owner id that the client sent with the request. */
+    public long owner() {
+        return queued.owner();
+    }
+
+    /** Returns the client's {@code host:port}. */
+    public String address() {
+        return queued.address();
+    }
+
+    /** Returns when the request was queued, from the local monotonic clock. */
+    public long sinceNanos() {
+        return queued.atNanos();
+    }
+
+    /** Returns when the request times out on the server, from the local monotonic clock. */
+    public long endsNanos() {
+        return queued.atNanos() + queued.waitSeconds() * NANOS_PER_SECOND;
+    }
+
+    /** Returns whether no event was missed since the request was queued, so that it is certainly still waiting. */
+    public boolean isCertain() {
+        return certain;
+    }
+
+    /** Marks the wait as uncertain: events were missed, so it may have ended. */
+    void markUncertain() {
+        certain = false;
+    }
+
+    /**
+     * Returns whether this holder is the result of granting this request. In that case the request is no longer
+     * waiting, and its grant event has not arrived yet.
+     */
+    public boolean becameGrantOf(ObservedHolder holder) {
+        return holder.owner() == owner()
+                && holder.connection() == queued.connection()
+                && holder.grantedNanos() - sinceNanos() > 0;
+    }
+}

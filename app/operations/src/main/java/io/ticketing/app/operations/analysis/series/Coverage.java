@@ -1,0 +1,117 @@
+package io.ticketing.app.operations.analysis.series;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Tracks in which periods the server was observed: all the time since its first keys or event, except for gaps (periods
+ * whose events were missed) and for the time since it stopped responding. Times are from the local monotonic clock.
+ */
+public final class Coverage {
+    private static final int MAX_GAPS = 1_000;
+
+    private final ArrayDeque<Gap> gaps = new ArrayDeque<>();
+    private long fromNanos = Long.MAX_VALUE;
+    private long lastContactNanos = Long.MIN_VALUE;
+    private boolean isConnected = true;
+
+    /** Extends the observed period to include a time that the server has reported on. */
+    public void include(long nanos) {
+        fromNanos = Math.min(fromNanos, nanos);
+        lastContactNanos = Math.max(lastContactNanos, nanos);
+    }
+
+    public void setConnected(boolean isHeardNow, long nowNanos) {
+        isConnected = isHeardNow;
+        lastContactNanos = isConnected ? nowNanos : lastContactNanos;
+    }
+
+    public void add(Gap gap) {
+        gaps.addLast(gap);
+        if (gaps.size() > MAX_GAPS) {
+            gaps.removeFirst();
+        }
+    }
+
+    public List<Gap> gaps() {
+        return List.copyOf(gaps);
+    }
+
+    /** Returns when observation began, or the current time if it has not begun. */
+    public long fromNanos(long nowNanos) {
+        return Math.min(fromNanos, nowNanos);
+    }
+
+    /** Returns when the server last responded, or the current time if it never has. */
+    public long lastContactNanos(long nowNanos) {
+        return Math.clamp(lastContactNanos, fromNanos(nowNanos), nowNanos);
+    }
+
+    /** Returns the end of the observed period. */
+    public long toNanos(long nowNanos) {
+        return isConnected ? nowNanos : lastContactNanos(nowNanos);
+    }
+
+    /** Returns the time since which no event has been missed. */
+    public long unbrokenSinceNanos(long nowNanos) {
+        return gaps.isEmpty() ? fromNanos(nowNanos) : gaps.getLast().toNanos();
+    }
+
+    /**
+     * Returns the latest possible end of a wait or hold that began at {@code sinceNanos} and whose end was not seen. If
+     * events were missed after its start, that is the end of the last period with missed events. Otherwise it is the
+     * current time.
+     */
+    public long latestEnd(long sinceNanos, long nowNanos) {
+        Gap last = gaps.peekLast();
+        return last == null || last.toNanos() - sinceNanos <= 0 ? nowNanos : last.toNanos();
+    }
+
+    /**
+     * Builds a time series by dividing the sum of each interval (slot) by the nanoseconds that were observed in it. An
+     * interval in which events were missed for half the time or more becomes NaN.
+     *
+     * @param minNanos the smallest divisor, so that a burst at the very start of observation does not produce a huge
+     *     rate
+     */
+    public Series averages(long beginNanos, long slotNanos, long[] sums, long minNanos, long nowNanos) {
+        List<Double> values = new ArrayList<>(sums.length);
+        for (int slot = 0; slot < sums.length; slot++) {
+            long from = Math.max(beginNanos + slot * slotNanos, fromNanos(nowNanos));
+            long to = Math.min(beginNanos + (slot + 1) * slotNanos, toNanos(nowNanos));
+            boolean isKnown = to > from && 2 * missedNanos(from, to) < to - from;
+            values.add(isKnown ? sums[slot] / (double) Math.max(minNanos, to - from) : Double.NaN);
+        }
+        return new Series(beginNanos, slotNanos, List.copyOf(values));
+    }
+
+    /**
+     * Returns how much of this time span was observed. Use this method to measure pauses in client activity, so that a
+     * period whose events were missed does not count as a pause.
+     */
+    public long observedNanos(long from, long to) {
+        return Math.max(0, to - from - missedNanos(from, to));
+    }
+
+    /**
+     * Returns whether this time span contains a change of leader, a restart, or a period of which the server kept no
+     * history.
+     */
+    public boolean hasOutage(long from, long to) {
+        return gaps.reversed().stream()
+                .takeWhile(gap -> gap.toNanos() > from)
+                .anyMatch(gap -> gap.missed() == 0 && gap.fromNanos() < to);
+    }
+
+    private long missedNanos(long from, long to) {
+        long missed = 0;
+        for (Gap gap : gaps.reversed()) {
+            if (gap.toNanos() <= from) {
+                break;
+            }
+            missed += Math.max(0, Math.min(to, gap.toNanos()) - Math.max(from, gap.fromNanos()));
+        }
+        return missed;
+    }
+}

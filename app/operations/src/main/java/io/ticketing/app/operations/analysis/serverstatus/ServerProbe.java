@@ -1,0 +1,145 @@
+package io.ticketing.app.operations.analysis.serverstatus;
+
+import io.ticketing.app.operations.analysis.Insight;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.observer.ObserverSession;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.KeyOrder;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Observes a server for a moment, and runs the diagnosis on what it saw. It reads each node's statistics and a few
+ * contended keys, but no events and no history, so its cost does not grow with the server's table. It works on the
+ * caller's thread.
+ */
+final class ServerProbe {
+    static final int MAX_KEYS = 100;
+
+    private static final ObserverSubscription LONGEST_WAITS = new ObserverSubscription(
+            "", true, false, MAX_KEYS, KeyOrder.KEY_ORDER_LONGEST_WAIT, Set.of(), false, false, 1_000);
+    private static final long POLL_MILLIS = 50;
+    private static final int MAX_PENDING = 1_000;
+
+    /** Long enough for a first attempt to succeed or fail, also through a tunnel. */
+    private static final long TIMEOUT_SECONDS = 20;
+
+    /** How long the other nodes get once one has answered. The diagnosis needs six seconds to miss a leader. */
+    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(8);
+
+    private final BlockingQueue<Runnable> pending = new LinkedBlockingQueue<>(MAX_PENDING);
+    private final Store store = Store.onCallingThread(System::nanoTime);
+    private final Insight insight = new Insight();
+
+    /** Why a node's connection failed. The node's link forgets that as soon as its session tries again. */
+    private final Map<HostPort, Problem> failures = new LinkedHashMap<>();
+
+    private final ObserveOnlyConnections.SessionOpener network;
+
+    private ServerProbe(ObserveOnlyConnections.SessionOpener network) {
+        this.network = network;
+    }
+
+    /** Returns the server's status, after all connections to it have been closed again. */
+    static ServerStatus probe(Target target, ObserveOnlyConnections.SessionOpener network) throws InterruptedException {
+        return new ServerProbe(network).run(target);
+    }
+
+    private ServerStatus run(Target target) throws InterruptedException {
+        var _ = store.listen((state, changes) -> insight.accept(state, changes, System.nanoTime()));
+        try (var _ = new ObserveOnlyConnections(store, target, LONGEST_WAITS, this::observe)) {
+            long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+            while (System.nanoTime() - endNanos < 0 && !isComplete()) {
+                Optional.ofNullable(pending.poll(POLL_MILLIS, TimeUnit.MILLISECONDS))
+                        .ifPresent(Runnable::run);
+                long settledNanos = System.nanoTime() + SETTLE_NANOS;
+                if (answering() > 0 && settledNanos - endNanos < 0) {
+                    endNanos = settledNanos;
+                }
+            }
+            return answering() > 0 ? answered() : failed();
+        }
+    }
+
+    private ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<Signal> signals) {
+        return network.observe(
+                node,
+                subscription,
+                signal -> pending.add(() -> {
+                    if (signal instanceof Signal.Lost lost) {
+                        failures.putIfAbsent(node, lost.problem());
+                    }
+                    signals.accept(signal);
+                }));
+    }
+
+    private Nodes nodes() {
+        return store.state().nodes();
+    }
+
+    private int answering() {
+        return (int) nodes().all().stream().filter(ServerProbe::hasAnswered).count();
+    }
+
+    private static boolean hasAnswered(NodeState node) {
+        return node.isLive() && node.hasStatistics();
+    }
+
+    private boolean isComplete() {
+        Diagnosis diagnosis = insight.diagnosis(System.nanoTime());
+        if (!nodes().all().stream()
+                .allMatch(node -> hasAnswered(node) || node.isRefused() || failures.containsKey(node.id()))) {
+            return false;
+        }
+        return answering() == 0
+                || diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+                || diagnosis.active().stream()
+                        .anyMatch(finding ->
+                                finding.kind() == FindingKind.NO_LEADER || finding.kind() == FindingKind.UNREACHABLE);
+    }
+
+    private ServerStatus answered() {
+        Nodes nodes = nodes();
+        long nowNanos = System.nanoTime();
+        return new ServerStatus.Answered(
+                nodes.isCluster(),
+                nodes.all().size(),
+                answering(),
+                nodes.leader().filter(_ -> nodes.isCluster()).map(NodeState::name),
+                nodes.link().isLive() ? OptionalInt.of(nodes.facts().figures().getWaiters()) : OptionalInt.empty(),
+                insight.diagnoseNow(nowNanos).active(),
+                new ClockMapping(nowNanos, System.currentTimeMillis()));
+    }
+
+    private ServerStatus failed() {
+        for (NodeState node : nodes().all()) {
+            if (node.link() instanceof Link.Refused(Problem problem)) {
+                return new ServerStatus.Refused(problem);
+            }
+        }
+        return new ServerStatus.Unreachable(nodes().all().stream()
+                .flatMap(node -> Optional.ofNullable(failures.get(node.id())).stream())
+                .findFirst()
+                .orElseGet(() -> AppProblem.of("status.silent", TIMEOUT_SECONDS)));
+    }
+}

@@ -1,0 +1,166 @@
+package io.ticketing.app.operations.analysis.statistics.blocking;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.client.ClientSnapshots;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.locks.WaitQueues;
+import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Builds the graph of which client waits for which, several times a second. Waits are taken from the server's events,
+ * and holders from the key states that it reports. The builder remembers when each cycle first appeared: a cycle that
+ * persists is a possible deadlock, while one that disappears at once is ordinary traffic.
+ */
+public final class WaitGraphBuilder {
+    private static final int MAX_LINKS = 400;
+    private static final long MIN_CYCLE_AGE_NANOS = 200_000_000L;
+
+    /**
+     * A cycle whose waits and grants are all at least this old is reported the first time that it is seen. This is
+     * longer than the usual lag between the server's events and its key states.
+     */
+    private static final long OLD_NANOS = 2_000_000_000L;
+
+    private Map<List<Long>, Long> foundNanos = new HashMap<>();
+
+    /**
+     * Returns the current graph. It contains no cycles while the server's events lag behind its key states, because the
+     * waits and holders could then be from different times.
+     */
+    public WaitGraph build(LockTracker tracker, long nowNanos) {
+        WaitQueues queues = tracker.queues();
+        KeyMirror keys = tracker.keys();
+        List<WaitLink> links = links(tracker, _ -> true, client -> client, nowNanos);
+        List<WaitCycle> cycles =
+                persistentCycles(tracker.isCurrent(nowNanos) ? CycleFinder.find(links) : List.of(), keys, nowNanos);
+        List<WaitLink> shown = links.stream().limit(MAX_LINKS).toList();
+        Collection<Wait> waits = queues.all();
+        // A request for several keys is in the queue of each of them.
+        int seen = waits.stream().mapToInt(wait -> wait.queued().keys().size()).sum();
+        int places = keys.contended().values().stream()
+                .mapToInt(ReportedKey::waiters)
+                .sum();
+        return new WaitGraph(shown, links.size() - shown.size(), cycles, waits.size(), Math.max(0, places - seen));
+    }
+
+    /**
+     * Returns the current cycles among the waits for these keys, no matter how recently they formed.
+     *
+     * @param together maps all clients that may be the same program to one representative
+     */
+    public static List<WaitCycle> cyclesAmong(
+            Set<Key> keys, UnaryOperator<Client> together, LockTracker tracker, long nowNanos) {
+        return CycleFinder.find(links(tracker, keys::contains, together, nowNanos));
+    }
+
+    private static List<WaitLink> links(
+            LockTracker tracker, Predicate<Key> counts, UnaryOperator<Client> together, long nowNanos) {
+        ClientSnapshots snapshots = new ClientSnapshots();
+        List<Blocked> blocked = new ArrayList<>();
+        for (Wait wait : tracker.queues().all()) {
+            for (Key key : wait.queued().keys()) {
+                ObservedHolder holder = counts.test(key) ? tracker.keys().holder(key) : null;
+                if (holder != null && !wait.becameGrantOf(holder)) {
+                    Client waiting = together.apply(wait.client());
+                    Client holding = together.apply(tracker.holds().clientOf(holder));
+                    snapshots.count(waiting, wait.owner());
+                    snapshots.count(holding, holder.owner());
+                    blocked.add(new Blocked(wait, waiting, key, holder, holding));
+                }
+            }
+        }
+        Map<ClientAndKey, WaitLink> links = new LinkedHashMap<>();
+        for (Blocked one : blocked) {
+            WaitLink link = link(snapshots, one);
+            links.merge(new ClientAndKey(link.waiter().number(), link.key()), link, WaitGraphBuilder::merge);
+        }
+        List<WaitLink> sorted = new ArrayList<>(links.values());
+        sorted.sort(Comparator.comparingLong(link -> link.request().sinceNanos() - nowNanos));
+        return sorted;
+    }
+
+    /** Identifies the waits of one client for one key. */
+    private record ClientAndKey(int party, Key key) {}
+
+    private record Blocked(Wait request, Client waiting, Key key, ObservedHolder holder, Client holding) {}
+
+    private static WaitLink link(ClientSnapshots snapshots, Blocked blocked) {
+        Wait wait = blocked.request();
+        ObservedHolder of = blocked.holder();
+        ClientSnapshot waiter =
+                snapshots.of(blocked.waiting(), wait.owner(), wait.queued().connection(), wait.address());
+        ClientSnapshot holder = snapshots.of(blocked.holding(), of.owner(), of.connection(), of.address());
+        return new WaitLink(
+                waiter,
+                holder,
+                blocked.key(),
+                wait,
+                1,
+                of.fencingToken(),
+                of.owner(),
+                of.connection(),
+                of.leaseEndsNanos());
+    }
+
+    /**
+     * Merges two edges for waits of one client for the same key. The first wait is kept, unless the other has the same
+     * owner id and connection as the key's holder.
+     */
+    private static WaitLink merge(WaitLink one, WaitLink other) {
+        boolean own = other.isForOwnKey();
+        WaitLink kept = own ? other : one;
+        return new WaitLink(
+                kept.waiter(),
+                kept.holder(),
+                kept.key(),
+                kept.request(),
+                one.waits() + 1,
+                kept.fencingToken(),
+                kept.holderOwner(),
+                kept.holderConnection(),
+                kept.leaseEndsNanos());
+    }
+
+    private List<WaitCycle> persistentCycles(List<WaitCycle> found, KeyMirror keys, long nowNanos) {
+        Map<List<Long>, Long> next = new HashMap<>();
+        List<WaitCycle> standing = new ArrayList<>();
+        for (WaitCycle cycle : found) {
+            long since = foundNanos.getOrDefault(cycle.identity(), firstFound(cycle, keys, nowNanos));
+            next.put(cycle.identity(), since);
+            standing.add(new WaitCycle(cycle.links(), cycle.certain(), since));
+        }
+        foundNanos = next;
+        Predicate<WaitCycle> stands = cycle -> nowNanos - cycle.foundNanos() >= MIN_CYCLE_AGE_NANOS;
+        return standing.stream().filter(stands).toList();
+    }
+
+    /**
+     * Returns the time from which a newly seen cycle counts. A cycle of old waits and grants is accepted without being
+     * seen twice, because a single instant from the history is examined only once.
+     */
+    private static long firstFound(WaitCycle cycle, KeyMirror keys, long nowNanos) {
+        long closedNanos = cycle.links().stream()
+                .mapToLong(link -> Math.max(
+                        link.request().sinceNanos(),
+                        Objects.requireNonNull(keys.holder(link.key())).grantedNanos()))
+                .max()
+                .orElseThrow();
+        return nowNanos - closedNanos >= OLD_NANOS ? closedNanos : nowNanos;
+    }
+}

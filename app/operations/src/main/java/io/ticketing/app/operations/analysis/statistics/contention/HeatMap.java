@@ -1,0 +1,28 @@
+package io.ticketing.app.operations.analysis.statistics.contention;
+
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The number of waiters for each key over a {@link TimeWindow}. Every wait is counted in exactly one row for each of
+ * its keys. Instances are immutable.
+ *
+ * @param rows at most {@value #MAX_ROWS} rows, sorted by name
+ */
+public record HeatMap(List<Row> rows) {
+    /** The maximum number of rows. If more keys had waiters, all but the most contended keys are grouped by prefix. */
+    public static final int MAX_ROWS = 24;
+
+    public static final HeatMap NONE = new HeatMap(List.of());
+
+    /**
+     * A row of the heat map for one key, or for all keys of a prefix that have no row of their own.
+     *
+     * @param name the key or the prefix, unescaped; the empty prefix means all other keys
+     * @param waiters the average number of waiters in each time interval
+     * @param hottest the key with the most waiting time in each interval; empty for intervals without waiters
+     */
+    public record Row(String name, boolean isPrefix, Series waiters, List<Optional<Key>> hottest) {}
+}

@@ -1,0 +1,227 @@
+package io.ticketing.app.operations.analysis.statistics.pattern;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.series.SlidingWindow;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Records what happened in the last hour to the keys that match one pattern, such as {@code user:*}. Times are from the
+ * local monotonic clock. This class is not thread-safe.
+ */
+public final class PatternActivity {
+    /** The time between two values in the series from {@link #held(long)} and {@link #longestHolds}. */
+    public static final long SLOT_NANOS = 5_000_000_000L;
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final int SLOTS = 72;
+    private static final int MAX_CLIENTS = 1_000;
+
+    private final KeyPattern pattern;
+    private final Key example;
+    private final Coverage coverage;
+    private final Map<TimeWindow, SlidingWindow<PatternCounts>> windows = new EnumMap<>(TimeWindow.class);
+    private final SlidingWindow<Slot> recent = new SlidingWindow<>(SLOTS * SLOT_NANOS, SLOTS, Slot::new);
+    private final Map<Client, Use> uses = new BoundedMap<>(MAX_CLIENTS, true);
+    private Optional<TypicalHold> typicalHold = Optional.empty();
+    private boolean hasOtherKeys;
+    private int held;
+    private long lastUsedNanos = Long.MIN_VALUE;
+    private long lastTightNanos = Long.MIN_VALUE;
+
+    private static final class Slot {
+        /** The number of grants minus the number of ended holds, according to the events. */
+        long growth;
+        /** The number of keys that the server reported as held, or -1 if no sample was taken in this interval. */
+        int held = -1;
+
+        long longestHoldNanos;
+    }
+
+    private static final class Use {
+        long lastNanos;
+        long unreleased;
+    }
+
+    PatternActivity(KeyPattern pattern, Key example, Coverage coverage) {
+        this.pattern = pattern;
+        this.example = example;
+        this.coverage = coverage;
+        for (TimeWindow window : TimeWindow.values()) {
+            windows.put(window, new SlidingWindow<>(window.nanos(), TimeWindow.SLOTS, PatternCounts::new));
+        }
+    }
+
+    void count(long atNanos, Consumer<PatternCounts> count) {
+        lastUsedNanos = Math.max(lastUsedNanos, atNanos);
+        windows.values().forEach(window -> count.accept(window.at(atNanos)));
+    }
+
+    /**
+     * Records a client's use of a key.
+     *
+     * @param change +1 for a grant, -1 for the end of a hold, and 0 for any other request
+     */
+    void used(Key key, Client client, int change, long atNanos) {
+        hasOtherKeys = hasOtherKeys || !key.equals(example);
+        lastUsedNanos = Math.max(lastUsedNanos, atNanos);
+        recent.at(atNanos).growth += change;
+        Use use = change < 0 ? uses.get(client) : uses.computeIfAbsent(client, _ -> new Use());
+        if (use != null) {
+            use.lastNanos = change < 0 ? use.lastNanos : atNanos;
+            use.unreleased += change;
+        }
+    }
+
+    void recordHold(long nanos, long leaseNanos, long atNanos) {
+        Slot slot = recent.at(atNanos);
+        slot.longestHoldNanos = Math.max(slot.longestHoldNanos, nanos);
+        if (leaseNanos > 0 && nanos >= PatternCounts.TIGHT_SHARE * leaseNanos) {
+            lastTightNanos = atNanos;
+        }
+    }
+
+    void changeHeld(int change) {
+        held = Math.max(0, held + change);
+    }
+
+    void sampleHeld(long nowNanos) {
+        recent.at(nowNanos).held = held;
+    }
+
+    /**
+     * Adds the statistics of another key pattern that has turned out to be a special case of this one. The samples of
+     * held keys are discarded, because each covers only some of the merged keys.
+     */
+    void merge(PatternActivity other, long nowNanos) {
+        windows.forEach((length, window) -> Objects.requireNonNull(other.windows.get(length))
+                .forEach(nowNanos, (counts, atNanos) -> window.at(atNanos).add(counts)));
+        recent.forEach(nowNanos, (slot, _) -> slot.held = -1);
+        other.recent.forEach(nowNanos, (theirs, atNanos) -> {
+            Slot slot = recent.at(atNanos);
+            slot.growth += theirs.growth;
+            slot.longestHoldNanos = Math.max(slot.longestHoldNanos, theirs.longestHoldNanos);
+        });
+        other.uses.forEach((client, theirs) -> {
+            Use use = uses.computeIfAbsent(client, _ -> new Use());
+            use.lastNanos = Math.max(use.lastNanos, theirs.lastNanos);
+            use.unreleased += theirs.unreleased;
+        });
+        hasOtherKeys = hasOtherKeys || other.hasOtherKeys || !other.example.equals(example);
+        lastUsedNanos = Math.max(lastUsedNanos, other.lastUsedNanos);
+        lastTightNanos = Math.max(lastTightNanos, other.lastTightNanos);
+    }
+
+    Key example() {
+        return example;
+    }
+
+    long lastUsedNanos() {
+        return lastUsedNanos;
+    }
+
+    public KeyPattern pattern() {
+        return pattern;
+    }
+
+    /** Returns the pattern's key if only one key of the pattern was ever requested. */
+    public Optional<Key> onlyKey() {
+        return hasOtherKeys ? Optional.empty() : Optional.of(example);
+    }
+
+    /** Returns how many keys of the pattern the server currently reports as held. */
+    public int held() {
+        return held;
+    }
+
+    /** Returns when a hold that used most of its lease last ended, or {@link Long#MIN_VALUE} if there was none. */
+    public long lastTightNanos() {
+        return lastTightNanos;
+    }
+
+    /**
+     * Returns how many keys were held at the end of each five-second interval of the last six minutes. For intervals
+     * without a sample, the number is computed backwards from the events. Intervals before the start of observation are
+     * NaN.
+     */
+    public Series held(long nowNanos) {
+        List<Slot> slots = recent.upTo(nowNanos);
+        long beginNanos = recent.beginNanos(nowNanos);
+        Double[] values = new Double[SLOTS];
+        double level = held;
+        for (int slot = SLOTS - 1; slot >= 0; slot--) {
+            level = slots.get(slot).held >= 0 && slot < SLOTS - 1 ? slots.get(slot).held : level;
+            values[slot] = beginNanos + (slot + 1) * SLOT_NANOS < coverage.fromNanos(nowNanos) - SLOT_NANOS
+                    ? Double.NaN
+                    : Math.max(0, level);
+            level -= slots.get(slot).growth;
+        }
+        return new Series(beginNanos, SLOT_NANOS, List.of(values));
+    }
+
+    /**
+     * Returns the longest hold that was released in each five-second interval of the last six minutes, in seconds. An
+     * interval without a release is NaN.
+     */
+    public Series longestHolds(long nowNanos) {
+        return new Series(
+                recent.beginNanos(nowNanos),
+                SLOT_NANOS,
+                recent.upTo(nowNanos).stream()
+                        .map(slot -> slot.longestHoldNanos == 0 ? Double.NaN : slot.longestHoldNanos / (double) SECOND)
+                        .toList());
+    }
+
+    /**
+     * Returns the clients that were granted more keys than they gave back, starting with the client that has kept the
+     * most. Clients that have kept at most a tenth as many as that one are omitted.
+     */
+    public List<Client> clientsKeepingKeys() {
+        long max = uses.values().stream().mapToLong(use -> use.unreleased).max().orElse(0);
+        return uses.entrySet().stream()
+                .filter(use -> use.getValue().unreleased > max / 10)
+                .sorted(Comparator.comparingLong(use -> -use.getValue().unreleased))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /**
+     * Returns the typical hold time of the last hour. If the last hour has no samples, as when a holder has hung for
+     * that long, the previous result is returned.
+     */
+    public Optional<TypicalHold> typicalHold(long nowNanos) {
+        typicalHold = sum(TimeWindow.HOUR, nowNanos).typicalHold().or(() -> typicalHold);
+        return typicalHold;
+    }
+
+    /** Returns the start of the period that the statistics of this window cover. */
+    public long beginNanos(TimeWindow window, long nowNanos) {
+        return Math.max(Objects.requireNonNull(windows.get(window)).beginNanos(nowNanos), coverage.fromNanos(nowNanos));
+    }
+
+    /** Returns the statistics of a window. Rates are computed over the observed time only. */
+    public PatternSummary summary(TimeWindow window, long nowNanos) {
+        long beginNanos = beginNanos(window, nowNanos);
+        int clients = (int) uses.values().stream()
+                .filter(use -> use.lastNanos >= beginNanos)
+                .count();
+        double seconds = Math.max(SECOND, coverage.observedNanos(beginNanos, nowNanos)) / (double) SECOND;
+        return sum(window, nowNanos).summary(pattern, held, clients, seconds);
+    }
+
+    private PatternCounts sum(TimeWindow window, long nowNanos) {
+        PatternCounts sum = new PatternCounts();
+        Objects.requireNonNull(windows.get(window)).forEach(nowNanos, (counts, _) -> sum.add(counts));
+        return sum;
+    }
+}

@@ -1,0 +1,190 @@
+package io.ticketing.app.operations.analysis.statistics.pattern;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.Hold;
+import io.ticketing.app.operations.analysis.locks.LateRelease;
+import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps statistics for each key pattern, such as {@code user:*}, regardless of the number of keys. Beyond
+ * {@value #MAX_PATTERNS} patterns, new patterns are counted together as {@link #OTHERS} until idle patterns have been
+ * evicted. This class is not thread-safe.
+ */
+public final class PatternTracker implements LockListener {
+    /** The overflow pattern, which collects the keys of all patterns beyond the limit. */
+    public static final KeyPattern OTHERS = new KeyPattern("*…");
+
+    private static final int MAX_PATTERNS = 500;
+    private static final long SECOND = 1_000_000_000L;
+    private static final long QUIET_NANOS = TimeWindow.FIVE_MINUTES.nanos();
+
+    private final LockTracker tracker;
+    private final PatternDetector detector = new PatternDetector();
+    private Map<KeyPattern, PatternActivity> activities = new HashMap<>();
+    private int groupedVersion;
+    private long groupedNanos = Long.MIN_VALUE;
+
+    public PatternTracker(LockTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    /** Sets the key prefixes that the user has given service names, which help to group keys into patterns. */
+    public void usePrefixes(List<String> prefixes) {
+        detector.usePrefixes(prefixes);
+    }
+
+    public KeyPattern patternOf(Key key) {
+        return detector.of(key);
+    }
+
+    /** Returns the counters of a key's pattern, and creates them if necessary. */
+    public PatternActivity of(Key key) {
+        KeyPattern pattern = detector.of(key);
+        PatternActivity known = activities.get(pattern);
+        return known != null
+                ? known
+                : activities.computeIfAbsent(
+                        activities.size() < MAX_PATTERNS ? pattern : OTHERS,
+                        own -> new PatternActivity(own, key, tracker.coverage()));
+    }
+
+    /** Returns a view of the counters of all patterns, in no particular order. */
+    public Collection<PatternActivity> all() {
+        return Collections.unmodifiableCollection(activities.values());
+    }
+
+    @Override
+    public void queued(ReportedEvent event, Client client) {
+        event.keys().forEach(key -> of(key).used(key, client, 0, event.atNanos()));
+    }
+
+    @Override
+    public void refused(ReportedEvent event, Client client) {
+        queued(event, client);
+    }
+
+    @Override
+    public void granted(Hold hold) {
+        ReportedEvent grant = hold.grant();
+        for (Key key : grant.keys()) {
+            PatternActivity activity = of(key);
+            activity.used(key, hold.client(), 1, grant.atNanos());
+            activity.count(grant.atNanos(), counts -> {
+                counts.granted(grant.leaseSeconds() * SECOND);
+                if (grant.row() != MatrixRow.A4) {
+                    counts.waited(0);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void waitEnded(EndedSpan wait) {
+        if (wait.end() != null) {
+            wait.span().keys().forEach(key -> of(key).count(
+                            wait.span().toNanos(), counts -> counts.waited(wait.lastedNanos())));
+        }
+    }
+
+    /**
+     * Counts an ended hold. Its duration is sampled only if the holder itself released, because only that shows how
+     * long the work took.
+     */
+    @Override
+    public void holdEnded(EndedSpan hold) {
+        long atNanos = hold.span().toNanos();
+        for (Key key : hold.span().keys()) {
+            PatternActivity activity = of(key);
+            activity.used(key, hold.client(), -1, atNanos);
+            if (hold.span().outcome() == LockSpan.SpanOutcome.EXPIRED) {
+                activity.count(atNanos, counts -> counts.expired(hold.leaseNanos()));
+            } else if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED
+                    && !tracker.coverage().hasOutage(hold.span().fromNanos(), atNanos)) {
+                activity.count(atNanos, counts -> counts.released(hold.lastedNanos(), hold.leaseNanos()));
+                activity.recordHold(hold.lastedNanos(), hold.leaseNanos(), atNanos);
+            }
+        }
+    }
+
+    @Override
+    public void releasedLate(LateRelease release) {
+        PatternActivity activity = of(release.key());
+        activity.count(release.releasedNanos(), counts -> counts.releasedLate(release));
+        activity.recordHold(release.workedNanos(), release.leaseNanos(), release.releasedNanos());
+    }
+
+    @Override
+    public void heldChanged(Key key, int change) {
+        of(key).changeHeld(change);
+    }
+
+    @Override
+    public void keysReplaced() {
+        activities.values().forEach(activity -> activity.changeHeld(-activity.held()));
+        for (ReportedKey state : tracker.keys().all().values()) {
+            if (state.holder() != null) {
+                heldChanged(state.key(), 1);
+            }
+        }
+    }
+
+    /**
+     * Merges patterns that have turned out to be the same, and samples the number of held keys. This method is called
+     * about once a second.
+     */
+    public void update(long nowNanos) {
+        boolean isFull = activities.size() >= MAX_PATTERNS && nowNanos > groupedNanos + QUIET_NANOS;
+        if (detector.version() != groupedVersion || isFull) {
+            regroup(nowNanos);
+        }
+        if (tracker.keys().isRead() && tracker.keysLeftOut() == 0) {
+            activities.values().forEach(activity -> activity.sampleHeld(nowNanos));
+        }
+    }
+
+    private void regroup(long nowNanos) {
+        groupedVersion = detector.version();
+        groupedNanos = nowNanos;
+        Map<KeyPattern, PatternActivity> before = activities;
+        activities = new HashMap<>();
+        if (before.size() >= MAX_PATTERNS) {
+            before.values()
+                    .removeIf(activity -> activity.held() == 0 && activity.lastUsedNanos() < nowNanos - QUIET_NANOS);
+        }
+        List<PatternActivity> merged = new ArrayList<>();
+        before.forEach((pattern, history) -> {
+            if (pattern.equals(OTHERS) || detector.of(history.example()).equals(pattern)) {
+                activities.put(pattern, history);
+            } else {
+                merged.add(history);
+            }
+        });
+        merged.forEach(history -> of(history.example()).merge(history, nowNanos));
+        keysReplaced();
+    }
+
+    /**
+     * Returns the statistics of the patterns that have held keys or were used within this window, in no particular
+     * order.
+     */
+    public List<PatternSummary> summaries(TimeWindow window, long nowNanos) {
+        return activities.values().stream()
+                .filter(activity -> activity.held() > 0 || activity.lastUsedNanos() >= nowNanos - window.nanos())
+                .map(history -> history.summary(window, nowNanos))
+                .toList();
+    }
+}

@@ -1,0 +1,216 @@
+package io.ticketing.app.operations.analysis.statistics.timeline;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.LateRelease;
+import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a limited number of ended holds and waits of the whole server, and a separate list for the key or client whose
+ * timeline is shown.
+ */
+public final class TimelineTracker implements LockListener {
+    private static final int MAX_LATE_RELEASES = 20_000;
+
+    private final int limit;
+    private final int focusLimit;
+    private final ArrayDeque<Entry> ended = new ArrayDeque<>();
+
+    private final ArrayDeque<Entry> ofFocus = new ArrayDeque<>();
+    private final Map<Long, LateRelease> lateReleases = new BoundedMap<>(MAX_LATE_RELEASES, false);
+    private final ServerClock clock = new ServerClock();
+    private final LockTracker tracker;
+    private @Nullable Subject focus;
+    private long leftOut;
+    private long keptSinceNanos = Long.MIN_VALUE;
+    private long focusKeptSinceNanos = Long.MIN_VALUE;
+
+    private record Entry(LockSpan span, Client client) {}
+
+    /**
+     * Creates an empty timeline.
+     *
+     * @param limit how many ended holds and waits are kept for the whole server
+     * @param focusLimit how many are kept for the key or client that is shown, even after they have left the common
+     *     list
+     */
+    public TimelineTracker(LockTracker tracker, int limit, int focusLimit) {
+        this.tracker = tracker;
+        this.limit = limit;
+        this.focusLimit = focusLimit;
+    }
+
+    @Override
+    public void onEvent(ReportedEvent event) {
+        clock.accept(event);
+    }
+
+    @Override
+    public void newLeader(String node, long sinceNanos, boolean isFirst) {
+        clock.reset();
+    }
+
+    @Override
+    public void waitEnded(EndedSpan wait) {
+        add(new Entry(wait.span(), wait.client()));
+    }
+
+    @Override
+    public void holdEnded(EndedSpan hold) {
+        add(new Entry(hold.span().withLeaseEnd(leaseEnd(hold)), hold.client()));
+    }
+
+    /**
+     * Returns when the lease of an ended hold ran out, or would have. If a hold outlasted its lease during an outage, a
+     * new leader may have extended the lease, and only an expiry shows when it ended.
+     */
+    private OptionalLong leaseEnd(EndedSpan hold) {
+        LockSpan span = hold.span();
+        OptionalLong requested =
+                hold.leaseNanos() > 0 ? OptionalLong.of(span.fromNanos() + hold.leaseNanos()) : span.leaseEndsNanos();
+        boolean isOutlasted = requested.isPresent() && requested.getAsLong() < span.toNanos();
+        if (isOutlasted && !tracker.coverage().hasOutage(span.fromNanos(), span.toNanos())) {
+            return requested;
+        }
+        if (span.outcome() == LockSpan.SpanOutcome.EXPIRED) {
+            return OptionalLong.of(span.toNanos());
+        }
+        return isOutlasted ? OptionalLong.empty() : requested;
+    }
+
+    @Override
+    public void releasedLate(LateRelease release) {
+        lateReleases.put(release.fencingToken(), release);
+    }
+
+    private void add(Entry entry) {
+        ended.addLast(entry);
+        if (ended.size() > limit) {
+            keptSinceNanos = ended.removeFirst().span().toNanos();
+            leftOut++;
+        }
+        if (focus != null && entry.span().belongsTo(focus)) {
+            addToFocus(entry);
+        }
+    }
+
+    private void addToFocus(Entry entry) {
+        ofFocus.addLast(entry);
+        if (ofFocus.size() > focusLimit) {
+            focusKeptSinceNanos = ofFocus.removeFirst().span().toNanos();
+        }
+    }
+
+    /** Selects the key, owner id, connection or host whose timeline is shown. */
+    public void focusOn(Optional<Subject> wanted) {
+        if (!wanted.equals(Optional.ofNullable(focus))) {
+            focus = wanted.orElse(null);
+            ofFocus.clear();
+            focusKeptSinceNanos = keptSinceNanos;
+            wanted.ifPresent(this::readAgain);
+        }
+    }
+
+    private void readAgain(Subject subject) {
+        ended.stream().filter(entry -> entry.span().belongsTo(subject)).forEach(this::addToFocus);
+    }
+
+    /** Returns the holds and waits of the key or client that is shown, including those still in progress. */
+    public TimelineSnapshot snapshot(long nowNanos) {
+        if (focus == null) {
+            return TimelineSnapshot.NONE;
+        }
+        List<Entry> entries = Stream.concat(ofFocus.stream().map(this::withLateRelease), lasting(focus, nowNanos))
+                .toList();
+        return new TimelineSnapshot(
+                Optional.of(focus),
+                entries.stream().map(Entry::span).toList(),
+                byClient(entries),
+                tracker.openWaits().unseen(focus, nowNanos),
+                tracker.coverage().gaps(),
+                leftOut,
+                Math.max(focusKeptSinceNanos, tracker.coverage().fromNanos(nowNanos)),
+                nowNanos,
+                clock.wallAt(nowNanos),
+                clock.lastJump());
+    }
+
+    private static List<ClientSpans> byClient(List<Entry> entries) {
+        Map<Client, List<LockSpan>> spans = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            spans.computeIfAbsent(entry.client().current(), _ -> new ArrayList<>())
+                    .add(entry.span());
+        }
+        return spans.entrySet().stream()
+                .map(each -> new ClientSpans(each.getKey().snapshot(), List.copyOf(each.getValue())))
+                .toList();
+    }
+
+    private Entry withLateRelease(Entry entry) {
+        LockSpan span = entry.span();
+        LateRelease late = span.kind() == LockSpan.Kind.HOLD ? lateReleases.get(span.fencingToken()) : null;
+        return late != null && late.endedNanos() == span.toNanos()
+                ? new Entry(span.releasedLateAt(late.releasedNanos()), entry.client())
+                : entry;
+    }
+
+    private Stream<Entry> lasting(Subject subject, long nowNanos) {
+        Stream<Entry> holds = tracker.holds().all().stream()
+                .map(hold -> lasting(hold.grant(), hold.client(), nowNanos))
+                .filter(entry -> entry.span().belongsTo(subject))
+                .map(this::withReportedLease);
+        Stream<Entry> waits = tracker.queues().of(subject).stream()
+                .map(wait -> lasting(wait.queued(), wait.client(), nowNanos))
+                .filter(entry -> entry.span().belongsTo(subject));
+        return Stream.concat(unseenHolds(subject, nowNanos), Stream.concat(holds, waits));
+    }
+
+    private static Entry lasting(ReportedEvent begin, Client client, long nowNanos) {
+        return new Entry(LockSpan.from(begin, nowNanos, LockSpan.SpanOutcome.LASTS, 0), client);
+    }
+
+    /** Prefers the end of the lease that the server reports for the key, because a new leader extends leases. */
+    private Entry withReportedLease(Entry hold) {
+        ObservedHolder holder = tracker.keys().holder(hold.span().keys().getFirst());
+        return holder != null && holder.fencingToken() == hold.span().fencingToken()
+                ? new Entry(hold.span().withLeaseEnd(OptionalLong.of(holder.leaseEndsNanos())), hold.client())
+                : hold;
+    }
+
+    /** Returns the holds that began before events were observed. A grant of several keys appears once. */
+    private Stream<Entry> unseenHolds(Subject subject, long nowNanos) {
+        Map<Key, ReportedKey> keys = tracker.keys().all();
+        Stream<ReportedKey> states = subject instanceof Subject.OfKey(Key key)
+                ? Stream.ofNullable(keys.get(key))
+                : keys.values().stream().filter(state -> state.setKeys().indexOf(state.key()) <= 0);
+        long seenSinceNanos = tracker.coverage().unbrokenSinceNanos(nowNanos);
+        return states.mapMulti((state, entries) -> {
+            ObservedHolder holder = state.holder();
+            if (holder != null
+                    && holder.grantedNanos() < seenSinceNanos
+                    && tracker.holds().get(holder.fencingToken()) == null) {
+                LockSpan span = LockSpan.of(state, holder, nowNanos);
+                if (span.belongsTo(subject)) {
+                    entries.accept(new Entry(span, tracker.holds().clientOf(holder)));
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,175 @@
+package io.ticketing.app.operations.columns;
+
+import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
+import io.ticketing.app.operations.output.export.Cell;
+import io.ticketing.app.operations.platform.words.Formats;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * The columns of the table of key patterns (groups of similar keys, such as {@code job:*}), in the console, in an
+ * export and in the output of {@code keys --patterns}.
+ */
+public final class PatternColumns extends Columns<PatternSummary> {
+    public static final PatternColumns ALL = new PatternColumns();
+
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final int MAX_CLIENTS = 1_000;
+
+    /** The sort order of the assessments of a lease's length. Those that call for a different lease come first. */
+    private static final List<LeaseFit> BY_URGENCY = List.of(
+            LeaseFit.TOO_SHORT,
+            LeaseFit.TIGHT,
+            LeaseFit.NEEDLESSLY_LONG,
+            LeaseFit.LEFT_TO_EXPIRE,
+            LeaseFit.FITS,
+            LeaseFit.UNKNOWN);
+
+    private PatternColumns() {
+        field("pattern", row -> new Cell.Text(row.pattern().text()))
+                .shown("PATTERN", 180, (row, _) -> name(row.pattern()))
+                .cutInMiddle()
+                .styled("key-cell")
+                .printed("PATTERN", -7);
+        count("held", "HELD", 60, PatternSummary::held).printed("HELD", 4);
+        field("clients", row -> new Cell.Whole(row.clients()))
+                .shown("CLIENTS", 58, (row, _) -> count(row.clients()) + (row.clients() >= MAX_CLIENTS ? "+" : ""))
+                .alignedRight()
+                .optional()
+                .printed("CLIENTS", 7);
+        field("grants", row -> new Cell.Whole(row.grants()));
+        field("grantsPerSecond", row -> new Cell.Fraction(row.grantsPerSecond()))
+                .shown("GRANTS", 68, (row, _) -> rate(row.grantsPerSecond()))
+                .alignedRight()
+                .printed("GRANTS/S", 8);
+        duration("waitP50Millis", "WAIT_P50", PatternColumns::hasWaits, PatternSummary::waitP50)
+                .optional();
+        duration("waitP99Millis", "WAIT_P99", PatternColumns::hasWaits, PatternSummary::waitP99);
+        field("releases", row -> new Cell.Whole(row.releases()));
+        duration("holdP50Millis", "HOLD_P50", row -> row.releases() > 0, PatternSummary::holdP50);
+        duration("holdP99Millis", "HOLD_P99", row -> row.releases() > 0, PatternSummary::holdP99)
+                .essential();
+        field("longestHoldMillis", row -> row.releases() > 0 ? millis(row.longestHold()) : Cell.NOTHING);
+        field("shortestLeaseMillis", row -> leaseCell(row.shortestLease()));
+        field("longestLeaseMillis", row -> leaseCell(row.longestLease()))
+                .shown("LEASE", 66, (row, _) -> lease(row))
+                .alignedRight()
+                .essential()
+                .printed("LEASE", 5);
+        count("expiries", "EXPIRIES", 62, PatternSummary::expiries).printed("EXPIRED", 7);
+        count("lateReleases", "LATE", 48, PatternSummary::lateReleases).printed("LATE", 4);
+        field("longestOverrunMillis", row -> span(row.longestOverrun()));
+        field("overlaps", row -> new Cell.Whole(row.overlaps()));
+        field(
+                        "verdict",
+                        row -> new Cell.Text(
+                                row.fit().name().toLowerCase(Locale.ROOT).replace('_', '-')))
+                .shown("VERDICT", 186, (row, _) -> verdict(row))
+                .sorted(Comparator.comparingInt(row -> BY_URGENCY.indexOf(row.fit())))
+                .essential()
+                .printed("LEASE CHECK", -12);
+        field(
+                "suggestedLeaseSeconds",
+                row -> row.suggestedLeaseSeconds() == 0 ? Cell.NOTHING : new Cell.Whole(row.suggestedLeaseSeconds()));
+        screenOrder(
+                "PATTERN",
+                "VERDICT",
+                "LEASE",
+                "HOLD_P50",
+                "HOLD_P99",
+                "EXPIRIES",
+                "LATE",
+                "WAIT_P50",
+                "WAIT_P99",
+                "GRANTS");
+    }
+
+    /** Returns the text of a key pattern, such as {@code job:*}, escaped for display. */
+    public String name(KeyPattern pattern) {
+        return pattern.equals(PatternTracker.OTHERS) ? texts().text("pattern.others") : pattern.shown();
+    }
+
+    /**
+     * Returns the lease length, or the range of lengths, that clients requested for the keys of this pattern, or an
+     * empty string if no grant was seen.
+     */
+    public static String lease(PatternSummary row) {
+        if (row.longestLease() == 0) {
+            return "";
+        }
+        String longest = wholeSeconds(row.longestLease()) + " s";
+        return hasOneLease(row) ? longest : wholeSeconds(row.shortestLease()) + "–" + longest;
+    }
+
+    /** Returns whether all clients ask for the same lease length for the keys of this pattern. */
+    public static boolean hasOneLease(PatternSummary row) {
+        return wholeSeconds(row.shortestLease()) == wholeSeconds(row.longestLease());
+    }
+
+    /**
+     * Rounds a lease to seconds. Clients request whole seconds, but a lease whose grant was not observed is measured
+     * and so is slightly off.
+     */
+    public static long wholeSeconds(long leaseNanos) {
+        return Math.round(leaseNanos / 1e9);
+    }
+
+    private String verdict(PatternSummary row) {
+        return texts().text("verdict." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
+    }
+
+    private Column<PatternSummary> count(String name, String id, double width, ToLongFunction<PatternSummary> count) {
+        return field(name, row -> new Cell.Whole(count.applyAsLong(row)))
+                .shown(id, width, (row, _) -> count(count.applyAsLong(row)))
+                .alignedRight();
+    }
+
+    /** Formats a count. Zero is left blank, so that the other numbers stand out. */
+    private static String count(long count) {
+        return count == 0 ? "" : Formats.count(count);
+    }
+
+    private static String rate(double perSecond) {
+        if (perSecond == 0) {
+            return "";
+        }
+        return perSecond < 9.95
+                ? String.format(Locale.getDefault(), perSecond < 0.095 ? "%.3f" : "%.1f", perSecond)
+                : Formats.count(Math.round(perSecond));
+    }
+
+    private Column<PatternSummary> duration(
+            String name, String id, Predicate<PatternSummary> isKnown, ToLongFunction<PatternSummary> nanos) {
+        return field(name, row -> isKnown.test(row) ? millis(nanos.applyAsLong(row)) : Cell.NOTHING)
+                .shown(id, 62, (row, _) -> isKnown.test(row) ? duration(nanos.applyAsLong(row)) : "")
+                .alignedRight()
+                .printed(id.replace('_', '-'), id.length());
+    }
+
+    private static String duration(long nanos) {
+        return nanos == 0 ? "0" : Formats.duration(nanos);
+    }
+
+    private static boolean hasWaits(PatternSummary row) {
+        return row.grants() > 0 || row.waitP99() > 0;
+    }
+
+    private static Cell millis(long nanos) {
+        return new Cell.Fraction(nanos / (double) NANOS_PER_MILLI);
+    }
+
+    private static Cell leaseCell(long nanos) {
+        return span(TimeUnit.SECONDS.toNanos(wholeSeconds(nanos)));
+    }
+
+    private static Cell span(long nanos) {
+        return nanos == 0 ? Cell.NOTHING : new Cell.Span(nanos);
+    }
+}

@@ -1,0 +1,39 @@
+package io.ticketing.app.operations.connection;
+
+import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSession;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.SnapshotProgress;
+import java.util.function.Consumer;
+
+/** An observer (monitoring) session that keeps its tunnel open until the session is closed. */
+public final class TunnelledSession implements ObserverSession {
+    private final SharedTunnel tunnel;
+    private final ObserverSession session;
+
+    /** Starts the session, which takes over the share of the tunnel. */
+    public TunnelledSession(
+            SharedTunnel tunnel,
+            ObserverOptions options,
+            ObserverSubscription subscription,
+            Consumer<Signal> signals,
+            Consumer<SnapshotProgress> progress) {
+        this.tunnel = tunnel;
+        this.session = ObserverClient.start(options, tunnel.observerRoute(), subscription, signals, progress);
+    }
+
+    @Override
+    public void subscribe(ObserverSubscription subscription) {
+        session.subscribe(subscription);
+    }
+
+    @Override
+    public void close() {
+        try (tunnel) {
+            session.close();
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package io.ticketing.app.operations.output.drawing;
+
+import io.ticketing.app.operations.platform.words.Formats;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+
+/**
+ * A chart of a value over time: a line over a shaded area, a vertical scale from 0, clock times on the horizontal axis,
+ * and markers for events. If there are many samples, only the highest in every few pixels is drawn, so that no peak is
+ * lost. Times are in milliseconds since 1970. Instances are immutable.
+ *
+ * @param samples the samples in order of time; those outside the chart's time range are dropped
+ * @param untilMillis the end of the time range, which must be after {@code fromMillis}
+ */
+public record LineChart(
+        List<Sample> samples,
+        long fromMillis,
+        long untilMillis,
+        ThemeColour colour,
+        List<Marker> markers,
+        Style style) {
+    private static final double SCALE_EMS = 3.2;
+    private static final double UNIT_EMS = 0.4;
+    private static final double TOP_EMS = 1.4;
+    private static final double AXIS_EMS = 1.7;
+    private static final double TICK_EMS = 5.5;
+    private static final int STEP_PIXELS = 2;
+    private static final double AREA_OPACITY = 0.14;
+    private static final double BAR_OPACITY = 0.55;
+
+    /** The value at one time. It is 0 or more, or NaN if it is unknown, which leaves a gap in the line. */
+    public record Sample(long wallMillis, double value) {}
+
+    /**
+     * An event, drawn as a vertical line across the chart.
+     *
+     * @param sign one character above the line, which shows the kind of event without relying on colour
+     */
+    public record Marker(long wallMillis, String sign, ThemeColour colour) {}
+
+    /** A level that is drawn as a dashed line, such as a limit. The scale always includes it. */
+    public record Reference(double value, String label) {}
+
+    /**
+     * The way in which the values are drawn.
+     *
+     * @param isSeconds whether the scale is labelled in seconds, with steps down to a tenth
+     * @param barMillis if greater than 0, each sample is drawn as a bar that covers this many milliseconds before it,
+     *     instead of as a line
+     */
+    public record Style(boolean isSeconds, long barMillis, Optional<Reference> reference) {
+        /** A line on a scale of whole numbers. */
+        public static final Style COUNTS = new Style(false, 0, Optional.empty());
+
+        /** A line on a scale of seconds. */
+        public static final Style SECONDS = new Style(true, 0, Optional.empty());
+
+        /** Returns this style with bars that each cover this many milliseconds. */
+        public Style asBars(long millis) {
+            return new Style(isSeconds, millis, reference);
+        }
+
+        /** Returns this style with a reference line. */
+        public Style with(Reference level) {
+            return new Style(isSeconds, barMillis, Optional.of(level));
+        }
+    }
+
+    /** Creates a line chart with a scale of whole numbers. */
+    public LineChart(
+            List<Sample> samples, long fromMillis, long untilMillis, ThemeColour colour, List<Marker> markers) {
+        this(samples, fromMillis, untilMillis, colour, markers, Style.COUNTS);
+    }
+
+    /** Drops the samples and markers outside the chart's time range. */
+    public LineChart {
+        samples = samples.stream()
+                .filter(sample -> sample.wallMillis() >= fromMillis && sample.wallMillis() <= untilMillis)
+                .toList();
+        markers = markers.stream()
+                .filter(marker -> marker.wallMillis() >= fromMillis && marker.wallMillis() <= untilMillis)
+                .toList();
+    }
+
+    /** Draws the chart over the whole area of the builder. Draws nothing if the area is too small. */
+    public void draw(DrawingBuilder builder) {
+        if (plotWidth(builder) < builder.em() || yOf(builder, 0) <= yOf(builder, 1)) {
+            return;
+        }
+        double top = topOfScale();
+        drawScale(builder, top);
+        drawTimes(builder);
+        if (style.barMillis() > 0) {
+            drawBars(builder, top);
+        } else {
+            drawLine(builder, top);
+        }
+        style.reference().ifPresent(level -> drawReference(builder, level, top));
+        drawMarkers(builder);
+    }
+
+    /** Returns the time at this x coordinate. A coordinate outside the plot gives the nearer end of the time range. */
+    public long millisAt(DrawingBuilder builder, double x) {
+        double share = Math.clamp((x - xOf(builder, fromMillis)) / Math.max(1, plotWidth(builder)), 0, 1);
+        return fromMillis + Math.round(share * (untilMillis - fromMillis));
+    }
+
+    /** Returns the value of the last sample at or before this time, or NaN if there is none. */
+    public double valueAt(long wallMillis) {
+        return samples.reversed().stream()
+                .filter(sample -> sample.wallMillis() <= wallMillis)
+                .mapToDouble(Sample::value)
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+
+    /** Returns the top of the vertical scale, chosen so that both it and its half are round numbers. */
+    private double topOfScale() {
+        double highest = DoubleStream.concat(
+                        samples.stream().mapToDouble(Sample::value),
+                        style.reference().stream().mapToDouble(Reference::value))
+                .filter(Double::isFinite)
+                .max()
+                .orElse(0);
+        double power = Math.pow(10, Math.floor(Math.log10(Math.max(style.isSeconds() ? 0.1 : 1, highest))));
+        return Math.max(1, Math.ceil(highest / (2 * power))) * 2 * power;
+    }
+
+    private void drawScale(DrawingBuilder builder, double top) {
+        double left = xOf(builder, fromMillis);
+        boolean hasRoomForHalf = yOf(builder, 0) - yOf(builder, 1) > 3 * builder.em();
+        for (int halves = 0; halves <= 2; halves += hasRoomForHalf ? 1 : 2) {
+            double y = Math.floor(yOf(builder, halves / 2.0)) + 0.5;
+            String label = scaleLabel(top * halves / 2);
+            builder.line(left, y, xOf(builder, untilMillis), y, halves == 0 ? ThemeColour.LINE : ThemeColour.TRACK);
+            builder.text(left - builder.widthOf(label + " "), y, label, ThemeColour.MUTED);
+        }
+    }
+
+    private String scaleLabel(double value) {
+        String number = value > 0 && value < 1 ? Formats.decimal(value) : shortened(Math.round(value));
+        return style.isSeconds() && value > 0 ? number + " s" : number;
+    }
+
+    private static String shortened(long round) {
+        if (round >= 1_000_000) {
+            return round / 1_000_000 + "M";
+        }
+        return round >= 1_000 ? round / 1_000 + "k" : Long.toString(round);
+    }
+
+    private void drawTimes(DrawingBuilder builder) {
+        List<Ticks.Tick> ticks = Ticks.of(untilMillis - fromMillis, untilMillis, Math.max(2, (int)
+                (plotWidth(builder) / (TICK_EMS * builder.em()))));
+        boolean areMinutes = ticks.stream().allMatch(tick -> tick.wallMillis() % 60_000 == 0);
+        double base = yOf(builder, 0);
+        for (Ticks.Tick tick : ticks) {
+            String time = Formats.clockTime(tick.wallMillis());
+            String label = areMinutes ? time.substring(0, time.lastIndexOf(':')) : time;
+            // Whole pixels keep the tick sharp, and keep the drawing unchanged until the tick has moved by a pixel.
+            double x = Math.floor(xOf(builder, tick.wallMillis())) + 0.5;
+            builder.line(x, base, x, base + builder.em() / 3, ThemeColour.LINE);
+            builder.text(
+                    Math.min(x - builder.widthOf(label) / 2, builder.width() - builder.widthOf(label)),
+                    base + builder.em(),
+                    label,
+                    ThemeColour.MUTED);
+        }
+    }
+
+    private void drawBars(DrawingBuilder builder, double top) {
+        double base = yOf(builder, 0);
+        for (Sample sample : samples) {
+            if (!Double.isNaN(sample.value())) {
+                double left = Math.floor(xOf(builder, Math.max(fromMillis, sample.wallMillis() - style.barMillis())));
+                double width = Math.max(1, Math.floor(xOf(builder, sample.wallMillis())) - left - 1);
+                double height = Math.max(1, base - yOf(builder, sample.value() / top));
+                builder.box(left, base - height, width, height, colour, BAR_OPACITY);
+            }
+        }
+    }
+
+    /** Draws a reference line. Its label goes above the chart, where it covers nothing. */
+    private void drawReference(DrawingBuilder builder, Reference level, double top) {
+        double right = xOf(builder, untilMillis);
+        drawDashes(builder, xOf(builder, fromMillis), right, yOf(builder, level.value() / top));
+        double labelX = right - builder.widthOf(level.label());
+        drawDashes(builder, labelX - 2 * builder.em(), labelX - builder.em() / 2, builder.em() * 0.6);
+        builder.text(labelX, builder.em() * 0.6, level.label(), ThemeColour.TEXT);
+    }
+
+    private static void drawDashes(DrawingBuilder builder, double left, double right, double y) {
+        double dash = builder.em() / 3;
+        double sharpY = Math.floor(y) + 0.5;
+        for (double x = left; x < right; x += 1.8 * dash) {
+            builder.line(x, sharpY, Math.min(right, x + dash), sharpY, ThemeColour.TEXT);
+        }
+    }
+
+    private void drawLine(DrawingBuilder builder, double top) {
+        double base = yOf(builder, 0);
+        double lastX = 0;
+        double lastY = Double.NaN;
+        for (Map.Entry<Long, Double> peak : peaksByPixel(builder).entrySet()) {
+            long x = peak.getKey();
+            double y = yOf(builder, peak.getValue() / top);
+            if (!Double.isNaN(y) && !Double.isNaN(lastY)) {
+                for (double left = lastX; left < x; left += STEP_PIXELS) {
+                    double edge = lastY + (y - lastY) * (left + STEP_PIXELS / 2.0 - lastX) / (x - lastX);
+                    builder.box(left, edge, STEP_PIXELS, base - edge, colour, AREA_OPACITY);
+                }
+                builder.line(lastX, lastY, (double) x, y, colour, builder.em() / 7);
+            }
+            lastX = (double) x;
+            lastY = y;
+        }
+    }
+
+    /**
+     * Returns the highest sample for each step of the x axis. Steps are at whole pixels, so that the strips of the
+     * shaded area join without seams.
+     */
+    private Map<Long, Double> peaksByPixel(DrawingBuilder builder) {
+        Map<Long, Double> peaks = new LinkedHashMap<>();
+        for (Sample sample : samples) {
+            long x = Math.round(xOf(builder, sample.wallMillis()) / STEP_PIXELS) * STEP_PIXELS;
+            peaks.merge(x, sample.value(), (was, next) -> was.isNaN() || next > was ? next : was);
+        }
+        return peaks;
+    }
+
+    /** Draws the markers. If markers of the same kind would overlap, only the first is drawn. */
+    private void drawMarkers(DrawingBuilder builder) {
+        Map<String, Double> lastXBySign = new HashMap<>();
+        for (Marker marker : markers.stream()
+                .sorted(Comparator.comparingLong(Marker::wallMillis))
+                .toList()) {
+            double x = Math.floor(xOf(builder, marker.wallMillis()));
+            if (x - lastXBySign.getOrDefault(marker.sign(), 0.0) >= builder.em()) {
+                lastXBySign.put(marker.sign(), x);
+                builder.box(x, builder.em(), 1, yOf(builder, 0) - builder.em(), marker.colour(), 0.45);
+                builder.text(x - builder.widthOf(marker.sign()) / 2, builder.em() / 2, marker.sign(), marker.colour());
+            }
+        }
+    }
+
+    private double xOf(DrawingBuilder builder, long wallMillis) {
+        return scaleEms() * builder.em() + plotWidth(builder) * (wallMillis - fromMillis) / (untilMillis - fromMillis);
+    }
+
+    private static double yOf(DrawingBuilder builder, double share) {
+        double base = builder.height() - AXIS_EMS * builder.em();
+        return base - share * (base - TOP_EMS * builder.em());
+    }
+
+    private double scaleEms() {
+        return style.isSeconds() ? SCALE_EMS + UNIT_EMS : SCALE_EMS;
+    }
+
+    private double plotWidth(DrawingBuilder builder) {
+        return builder.width() - (scaleEms() + 0.6) * builder.em();
+    }
+}

@@ -1,0 +1,5 @@
+/** Calls native system libraries. */
+@NullMarked
+package io.ticketing.app.operations.platform.foreign;
+
+import org.jspecify.annotations.NullMarked;

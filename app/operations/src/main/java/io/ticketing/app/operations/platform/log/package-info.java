@@ -1,0 +1,5 @@
+/** Configures the destination and format of this program's log. See {@code docs/service.md}. */
+@NullMarked
+package io.ticketing.app.operations.platform.log;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,242 @@
+package io.ticketing.app.operations.recording;
+
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.RecordingFormat;
+import io.ticketing.recording.RecordingHeader;
+import io.ticketing.recording.SignalBlock;
+import io.ticketing.recording.SignalEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the updates received from servers (keys, events, statistics and connection changes) to a recording file,
+ * normally one block per second. When the file reaches half of the size limit, it is renamed to {@code FILE.1},
+ * replacing an older file of that name, and a new file starts with the full state. Updates that could not be written
+ * are kept, and a later call writes them. This class is not thread-safe.
+ */
+public final class Recorder implements AutoCloseable {
+    private static final long BLOCK_NANOS = 1_000_000_000L;
+    private static final long FULL_STATE_EVERY_NANOS = 30 * BLOCK_NANOS;
+    /**
+     * Spaces out the periodic copies of the full state when there are many keys, so that the copies add at most 1 MiB
+     * per minute while little happens.
+     */
+    private static final long NANOS_PER_FULL_STATE_BYTE = 60 * BLOCK_NANOS / (1024 * 1024);
+
+    private static final int MAX_PENDING = 500;
+    /**
+     * The minimum number of bytes of changes after which a copy of the full state is written ahead of schedule. This
+     * much can be read without a noticeable delay.
+     */
+    private static final long MIN_BYTES_BETWEEN_FULL_STATES = 1024 * 1024;
+    /**
+     * The size limit must hold this many copies of the full state (all keys and node statuses). A file gets half of the
+     * limit, so at least half of each file is then left for changes.
+     */
+    private static final int MIN_FULL_STATES_IN_LIMIT = 4;
+
+    private final Path path;
+    private final long limitBytes;
+    private final LongSupplier nanoTime;
+    private final InstantSource wall;
+    private final Appender.Opener opener;
+    private final KnownNodes nodes = new KnownNodes();
+    private final List<SignalEntry> pending = new ArrayList<>();
+    /** The open file, or null after a rotation if the next file could not be created. */
+    private @Nullable Appender file;
+
+    /** Whether the full file has already been renamed, so that {@link #path} is free. */
+    private boolean isPathFree = true;
+
+    private boolean isFullStateOwed;
+    private long written;
+    private long rotatedBytes;
+    private long fullStateNanos;
+    private long fullStateBytes;
+    private long bytesSinceFullState;
+
+    /**
+     * Starts a recording.
+     *
+     * @param limitBytes the size limit for the current file and the rotated older file together
+     * @throws IOException if the file already exists or cannot be created
+     */
+    public static Recorder create(Path path, long limitBytes, LongSupplier nanoTime, InstantSource wall)
+            throws IOException {
+        return new Recorder(path, limitBytes, nanoTime, wall, Appender::onDisk);
+    }
+
+    Recorder(Path path, long limitBytes, LongSupplier nanoTime, InstantSource wall, Appender.Opener opener)
+            throws IOException {
+        this.path = path;
+        this.limitBytes = limitBytes;
+        this.nanoTime = nanoTime;
+        this.wall = wall;
+        this.opener = opener;
+        var _ = file();
+    }
+
+    /** Returns the name that a recording's file gets when it is full. */
+    public static Path rotatedPathOf(Path path) {
+        return path.resolveSibling(path.getFileName() + ".1");
+    }
+
+    private Appender file() throws IOException {
+        Appender open = file;
+        if (open == null) {
+            renameFullFile();
+            open = begin();
+            file = open;
+        }
+        return open;
+    }
+
+    private void renameFullFile() throws IOException {
+        if (!isPathFree) {
+            Files.move(path, rotatedPathOf(path), StandardCopyOption.REPLACE_EXISTING);
+            isPathFree = true;
+            rotatedBytes = written;
+            written = 0;
+        }
+    }
+
+    /** Creates the file and writes its header. The file is deleted again if the header cannot be written. */
+    private Appender begin() throws IOException {
+        Appender next = opener.create(path);
+        long beginNanos =
+                pending.isEmpty() ? nanoTime.getAsLong() : pending.getFirst().atNanos();
+        long ageMillis = (nanoTime.getAsLong() - beginNanos) / 1_000_000;
+        byte[] header = RecordingFormat.CURRENT.encode(new RecordingHeader(beginNanos, wall.millis() - ageMillis));
+        try {
+            next.append(header);
+        } catch (IOException full) {
+            next.close();
+            Files.delete(path);
+            throw full;
+        }
+        written = header.length;
+        fullStateNanos = beginNanos;
+        isPathFree = false;
+        return next;
+    }
+
+    /** Records an update that has just been received from this node. */
+    public void accept(HostPort node, Signal signal) throws IOException {
+        accept(new SignalEntry(nanoTime.getAsLong(), node, signal));
+    }
+
+    /**
+     * Records an entry, which must not be older than the previous entries. The entry is kept even if this method
+     * throws.
+     */
+    void accept(SignalEntry entry) throws IOException {
+        nodes.accept(entry.node(), entry.signal());
+        pending.add(entry);
+        tick();
+    }
+
+    /**
+     * Writes the buffered entries if the oldest is a second old or there are many. Call this method several times a
+     * second, even when there are no new entries.
+     */
+    public void tick() throws IOException {
+        boolean isDue =
+                !pending.isEmpty() && nanoTime.getAsLong() - pending.getFirst().atNanos() >= BLOCK_NANOS;
+        if (isDue || pending.size() >= MAX_PENDING) {
+            flush();
+        }
+    }
+
+    private void flush() throws IOException {
+        appendPending();
+        if (neededBytes().isPresent()) {
+            return;
+        }
+        if (written > limitBytes / 2) {
+            rotate();
+        } else if (isFullStateDue()) {
+            appendFullState();
+        }
+    }
+
+    /**
+     * Returns whether to write a block with the full state, from which a replay can start. These blocks must be
+     * frequent enough to keep seeking fast, but must not fill the file by themselves.
+     */
+    private boolean isFullStateDue() {
+        return isFullStateOwed
+                || nanoTime.getAsLong() - fullStateNanos
+                        >= Math.max(FULL_STATE_EVERY_NANOS, fullStateBytes * NANOS_PER_FULL_STATE_BYTE)
+                || bytesSinceFullState >= Math.max(MIN_BYTES_BETWEEN_FULL_STATES, fullStateBytes);
+    }
+
+    private void rotate() throws IOException {
+        Appender full = file();
+        file = null;
+        isFullStateOwed = true;
+        full.close();
+        appendFullState();
+    }
+
+    private void appendFullState() throws IOException {
+        long now = nanoTime.getAsLong();
+        List<SignalEntry> all = nodes.entries(now);
+        fullStateBytes = all.isEmpty() ? 0 : append(SignalBlock.of(true, wall.millis(), all));
+        fullStateNanos = now;
+        bytesSinceFullState = 0;
+        isFullStateOwed = false;
+    }
+
+    /**
+     * Writes the pending entries with the wall-clock time of the last entry. With the current time, a delayed write
+     * would look like a clock jump.
+     */
+    private void appendPending() throws IOException {
+        long ageMillis = (nanoTime.getAsLong() - pending.getLast().atNanos()) / 1_000_000;
+        append(SignalBlock.of(false, wall.millis() - ageMillis, pending));
+        pending.clear();
+    }
+
+    private long append(SignalBlock block) throws IOException {
+        byte[] bytes = RecordingFormat.CURRENT.encode(block);
+        file().append(bytes);
+        written += bytes.length;
+        bytesSinceFullState += bytes.length;
+        return bytes.length;
+    }
+
+    /**
+     * Returns a sufficient size limit if one copy of the full state (all keys and node statuses) takes too much of the
+     * current limit, and otherwise empty. The caller should then end the recording, because each file would fill up
+     * within seconds and replace the previous one. The recorder stops rotating files in that case.
+     */
+    public OptionalLong neededBytes() {
+        return fullStateBytes > limitBytes / MIN_FULL_STATES_IN_LIMIT
+                ? OptionalLong.of(2 * MIN_FULL_STATES_IN_LIMIT * fullStateBytes)
+                : OptionalLong.empty();
+    }
+
+    /** Returns the size of the current file and the rotated older file together. */
+    public long bytes() {
+        return written + rotatedBytes;
+    }
+
+    /** Writes the pending entries and closes the file. */
+    @Override
+    public void close() throws IOException {
+        try (Appender _ = file()) {
+            if (!pending.isEmpty()) {
+                appendPending();
+            }
+        }
+    }
+}

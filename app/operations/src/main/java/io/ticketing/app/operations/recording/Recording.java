@@ -1,0 +1,286 @@
+package io.ticketing.app.operations.recording;
+
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.words.StoredProblems;
+import io.ticketing.observer.Signal;
+import io.ticketing.problem.ProblemException;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.Block;
+import io.ticketing.recording.SignalEntry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open recording file. Blocks are read on demand, and reading throws an {@link UncheckedIOException} if the file has
+ * changed since it was opened. This class is thread-safe.
+ */
+public final class Recording implements AutoCloseable {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    /**
+     * The number of blocks at the start of the file that are searched for the recorded nodes. Every recorded node has
+     * an entry within the first second.
+     */
+    private static final int FIRST_BLOCKS = 2;
+    /**
+     * The number of blocks at the start of the file that are searched for the first snapshot of the keys. Connecting to
+     * a cluster can take several seconds.
+     */
+    private static final int BLOCKS_BEFORE_KEYS = 10;
+
+    private final Path path;
+    private final FileChannel file;
+    private final RecordingIndex index;
+    /**
+     * The addresses of the recorded nodes. They are loaded lazily, because the first blocks of the file may also
+     * contain many keys.
+     */
+    private volatile @Nullable List<HostPort> nodes;
+
+    private Recording(Path path, FileChannel file, RecordingIndex index) {
+        this.path = path;
+        this.file = file;
+        this.index = index;
+    }
+
+    /**
+     * Opens a file and verifies all of its blocks.
+     *
+     * @throws InvalidRecordingException if the file is not a readable recording
+     * @throws IOException if the file cannot be read
+     */
+    public static Recording open(Path path) throws IOException {
+        FileChannel file = FileChannel.open(path, StandardOpenOption.READ);
+        try {
+            return new Recording(path, file, RecordingIndex.of(file, path));
+        } catch (IOException | RuntimeException unreadable) {
+            file.close();
+            throw unreadable;
+        }
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** Returns the defects of the file, or an empty list if it is intact. */
+    public List<RecordingDefect> defects() {
+        return index.defects();
+    }
+
+    /** Returns the start of the recording by the recorder's wall clock. */
+    public long startWallMillis() {
+        return index.header().startWallMillis();
+    }
+
+    /** Returns the start of the recording by the monotonic clock of its entries. */
+    public long startNanos() {
+        return index.header().startNanos();
+    }
+
+    /** Returns the end of the recording by the monotonic clock of its entries. */
+    public long endNanos() {
+        return index.blocks().isEmpty()
+                ? startNanos()
+                : Math.max(startNanos(), index.blocks().getLast().lastNanos());
+    }
+
+    /** Converts a monotonic instant to wall-clock time, ignoring any jumps of the wall clock during the recording. */
+    public long wallMillis(long atNanos) {
+        return startWallMillis() + (atNanos - startNanos()) / NANOS_PER_MILLI;
+    }
+
+    /** Converts a wall-clock time to a monotonic instant. This is the inverse of {@link #wallMillis}. */
+    public long nanos(long wallMillis) {
+        return startNanos() + (wallMillis - startWallMillis()) * NANOS_PER_MILLI;
+    }
+
+    /**
+     * Passes all entries to the reader in order, skipping the blocks that only hold a periodic copy of the full state.
+     */
+    public void forEach(Consumer<SignalEntry> reader) {
+        RecordingCursor cursor = new RecordingCursor(this, 0);
+        for (var next = cursor.peek(); next.isPresent(); next = cursor.peek()) {
+            reader.accept(next.get());
+            cursor.skip();
+        }
+    }
+
+    /**
+     * Passes the entries to the reader in reverse order until it returns false, skipping the blocks that only hold a
+     * periodic copy of the full state.
+     */
+    public void newestFirst(Predicate<SignalEntry> reader) {
+        var _ = IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
+                .filter(block -> block == 0 || !isFullState(block))
+                .allMatch(block -> read(block).reversed().stream().allMatch(reader));
+    }
+
+    /**
+     * Returns a cursor that starts at a block with a copy of the full state, at or before this instant.
+     *
+     * @param historyNanos how long before the instant the cursor should start, if possible
+     * @param maxBytes the approximate limit on the bytes between the cursor's start and the instant
+     */
+    public RecordingCursor cursorAt(long nanos, long historyNanos, long maxBytes) {
+        int begin = lastFullState(nanos);
+        long bytes = IntStream.range(begin, blocks())
+                .takeWhile(block -> firstNanos(block) <= nanos)
+                .mapToLong(this::newBytes)
+                .sum();
+        for (int i = begin - 1; i >= 0 && bytes <= maxBytes && firstNanos(begin) > nanos - historyNanos; i--) {
+            begin = i == 0 || isFullState(i) ? i : begin;
+            bytes += newBytes(i);
+        }
+        return new RecordingCursor(this, begin);
+    }
+
+    long firstNanos(int block) {
+        return index.blocks().get(block).firstNanos();
+    }
+
+    private long newBytes(int block) {
+        return isFullState(block) ? 0 : index.blocks().get(block).bodyBytes();
+    }
+
+    /**
+     * Returns the instant of the first snapshot of the keys, or the start of the recording if the first blocks contain
+     * no snapshot.
+     */
+    public long firstKeysNanos() {
+        return IntStream.range(0, Math.min(BLOCKS_BEFORE_KEYS, blocks()))
+                .boxed()
+                .flatMap(block -> read(block).stream())
+                .filter(entry -> entry.signal() instanceof Signal.Snapshot)
+                .mapToLong(SignalEntry::atNanos)
+                .findFirst()
+                .orElse(startNanos());
+    }
+
+    /**
+     * Checks that the recording names at least one node, without which the keys cannot be reconstructed.
+     *
+     * @throws UncheckedIOException if the file is too damaged to name a node
+     */
+    public void requireNodes() {
+        if (nodes().isEmpty()) {
+            throw new UncheckedIOException(new InvalidRecordingException(AppProblem.of("recording.damaged", path)));
+        }
+    }
+
+    /** Returns the addresses of the observer (monitoring) ports of the nodes that were recorded from the start. */
+    public List<HostPort> nodes() {
+        List<HostPort> known = nodes;
+        if (known == null) {
+            known = readNodes();
+            nodes = known;
+        }
+        return known;
+    }
+
+    private List<HostPort> readNodes() {
+        return IntStream.range(0, Math.min(FIRST_BLOCKS, blocks()))
+                .boxed()
+                .flatMap(block -> read(block).stream())
+                .map(SignalEntry::node)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the instant of the first entry with events after the given instant. */
+    public OptionalLong eventAfter(long nanos) {
+        return IntStream.range(0, blocks())
+                .filter(block ->
+                        !isFullState(block) && index.blocks().get(block).lastNanos() > nanos)
+                .mapToObj(block -> events(block).filter(at -> at > nanos).min())
+                .flatMapToLong(OptionalLong::stream)
+                .findFirst();
+    }
+
+    /** Returns the instant of the last entry with events before the given instant. */
+    public OptionalLong eventBefore(long nanos) {
+        return IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
+                .filter(block ->
+                        !isFullState(block) && index.blocks().get(block).firstNanos() < nanos)
+                .mapToObj(block -> events(block).filter(at -> at < nanos).max())
+                .flatMapToLong(OptionalLong::stream)
+                .findFirst();
+    }
+
+    private LongStream events(int block) {
+        return read(block).stream().filter(SignalEntry::hasEvents).mapToLong(SignalEntry::atNanos);
+    }
+
+    private int lastFullState(long nanos) {
+        for (int i = index.blocks().size() - 1; i > 0; i--) {
+            if (isFullState(i) && index.blocks().get(i).firstNanos() <= nanos) {
+                return i;
+            }
+        }
+        return 0;
+    }
+
+    int blocks() {
+        return index.blocks().size();
+    }
+
+    boolean isFullState(int block) {
+        return index.blocks().get(block).isFullState();
+    }
+
+    /** Returns whether damaged bytes were skipped between this block and the previous one. */
+    boolean hasDamageBefore(int block) {
+        return index.blocks().get(block).begin()
+                != index.blocks().get(block - 1).end();
+    }
+
+    List<SignalEntry> read(int block) {
+        return read(block, 0);
+    }
+
+    /** Reads a block, and adds {@code shiftNanos} to all of its instants. */
+    List<SignalEntry> read(int block, long shiftNanos) {
+        RecordingIndex.BlockLocation location = index.blocks().get(block);
+        try {
+            ByteBuffer body = ByteBuffer.allocate(location.bodyBytes());
+            RecordingIndex.readFully(file, body, location.bodyOffset());
+            if (Block.checksum(body.duplicate()) != location.checksum()) {
+                throw new ProblemException(AppProblem.of("recording.changed"));
+            }
+            return entries(body.array(), location, shiftNanos);
+        } catch (IOException changed) {
+            throw new UncheckedIOException(changed);
+        }
+    }
+
+    /**
+     * Decodes a block. This can fail despite a correct checksum, which does not prove that a recorder wrote the block.
+     */
+    private List<SignalEntry> entries(byte[] body, RecordingIndex.BlockLocation location, long shiftNanos)
+            throws ProblemException {
+        try {
+            return index.format()
+                    .decode(body, shiftNanos, StoredProblems.DECODER)
+                    .entries();
+        } catch (ProblemException tooLarge) {
+            throw tooLarge;
+        } catch (IOException unreadable) {
+            throw new ProblemException(AppProblem.of("recording.block", location.begin()), unreadable);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,0 +1,187 @@
+package io.ticketing.app.operations.recording.history;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.app.operations.platform.process.CleanupGuard;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.recording.NodeHistory;
+import io.ticketing.app.operations.recording.Recorder;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.observer.PastDownload;
+import io.ticketing.observer.proto.ReadHistory;
+import io.ticketing.problem.ProblemException;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.RecordingFormat;
+import io.ticketing.recording.SignalEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The downloaded history of all nodes around one moment. It is kept in temporary files until it is closed or the
+ * program exits. It can be read only once, by one thread.
+ */
+final class DownloadedHistory implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DownloadedHistory.class);
+    private static final Duration REACH = Duration.ofHours(1);
+
+    /**
+     * The directories that the shutdown hook must delete, because the program does not wait for the threads that would
+     * delete them.
+     */
+    private static final Set<Path> DIRECTORIES = ConcurrentHashMap.newKeySet();
+
+    static {
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> DIRECTORIES.forEach(DownloadedHistory::delete), "history-cleanup"));
+    }
+
+    private final Path folder;
+    private final CleanupGuard guard;
+    private final List<NodeHistory> nodes = new ArrayList<>();
+    private long nowNanos;
+
+    private DownloadedHistory(Path folder) {
+        this.folder = folder;
+        this.guard = CleanupGuard.start(Optional.of(folder));
+        DIRECTORIES.add(folder);
+    }
+
+    /**
+     * Downloads the hour before and the hour after a moment from every live node that keeps a history. This method
+     * blocks.
+     *
+     * @param age how long ago the moment was
+     * @param maxBytes the maximum size to download from each node
+     * @throws IOException if any node fails, because a partial history would look complete
+     */
+    static DownloadedHistory of(ConsoleState state, Duration age, long maxBytes)
+            throws IOException, InterruptedException {
+        Target target = state.target()
+                .filter(_ -> state.nodes().all().stream().anyMatch(NodeState::isLive))
+                .orElseThrow(() -> new ProblemException(AppProblem.of("past.unconnected")));
+        ReadHistory wanted = ReadHistory.newBuilder()
+                .setAgeMillis(Math.max(0, age.toMillis()))
+                .setReachMillis(REACH.toMillis())
+                .setMaxBytes(maxBytes)
+                .setNewestFormat(RecordingFormat.CURRENT.version())
+                .build();
+        DownloadedHistory history = new DownloadedHistory(Files.createTempDirectory("ticketing-history-"));
+        try {
+            history.download(target, state.nodes().all(), wanted);
+            return history;
+        } catch (IOException | InterruptedException | RuntimeException failed) {
+            history.close();
+            throw failed;
+        }
+    }
+
+    private void download(Target target, List<NodeState> all, ReadHistory wanted)
+            throws IOException, InterruptedException {
+        Map<HostPort, List<PastDownload.Segment>> segments = new LinkedHashMap<>();
+        try (SharedTunnel tunnel = SharedTunnel.join(target.tunnel())) {
+            for (NodeState node : all) {
+                segments.put(
+                        node.id(),
+                        node.offersHistory()
+                                ? PastDownload.read(
+                                        target.observerOptions(node.id(), "ticketing console, history"),
+                                        tunnel.observerRoute(),
+                                        wanted,
+                                        folder)
+                                : List.of());
+            }
+        }
+        segments.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(PastDownload.Segment::startNanos)
+                .min()
+                .ifPresent(start -> {
+                    nowNanos = start;
+                    segments.forEach((node, its) -> nodes.add(new NodeHistory(node, its, start)));
+                });
+    }
+
+    /**
+     * Returns the local monotonic instant of the entry that {@link #next} returned last, or the start of the history
+     * before the first call.
+     */
+    long nowNanos() {
+        return nowNanos;
+    }
+
+    boolean isEmpty() {
+        return nodes.isEmpty();
+    }
+
+    /** Returns the next recorded message of any node in time order, or empty at the end. */
+    Optional<SignalEntry> next() throws IOException {
+        NodeHistory first = null;
+        long firstNanos = Long.MAX_VALUE;
+        for (NodeHistory node : nodes) {
+            if (node.nextNanos() < firstNanos) {
+                first = node;
+                firstNanos = node.nextNanos();
+            }
+        }
+        nowNanos = first == null ? nowNanos : firstNanos;
+        return Optional.ofNullable(first).map(NodeHistory::take);
+    }
+
+    /**
+     * Writes the whole history as one recording that uses this machine's clocks. The file is deleted by {@link #close}.
+     */
+    Path record() throws IOException {
+        if (isEmpty()) {
+            throw new ProblemException(AppProblem.of("past.none"));
+        }
+        Instant origin = Instant.now().minusNanos(System.nanoTime());
+        Path file = folder.resolve("history.rec");
+        try (Recorder recorder =
+                Recorder.create(file, Long.MAX_VALUE, this::nowNanos, () -> origin.plusNanos(nowNanos))) {
+            for (var entry = next(); entry.isPresent(); entry = next()) {
+                recorder.accept(entry.get().node(), entry.get().signal());
+            }
+        }
+        return file;
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (NodeHistory node : nodes) {
+            node.close();
+        }
+        delete(folder);
+        guard.close();
+    }
+
+    private static synchronized void delete(Path folder) {
+        if (!DIRECTORIES.contains(folder)) {
+            return;
+        }
+        try {
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path file : files.toList()) {
+                    Files.delete(file);
+                }
+            }
+            Files.delete(folder);
+            DIRECTORIES.remove(folder);
+        } catch (IOException left) {
+            LOG.warn("{} could not be deleted.", folder, left);
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package io.ticketing.app.operations.recording.history;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.recording.history.JoinedSteps.Step;
+import io.ticketing.app.operations.recording.replay.ReplayInsights;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.HistoryEvents;
+import io.ticketing.app.operations.state.LeaderChange;
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Store;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins a server's history (its record of past lock activity) with the live state updates of one connection. The
+ * updates are buffered until the history has been read. Call {@link #keep}, {@link #isOverfull} and {@link #isReady} on
+ * the thread that receives the updates. {@link #read} and {@link #catchUp} may run on another thread, one call at a
+ * time.
+ */
+final class HistoryJoin {
+    /**
+     * The limit on the sum of the state updates, changed keys and events that are buffered while the history is read.
+     * This many take about 200 MB.
+     */
+    private static final int MAX_WAITING = 1_000_000;
+
+    /** How long to wait for the other nodes of a cluster after the leader has answered. */
+    private static final long NODES_NANOS = 2_000_000_000L;
+
+    /**
+     * The download is delayed by this long per 100,000 keys, which is about the time that the console needs to show the
+     * live keys first.
+     */
+    private static final long TABLE_NANOS = 300_000_000L;
+
+    private final ReplayInsights insights;
+    private final JoinedSteps joined;
+    private final Queue<Step> waiting = new ConcurrentLinkedQueue<>();
+    private long weight;
+    private @Nullable Step firstLive;
+
+    /**
+     * Creates an empty instance.
+     *
+     * @param insights computes statistics from the history and then from the live updates; it must not have received
+     *     any data yet
+     */
+    HistoryJoin(ReplayInsights insights) {
+        this.insights = insights;
+        this.joined = new JoinedSteps(step -> insights.accept(step.state(), step.changes(), step.atNanos()));
+    }
+
+    /** Buffers a live state update until {@link #catchUp} processes it. */
+    void keep(Step step) {
+        Changes changes = step.changes();
+        if (firstLive == null && step.state().link().isLive()) {
+            firstLive = step;
+        }
+        if (firstLive != null || !changes.events().isEmpty()) {
+            waiting.add(step);
+            weight += 1
+                    + changes.events().size()
+                    + (step.atNanos() == firstLiveNanos() ? 0 : changes.keys().size());
+        }
+    }
+
+    /** Returns whether more live updates are buffered than the memory limit allows. */
+    boolean isOverfull() {
+        return weight > MAX_WAITING;
+    }
+
+    /** Returns whether it is time to read the history: the keys are known, and the nodes have had time to answer. */
+    boolean isReady(ConsoleState state, long nowNanos) {
+        long liveNanos = nowNanos - firstLiveNanos();
+        return firstLive != null
+                && liveNanos >= TABLE_NANOS * (state.facts().keysInAll() / 100_000)
+                && (liveNanos >= NODES_NANOS
+                        || state.nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting));
+    }
+
+    /**
+     * Returns the instant of the first state update with a working connection, which is where live data takes over from
+     * the history. Returns 0 before that update.
+     */
+    long firstLiveNanos() {
+        return firstLive == null ? 0 : firstLive.atNanos();
+    }
+
+    /**
+     * Downloads the server's history and replays it up to the instant at which live data begins. This method blocks,
+     * and returns the leader changes in the history.
+     */
+    List<LeaderChange> read(ConsoleState live) throws IOException, InterruptedException {
+        try (DownloadedHistory history = DownloadedHistory.of(live, Duration.ZERO, HistoryRecordings.BYTES_TO_SHOW)) {
+            return play(history, live);
+        }
+    }
+
+    /**
+     * Replays the history through a separate copy of the console's state, which decides at each moment which node's
+     * events to use.
+     */
+    private List<LeaderChange> play(DownloadedHistory history, ConsoleState live) throws IOException {
+        Target all = new Target(
+                "", live.nodes().all().stream().map(NodeState::endpoint).toList(), Tokens.NONE);
+        Store past = Store.onCallingThread(history::nowNanos);
+        past.dispatch(new Action.TargetChosen(all, false));
+        insights.accept(
+                ConsoleState.EMPTY.withTarget(live.target()),
+                Changes.allGone(),
+                history.isEmpty() ? firstLiveNanos() : Math.min(history.nowNanos(), firstLiveNanos()));
+        var _ = past.listen((state, changes) ->
+                joined.addEarlier(new Step(state.withTarget(live.target()), changes, history.nowNanos())));
+        for (var entry = history.next();
+                entry.isPresent() && history.nowNanos() < firstLiveNanos();
+                entry = history.next()) {
+            past.dispatch(
+                    new Action.Observed(all, entry.get().node(), entry.get().signal()));
+        }
+        return past.state().nodes().leadership().changes();
+    }
+
+    /** Returns the last events of the history. Call it after {@link #read} and before {@link #catchUp}. */
+    HistoryEvents earlier() {
+        return joined.earlier();
+    }
+
+    /**
+     * Replays the live updates that were buffered while the history was read. Events that arrived before the first keys
+     * are moved to the first update with a working connection, so that they do not look like a time without a
+     * connection.
+     */
+    void catchUp() {
+        Step seam = Objects.requireNonNull(firstLive);
+        for (Step step = waiting.poll(); step != null; step = waiting.poll()) {
+            joined.addLive(
+                    step.atNanos() < seam.atNanos() ? new Step(seam.state(), step.changes(), seam.atNanos()) : step);
+        }
+    }
+}

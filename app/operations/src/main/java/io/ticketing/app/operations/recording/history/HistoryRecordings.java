@@ -1,0 +1,96 @@
+package io.ticketing.app.operations.recording.history;
+
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/**
+ * Turns the history of the connected server into recordings. This class is thread-safe, and each method that returns a
+ * future works on a new thread.
+ */
+public final class HistoryRecordings {
+    /** The download limit per node. It holds about a million events, which take a few seconds to read. */
+    static final long BYTES_TO_SHOW = 32L * 1024 * 1024;
+
+    private static final long BYTES_TO_SAVE = 8 * BYTES_TO_SHOW;
+
+    private HistoryRecordings() {}
+
+    /**
+     * Saves the last hour to this file, replacing an existing file. If the future fails, {@link Problem#from} gives the
+     * reason.
+     */
+    public static CompletableFuture<Void> saveLastHour(ConsoleState state, Path file) {
+        return inBackground(() -> {
+                    try (DownloadedHistory history = DownloadedHistory.of(state, Duration.ZERO, BYTES_TO_SAVE)) {
+                        return write(history.record(), file);
+                    }
+                })
+                .thenAccept(_ -> {});
+    }
+
+    /** Copies an existing recording to this file, and reports failures like {@link #saveLastHour}. */
+    public static CompletableFuture<Void> copy(Path recording, Path file) {
+        return inBackground(() -> write(recording, file)).thenAccept(_ -> {});
+    }
+
+    /** Opens a replay of the history around a moment of this machine's wall clock. */
+    public static CompletableFuture<HistoryReplay> replayAt(ConsoleState state, Instant moment) {
+        return inBackground(() -> {
+            DownloadedHistory history =
+                    DownloadedHistory.of(state, Duration.between(moment, Instant.now()), BYTES_TO_SHOW);
+            try {
+                return new HistoryReplay(history, moment);
+            } catch (IOException | RuntimeException failed) {
+                history.close();
+                throw failed;
+            }
+        });
+    }
+
+    /**
+     * Downloads the history around a moment, and passes it to the reader as a recording that uses this machine's
+     * clocks. Unlike the other methods, this one blocks. The files are deleted when it returns.
+     *
+     * @param age how long ago the moment was
+     * @throws IOException if the server keeps no history, or the history cannot be read
+     */
+    public static <T> T readAround(ConsoleState state, Duration age, Function<Recording, T> reader)
+            throws IOException, InterruptedException {
+        try (DownloadedHistory history = DownloadedHistory.of(state, age, BYTES_TO_SHOW);
+                Recording recording = Recording.open(history.record())) {
+            return reader.apply(recording);
+        }
+    }
+
+    private static Path write(Path recording, Path file) throws IOException {
+        WholeFile.writeDocument(file, out -> Files.copy(recording, out));
+        return file;
+    }
+
+    private interface Work<T> {
+        T run() throws IOException, InterruptedException;
+    }
+
+    private static <T> CompletableFuture<T> inBackground(Work<T> work) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return work.run();
+                    } catch (IOException | InterruptedException failed) {
+                        throw new CompletionException(new ProblemException(Problem.from(failed), failed));
+                    }
+                },
+                Thread.ofPlatform().name("console-history").daemon()::start);
+    }
+}

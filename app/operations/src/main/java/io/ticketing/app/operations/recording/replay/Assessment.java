@@ -1,0 +1,15 @@
+package io.ticketing.app.operations.recording.replay;
+
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import java.util.List;
+
+/**
+ * What a command reports about a server at one moment. This record is immutable.
+ *
+ * @param diagnosis the detected problems, including the alarms of the user's thresholds
+ * @param patterns the statistics of each key pattern, such as {@code user:*}, in no particular order
+ * @param at the moment, which is needed to convert the instants of the problems to times of day
+ */
+public record Assessment(Diagnosis diagnosis, List<PatternSummary> patterns, ClockMapping at) {}

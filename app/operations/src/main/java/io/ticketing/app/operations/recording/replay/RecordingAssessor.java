@@ -1,0 +1,109 @@
+package io.ticketing.app.operations.recording.replay;
+
+import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.recording.Recording;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Detects the problems in a recording on the caller's thread, as the console does when it replays the recording.
+ * Instants use the recording's clock. The methods throw {@link java.io.UncheckedIOException} if the file has no nodes
+ * or can no longer be read.
+ */
+public final class RecordingAssessor {
+    private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_ENDED = 5_000;
+
+    private final StoreSeeker seeker;
+    private final ReplayInsights insights;
+
+    /** The detected problems that have ended, by their number. */
+    private final Map<Long, Finding> ended = new HashMap<>();
+
+    private long collectedNanos = Long.MIN_VALUE;
+    private final Set<Long> leftOut = new HashSet<>();
+
+    private RecordingAssessor(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
+        seeker = new StoreSeeker(recording, TimeWindow.HOUR.nanos());
+        insights = ReplayInsights.of(InsightQuery.DEFAULT.withPrefixes(prefixes), thresholds, recording::wallMillis);
+        var _ = seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
+    }
+
+    /**
+     * Returns the problems that were active at an instant of the recording, and those that had ended in the hour
+     * before.
+     */
+    public static Assessment at(Recording recording, long nanos, List<String> prefixes, List<Threshold> thresholds) {
+        RecordingAssessor assessor = new RecordingAssessor(recording, prefixes, thresholds);
+        assessor.seeker.goTo(nanos);
+        return assessor.insights.assess(nanos);
+    }
+
+    /**
+     * Returns the problems that were active at the end of the recording, and the 5,000 most important problems that had
+     * ended at any time before. The observed period in the result covers the whole recording.
+     */
+    public static Assessment whole(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
+        return new RecordingAssessor(recording, prefixes, thresholds).playWhole(recording);
+    }
+
+    private Assessment playWhole(Recording recording) {
+        WholeScope scope = new WholeScope();
+        seeker.goTo(recording.startNanos());
+        var _ = seeker.store()
+                .listen((_, _) ->
+                        scope.add(insights.diagnosis(seeker.nowNanos()).scope()));
+        while (true) {
+            long nanos = Math.min(recording.endNanos(), seeker.nowNanos() + MINUTE_NANOS / 2);
+            var _ = seeker.playTowards(nanos, Integer.MAX_VALUE);
+            Assessment now = insights.assess(nanos);
+            Diagnosis last = now.diagnosis();
+            if (nanos == recording.endNanos()) {
+                collect(last, Long.MAX_VALUE);
+                scope.add(last.scope());
+                return new Assessment(
+                        new Diagnosis(last.active(), newestFirst(), last.leftOut() + leftOut.size(), scope.whole()),
+                        now.patterns(),
+                        now.at());
+            }
+            // Leave out the problems that ended in the last minute. They may yet be withdrawn if their cause is
+            // detected later.
+            collect(last, nanos - MINUTE_NANOS);
+        }
+    }
+
+    private void collect(Diagnosis diagnosis, long untilNanos) {
+        for (Finding finding : diagnosis.ended()) {
+            long endNanos = finding.untilNanos().orElseThrow();
+            // Once the problem that explains an old alarm is more than an hour old, the alarm reappears as unexplained.
+            // Ignore the alarm then.
+            boolean isOldAlarm = finding.kind() == FindingKind.THRESHOLD && endNanos <= collectedNanos;
+            if (endNanos <= untilNanos && !isOldAlarm && !leftOut.contains(finding.number())) {
+                ended.put(finding.number(), finding);
+            }
+        }
+        collectedNanos = untilNanos;
+        ended.values().stream()
+                .sorted(Finding.BY_IMPORTANCE)
+                .skip(MAX_ENDED)
+                .forEach(finding -> leftOut.add(finding.number()));
+        ended.keySet().removeIf(leftOut::contains);
+    }
+
+    private List<Finding> newestFirst() {
+        return ended.values().stream()
+                .sorted(Comparator.comparingLong(
+                        finding -> -finding.untilNanos().orElseThrow()))
+                .toList();
+    }
+}

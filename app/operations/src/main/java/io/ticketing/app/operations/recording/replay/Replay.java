@@ -1,0 +1,361 @@
+package io.ticketing.app.operations.recording.replay;
+
+import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.alarms.AlarmSource;
+import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plays a recording. A background thread keeps a separate copy of the console's state at the playback position. This
+ * class is thread-safe, and every call except {@link #close} returns at once.
+ */
+public final class Replay implements Player, AutoCloseable {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    /** The longest time window over which statistics are computed. */
+    private static final long HISTORY_NANOS = 3_600_000_000_000L;
+    /** The interval between updates while the recording plays. */
+    private static final long TURN_MILLIS = 20;
+    /**
+     * The interval between updates while the replay is paused. Updates continue because views may ask for other
+     * statistics.
+     */
+    private static final long IDLE_MILLIS = 250;
+    /** The maximum number of events per update while the recording plays, which keeps playback smooth. */
+    private static final int EVENTS_PER_STEP = 10_000;
+    /**
+     * The maximum number of events per update during a jump. Most jumps need fewer, so views show only the destination.
+     */
+    private static final int EVENTS_PER_JUMP = 150_000;
+    /** The maximum number of bytes to read before an instant is shown, which is about 50,000 events. */
+    private static final long BYTES_AT_ONCE = 1_500_000;
+
+    private final Recording recording;
+    private final RecordingMetadata metadata;
+    private final StoreSeeker seeker;
+    private final ReplayQueries queries = new ReplayQueries();
+    private final InsightCatchUp catchUp;
+    private final QueueFiller queues;
+    private final EventSteps steps;
+    private final ReplayClock clock;
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    private final LongSupplier real;
+    private volatile ReplayInsights insights;
+    private volatile ReplayStatus status;
+    /** The failure of the last task, if any. It is accessed only on the replay's thread. */
+    private Optional<Problem> problem = Optional.empty();
+
+    private long refreshedNanos;
+    /**
+     * The instant from which the replay's state was last rebuilt. The next field, {@code sinceNanos}, is the instant
+     * from which the statistics are complete.
+     */
+    private long begunNanos;
+
+    private long sinceNanos;
+    private boolean needsHistory;
+    private @Nullable Thread thread;
+
+    /**
+     * Creates a replay at the start of the recording, with nothing shown yet. It reads the first blocks of the file.
+     *
+     * @param recording the recording, which is closed together with this replay
+     * @param real the real-time clock against which the speed is measured
+     */
+    public Replay(Recording recording, LongSupplier real) {
+        this(recording, real, BYTES_AT_ONCE);
+    }
+
+    /**
+     * Creates a replay with another read limit.
+     *
+     * @param bytesAtOnce the maximum number of bytes to read before an instant is shown; earlier data is read in the
+     *     background
+     */
+    Replay(Recording recording, LongSupplier real, long bytesAtOnce) {
+        this.recording = recording;
+        this.real = real;
+        this.metadata = RecordingMetadata.of(recording);
+        this.seeker = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
+        this.steps = new EventSteps(recording);
+        this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
+        this.insights = fresh();
+        this.catchUp = new InsightCatchUp(recording, this::fresh);
+        seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
+        this.queues = new QueueFiller(seeker, key -> insights.queueOf(key));
+        this.status = status(recording.startNanos(), true);
+    }
+
+    /** Opens and verifies a file, and positions the replay at its first snapshot. This method blocks. */
+    public static Replay open(Path file, LongSupplier real) throws IOException {
+        Recording recording = Recording.open(file);
+        try {
+            Replay replay = new Replay(recording, real);
+            replay.moveTo(recording.firstKeysNanos());
+            return replay;
+        } catch (UncheckedIOException changed) {
+            recording.close();
+            throw changed.getCause();
+        }
+    }
+
+    private ReplayInsights fresh() {
+        return new ReplayInsights(queries, metadata::wallMillis);
+    }
+
+    /** Returns the recording's metadata. */
+    public RecordingMetadata metadata() {
+        return metadata;
+    }
+
+    /**
+     * Returns the holder of the state that the recording is played into. Add listeners before calling {@link #start}.
+     */
+    public Store store() {
+        return seeker.store();
+    }
+
+    /** Returns the statistics and detected problems at the instant that is shown. */
+    public InsightSource insights() {
+        return new InsightSource() {
+            @Override
+            public InsightSnapshot newest() {
+                return insights.insight();
+            }
+
+            @Override
+            public void query(UnaryOperator<InsightQuery> change) {
+                queries.query(change);
+            }
+        };
+    }
+
+    /** Returns the instant that is shown. It advances smoothly while the recording plays, so it suits countdowns. */
+    public long nowNanos() {
+        return clock.isMoving() ? clock.getAsLong() : status.shownNanos();
+    }
+
+    /** Returns the threshold alarms at the instant that is shown. */
+    public AlarmSource alarms() {
+        return new AlarmSource() {
+            @Override
+            public AlarmsSnapshot newest() {
+                return insights.alarms();
+            }
+
+            @Override
+            public void watch(List<Threshold> thresholds) {
+                queries.watch(thresholds);
+            }
+        };
+    }
+
+    @Override
+    public ReplayStatus status() {
+        return status;
+    }
+
+    /** Starts the thread that keeps the replay's state at the playback position. */
+    public void start(ReplayListener listener) {
+        thread = Thread.ofPlatform().name("replay").daemon().start(() -> run(listener));
+    }
+
+    @Override
+    public void play() {
+        tasks.add(clock::play);
+    }
+
+    @Override
+    public void pause() {
+        tasks.add(clock::pause);
+    }
+
+    @Override
+    public void setSpeed(double speed) {
+        tasks.add(() -> clock.setSpeed(speed));
+    }
+
+    @Override
+    public void moveTo(long nanos) {
+        clock.moveTo(nanos);
+        tasks.add(() -> {});
+    }
+
+    @Override
+    public void toNextEvent() {
+        tasks.add(() -> stepTo(steps.after(clock.getAsLong())));
+    }
+
+    @Override
+    public void toPreviousEvent() {
+        tasks.add(() -> stepTo(steps.before(clock.getAsLong())));
+    }
+
+    private void stepTo(OptionalLong instant) {
+        clock.pause();
+        instant.ifPresent(clock::moveTo);
+    }
+
+    private ReplayStatus status(long shownNanos, boolean isReading) {
+        OptionalLong partlySince =
+                needsHistory || catchUp.isReading() ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
+        return new ReplayStatus(shownNanos, clock.isPlaying(), isReading, partlySince, problem);
+    }
+
+    /** Applies a user action to the replay's state, such as choosing a follower to compare with the leader. */
+    public void dispatch(Action action) {
+        tasks.add(() -> seeker.store().dispatch(action));
+    }
+
+    /** Sets the keys whose wait queues are shown. */
+    public void watchQueues(Set<Key> keys) {
+        tasks.add(() -> queues.watch(keys));
+    }
+
+    private void run(ReplayListener listener) {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                boolean hasArrived = runIteration(listener);
+                long restMillis = clock.isPlaying() ? TURN_MILLIS : IDLE_MILLIS;
+                Runnable task = tasks.poll(hasArrived ? restMillis : 0, TimeUnit.MILLISECONDS);
+                while (task != null) {
+                    runTask(task);
+                    task = tasks.poll();
+                }
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        } finally {
+            closeFile();
+        }
+    }
+
+    private void closeFile() {
+        catchUp.close();
+        try {
+            recording.close();
+        } catch (IOException readOnly) {
+            // The file was only read, so no data is lost.
+        }
+    }
+
+    private void runTask(Runnable task) {
+        problem = Optional.empty();
+        try {
+            task.run();
+        } catch (UncheckedIOException changed) {
+            pauseOnFailure(changed);
+        }
+    }
+
+    /**
+     * Moves the replay's state towards the playback position, updates the views, and returns whether the state has
+     * reached that position.
+     */
+    private boolean runIteration(ReplayListener listener) throws InterruptedException {
+        try {
+            boolean hasArrived = advance();
+            listener.show();
+            status = status(seeker.nowNanos(), !hasArrived);
+            return hasArrived;
+        } catch (UncheckedIOException changed) {
+            pauseOnFailure(changed);
+            return true;
+        }
+    }
+
+    private boolean advance() {
+        long wantedNanos = clock.getAsLong();
+        if (!clock.isMoving() && wantedNanos != status.shownNanos()) {
+            status = status(status.shownNanos(), true);
+        }
+        boolean hasArrived = clock.isMoving()
+                ? seeker.playTowards(wantedNanos, EVENTS_PER_STEP)
+                : seeker.goTowards(wantedNanos, EVENTS_PER_JUMP);
+        readHistory(hasArrived);
+        queues.fill();
+        refresh(hasArrived && !clock.isPlaying());
+        if (hasArrived) {
+            clock.arrivedAt(wantedNanos);
+        } else {
+            clock.waitFor(seeker.nowNanos());
+        }
+        return hasArrived;
+    }
+
+    /**
+     * Extends the statistics backwards in time. After a jump they cover only a short period, and are replaced as longer
+     * periods are read in the background.
+     */
+    private void readHistory(boolean hasArrived) {
+        if (seeker.beganNanos() != begunNanos) {
+            catchUp.cancelReading();
+            begunNanos = seeker.beganNanos();
+            sinceNanos = begunNanos;
+            needsHistory = true;
+        }
+        catchUp.follow(seeker.nowNanos());
+        catchUp.take().ifPresent(this::adoptCatchUpResult);
+        if (hasArrived && needsHistory) {
+            needsHistory = false;
+            catchUp.readBefore(sinceNanos, seeker.nowNanos());
+        }
+    }
+
+    private void adoptCatchUpResult(InsightCatchUp.CatchUpResult result) {
+        ReplayInsights next = result.at(seeker.nowNanos());
+        next.refresh(seeker.nowNanos());
+        insights = next;
+        sinceNanos = result.sinceNanos();
+        needsHistory = true;
+    }
+
+    /** Recomputes the statistics. While the replay is not paused, it does so no more often than the views read them. */
+    private void refresh(boolean stands) {
+        long now = real.getAsLong();
+        if (stands || now - refreshedNanos >= IDLE_MILLIS * NANOS_PER_MILLI) {
+            refreshedNanos = now;
+            insights.refresh(seeker.nowNanos());
+        }
+    }
+
+    /** Pauses at the instant that is shown and reports that the file can no longer be read. */
+    private void pauseOnFailure(UncheckedIOException changed) {
+        IOException cause = Objects.requireNonNull(changed.getCause());
+        clock.pause();
+        clock.moveTo(status.shownNanos());
+        problem = Optional.of(Problem.from(cause));
+        status = status(status.shownNanos(), false);
+    }
+
+    /** Stops the replay and closes the file. */
+    @Override
+    public void close() {
+        Thread running = thread;
+        if (running == null) {
+            closeFile();
+        } else {
+            running.interrupt();
+        }
+    }
+}

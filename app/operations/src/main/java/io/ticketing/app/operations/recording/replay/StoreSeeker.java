@@ -1,0 +1,169 @@
+package io.ticketing.app.operations.recording.replay;
+
+import io.ticketing.app.operations.connection.Endpoint;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.recording.RecordingCursor;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.Key;
+import io.ticketing.recording.SignalEntry;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Rebuilds the console's state at any instant of a recording by replaying the recorded server messages before that
+ * instant. Use it from one thread, on which the state is also updated.
+ */
+public final class StoreSeeker {
+    private final Recording recording;
+    private final long historyNanos;
+    private final long maxBytes;
+    private final Target target;
+    private final Store store = Store.onCallingThread(this::nowNanos);
+    private RecordingCursor cursor;
+    private long nowNanos;
+    private long beganNanos;
+    private long begunForNanos;
+
+    /**
+     * Creates an instance at the start of the recording, with an empty state that has no listeners.
+     *
+     * @param historyNanos how long a period before an instant is also replayed when seeking to that instant
+     */
+    public StoreSeeker(Recording recording, long historyNanos) {
+        this(recording, historyNanos, Long.MAX_VALUE);
+    }
+
+    /**
+     * Creates a seeker that limits how much it reads, and so seeks faster.
+     *
+     * @param maxBytes the approximate maximum number of bytes to replay when seeking to an instant
+     */
+    StoreSeeker(Recording recording, long historyNanos, long maxBytes) {
+        recording.requireNodes();
+        this.recording = recording;
+        this.historyNanos = historyNanos;
+        this.maxBytes = maxBytes;
+        this.target = targetOf(recording);
+        this.nowNanos = recording.startNanos();
+        this.cursor = recording.cursorAt(nowNanos, 0, 0);
+    }
+
+    /**
+     * Returns connection settings for the nodes of a recording, which must have at least one node. A recording stores
+     * only each node's monitoring (observer) address, so that is used as the client address too.
+     */
+    public static Target targetOf(Recording recording) {
+        return new Target(
+                String.valueOf(recording.path().getFileName()),
+                recording.nodes().stream().map(node -> new Endpoint(node, node)).toList(),
+                Tokens.NONE);
+    }
+
+    public Store store() {
+        return store;
+    }
+
+    /** Returns the instant up to which the recording has been replayed, by the recording's clock. */
+    public long nowNanos() {
+        return nowNanos;
+    }
+
+    /** Returns the instant from which the recording has been replayed without skipping anything. */
+    long beganNanos() {
+        return beganNanos;
+    }
+
+    /**
+     * Seeks to this instant, but stops early after about {@code maxEvents} events.
+     *
+     * @return whether the instant was reached
+     * @throws java.io.UncheckedIOException if the file can no longer be read
+     */
+    public boolean goTowards(long wantedNanos, int maxEvents) {
+        if (isFar(wantedNanos)) {
+            beginFor(wantedNanos);
+        }
+        return playTowards(wantedNanos, maxEvents);
+    }
+
+    /** Seeks to this instant, and returns the keys at that time. It throws like {@link #goTowards}. */
+    public Map<Key, ReportedKey> keysAt(long nanos) {
+        goTo(nanos);
+        return Map.copyOf(store.keys().all());
+    }
+
+    /**
+     * Seeks to this instant, and returns whether the server was being observed then. If it was not, {@link #keysAt}
+     * returns stale keys or none.
+     */
+    public boolean isSeenAt(long nanos) {
+        goTo(Math.min(nanos, recording.endNanos()));
+        return nanos <= recording.endNanos() && store.state().link().isLive();
+    }
+
+    void goTo(long nanos) {
+        boolean hasArrived = false;
+        while (!hasArrived) {
+            hasArrived = goTowards(nanos, Integer.MAX_VALUE);
+        }
+    }
+
+    /**
+     * Returns whether the state must be rebuilt from one of the full snapshots in the recording, because playing on to
+     * this instant is impossible or slower.
+     */
+    private boolean isFar(long wantedNanos) {
+        long fromNanos = Math.max(nowNanos, begunForNanos);
+        return wantedNanos < nowNanos
+                || store.state().target().isEmpty()
+                || (wantedNanos > fromNanos && cursorAt(wantedNanos).beginNanos() > fromNanos);
+    }
+
+    private RecordingCursor cursorAt(long wantedNanos) {
+        return recording.cursorAt(wantedNanos, historyNanos, maxBytes);
+    }
+
+    /** Plays forward like {@link #goTowards}, but never skips any recorded messages. */
+    boolean playTowards(long wantedNanos, int maxEvents) {
+        int events = 0;
+        Optional<SignalEntry> next = cursor.peek();
+        while (events < maxEvents && next.isPresent() && next.get().atNanos() <= wantedNanos) {
+            events += eventsIn(next.get());
+            dispatchEntry(next.get());
+            cursor.skip();
+            next = cursor.peek();
+        }
+        boolean hasArrived = next.isEmpty() || next.get().atNanos() > wantedNanos;
+        nowNanos = hasArrived ? wantedNanos : nowNanos;
+        return hasArrived;
+    }
+
+    private void beginFor(long wantedNanos) {
+        begunForNanos = wantedNanos;
+        cursor = cursorAt(wantedNanos);
+        nowNanos = cursor.beginNanos();
+        beganNanos = nowNanos;
+        store.dispatch(new Action.TargetChosen(target, false));
+        store.dispatch(new Action.ClientChanged(target, new ConnectionState.Closed()));
+    }
+
+    private void dispatchEntry(SignalEntry entry) {
+        nowNanos = Math.max(nowNanos, entry.atNanos());
+        store.dispatch(new Action.Observed(target, entry.node(), entry.signal()));
+    }
+
+    /** Applies a message to the state as if the node that supplies the keys had just sent it. */
+    void dispatchFromSource(Signal signal) {
+        store.state().nodes().source().ifPresent(node -> store.dispatch(new Action.Observed(target, node, signal)));
+    }
+
+    private static int eventsIn(SignalEntry entry) {
+        return entry.signal() instanceof Signal.Events batch ? batch.events().size() : 0;
+    }
+}

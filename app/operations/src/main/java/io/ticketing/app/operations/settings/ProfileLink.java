@@ -1,0 +1,175 @@
+package io.ticketing.app.operations.settings;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.problem.InvalidValue;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.tls.ClientTls;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * A link that opens a server in the console:
+ * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&via=TUNNEL&readonly=yes&key=KEY&at=INSTANT},
+ * or {@code ticketing://NAME} for a saved profile. Links are untrusted, so a link carries no secret and can neither
+ * turn certificate verification off nor remove a production or read-only mark.
+ *
+ * <p>A URL can have only one host, so the other nodes of a cluster are listed in {@code nodes}. Links that list all
+ * nodes before the question mark are not valid URLs, but are accepted too.
+ *
+ * @param address the client addresses, or the name of a profile
+ * @param observer the observer addresses, or empty for the default ports
+ * @param name the display name, or empty to use the addresses
+ * @param tls the TLS mode in the format of {@link TlsText}: off or system
+ * @param via the {@linkplain TunnelIdentity#label label} of the tunnel, or empty for none. It never contains a command
+ * @param readOnly whether the console must not send requests to the server
+ * @param key the key to select
+ * @param at the time in the server's history to show; empty for the present
+ */
+public record ProfileLink(
+        String address,
+        String observer,
+        String name,
+        String tls,
+        String via,
+        boolean readOnly,
+        Optional<Key> key,
+        Optional<Instant> at) {
+    /** The prefix of every link. */
+    public static final String SCHEME = "ticketing://";
+
+    private static final Set<String> KNOWN = Set.of("nodes", "observer", "name", "tls", "via", "readonly", "key", "at");
+    private static final int MAX_LENGTH = 2_000;
+    /**
+     * Matches the hosts that all URL parsers accept. Parsers disagree about IPv6 zones and about letters outside ASCII.
+     */
+    private static final Pattern AUTHORITY = Pattern.compile("(?:[\\w.-]+|\\[[\\p{XDigit}:.]+]):\\d+");
+
+    /** The result of parsing a link. */
+    public sealed interface Parsed {
+        /** The text is a valid link. */
+        record Link(ProfileLink link) implements Parsed {}
+
+        /** The text is not a valid link. {@code problem} is the message that explains why. */
+        record Bad(Problem problem) implements Parsed {}
+    }
+
+    /**
+     * Returns the link to a key of this server at a given time. It uses addresses, because a colleague's profile may
+     * have a different name. It names the tunnel, because the addresses alone may lead to another server.
+     */
+    public static String write(Target target, Optional<Key> key, Instant at) {
+        boolean isUsual = target.endpoints().stream()
+                .allMatch(node -> node.observer().host().equals(node.client().host())
+                        && node.observer().port() == node.client().port() + HostPort.OBSERVER_PORT_OFFSET);
+        return SCHEME + addresses(target)
+                + (isUsual ? "" : "observer=" + encoded(target.observerText().replace(" ", "")) + "&")
+                + (target.tls() instanceof ClientTls.Off ? "" : "tls=system&")
+                + (target.tunnel() instanceof Tunnel.None
+                        ? ""
+                        : "via=" + encoded(TunnelIdentity.label(target.tunnel())) + "&")
+                + key.map(named -> "key=" + encoded(named.text()) + "&").orElse("")
+                + "at=" + at.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    /**
+     * Formats the first node as the URL's host and the other nodes as a parameter. The result ends so that another
+     * parameter can be appended.
+     */
+    private static String addresses(Target target) {
+        List<String> nodes = target.endpoints().stream()
+                .map(node -> node.client().toString())
+                .toList();
+        int inAuthority = AUTHORITY.matcher(nodes.getFirst()).matches() ? 1 : 0;
+        String others = String.join(",", nodes.subList(inAuthority, nodes.size()));
+        return (inAuthority == 1 ? nodes.getFirst() : "/") + "?"
+                + (others.isEmpty() ? "" : "nodes=" + encoded(others) + "&");
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%3A", ":")
+                .replace("%2C", ",");
+    }
+
+    private static Instant instant(String text) {
+        try {
+            return Instant.ofEpochMilli(Instant.parse(text).toEpochMilli());
+        } catch (DateTimeParseException | ArithmeticException unreadable) {
+            throw new InvalidValue(AppProblem.of("link.at", text));
+        }
+    }
+
+    public static Parsed parse(String text) {
+        if (!text.startsWith(SCHEME) || text.length() > MAX_LENGTH) {
+            return new Parsed.Bad(AppProblem.of("link.shape", MAX_LENGTH));
+        }
+        String rest = text.substring(SCHEME.length());
+        int mark = rest.indexOf('?');
+        try {
+            String address = decoded(mark < 0 ? rest : rest.substring(0, mark));
+            return link(withoutSlash(address), parameters(mark < 0 ? "" : rest.substring(mark + 1)));
+        } catch (IllegalArgumentException bad) {
+            return new Parsed.Bad(AppProblem.of("link.unreadable", Problem.from(bad)));
+        }
+    }
+
+    /** Removes the slash that desktops append to the address. */
+    private static String withoutSlash(String address) {
+        return address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
+    }
+
+    private static String decoded(String text) {
+        return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+    }
+
+    private static Map<String, String> parameters(String query) {
+        Map<String, String> found = new TreeMap<>();
+        for (String part : query.split("&", -1)) {
+            int equals = part.indexOf('=');
+            if (equals > 0) {
+                found.put(decoded(part.substring(0, equals)), decoded(part.substring(equals + 1)));
+            }
+        }
+        return found;
+    }
+
+    private static Parsed link(String authority, Map<String, String> parameters) {
+        String nodes = parameters.getOrDefault("nodes", "");
+        String address = authority.isEmpty() || nodes.isEmpty() ? authority + nodes : authority + "," + nodes;
+        if (address.isBlank() || address.contains("@")) {
+            return new Parsed.Bad(AppProblem.of("link.secrets"));
+        }
+        if (!KNOWN.containsAll(parameters.keySet())) {
+            return new Parsed.Bad(AppProblem.of("link.names"));
+        }
+        String tls = parameters.getOrDefault("tls", "off");
+        if (!Set.of("off", "system").contains(tls)) {
+            return new Parsed.Bad(AppProblem.of("link.tls"));
+        }
+        return new Parsed.Link(new ProfileLink(
+                address,
+                parameters.getOrDefault("observer", ""),
+                parameters.getOrDefault("name", ""),
+                tls,
+                parameters.getOrDefault("via", ""),
+                "yes".equals(parameters.get("readonly")),
+                Optional.ofNullable(parameters.get("key")).map(Key::of),
+                Optional.ofNullable(parameters.get("at")).map(ProfileLink::instant)));
+    }
+}

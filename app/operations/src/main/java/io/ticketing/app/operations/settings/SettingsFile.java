@@ -1,0 +1,221 @@
+package io.ticketing.app.operations.settings;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UserFolders;
+import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Stores the settings in one human-readable file, which is written through {@link WholeFile}. Several consoles may
+ * share the file. A damaged file is renamed and a file from a newer version is only read, so neither is overwritten.
+ * The methods may be called from any thread.
+ */
+public final class SettingsFile {
+    private static final int MAX_BYTES = 16 << 20;
+
+    private final Path path;
+
+    /** Creates an instance for this path. The file need not exist. */
+    public SettingsFile(Path path) {
+        this.path = path;
+    }
+
+    /** Returns the current user's settings file, or empty if the user has no home directory. */
+    public static Optional<SettingsFile> ofCurrentUser() {
+        return UserFolders.ofThisProcess().settings().map(folder -> new SettingsFile(folder.resolve("console.json")));
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** Returns the path of the audit file, which is next to the settings. */
+    public Path auditPath() {
+        return path.resolveSibling("audit.jsonl");
+    }
+
+    /** Returns the path of the encrypted token file, which is next to the settings. */
+    public Path tokensPath() {
+        return path.resolveSibling("tokens.sealed");
+    }
+
+    /** The result of loading the settings. */
+    public sealed interface Loaded {
+        /** Returns the settings to use. */
+        Settings settings();
+
+        /** The file was read, or it does not exist yet. */
+        record Read(Settings settings) implements Loaded {}
+
+        /**
+         * The file cannot be used as it is. The message in {@code problem} explains which settings are used instead and
+         * what happened to the file.
+         */
+        record Unreadable(Settings settings, Problem problem) implements Loaded {}
+    }
+
+    /** Loads the settings. A damaged file is renamed, and its backup is used if there is one. */
+    public Loaded load() {
+        if (!Files.exists(path)) {
+            return new Loaded.Read(Settings.DEFAULT);
+        }
+        try {
+            ObjectNode file = parse(path);
+            return Migrations.isNewer(file)
+                    ? ofNewerVersion(file)
+                    : new Loaded.Read(SettingsJson.read(file, Settings.class));
+        } catch (SettingsJson.Malformed malformed) {
+            return setAside(unusedAsidePath(), Problem.from(malformed));
+        } catch (IOException unreadable) {
+            return new Loaded.Unreadable(
+                    Settings.DEFAULT, AppProblem.of("settings.unreadable", path, Problem.from(unreadable)));
+        }
+    }
+
+    /**
+     * Loads only the profiles from a file of a newer version. The file is not renamed as a damaged one would be,
+     * because the newer console and the command line still read it.
+     */
+    private Loaded ofNewerVersion(ObjectNode file) {
+        try {
+            return new Loaded.Unreadable(Settings.DEFAULT.with(profiles(file)), AppProblem.of("settings.newer", path));
+        } catch (SettingsJson.Malformed _) {
+            return new Loaded.Unreadable(Settings.DEFAULT, AppProblem.of("settings.newer.unknown", path));
+        }
+    }
+
+    /**
+     * Reads only the saved servers, even if other settings are invalid. Returns no servers if the file does not exist.
+     * A damaged file is left in place, not renamed.
+     *
+     * @throws IOException with a message for the user, if the servers' production and read-only marks cannot be
+     *     determined
+     */
+    public Profiles profiles() throws IOException {
+        return Files.exists(path) ? profiles(parse(path)) : Profiles.NONE;
+    }
+
+    /**
+     * Returns the path of the file that maps this server's keys and clients to services, if it has one. A damaged
+     * settings file is left in place, not renamed.
+     */
+    public Optional<String> namesFileOf(Target target) throws IOException {
+        if (!Files.exists(path)) {
+            return Optional.empty();
+        }
+        ObjectNode file = parse(path);
+        // Most users have configured no service names, so spare their commands the time of deserializing all settings.
+        return file.path("names").isEmpty()
+                ? Optional.empty()
+                : Optional.of(SettingsJson.read(file, Settings.class)
+                                .namesOf(target)
+                                .file())
+                        .filter(name -> !name.isEmpty());
+    }
+
+    private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
+        JsonNode listed = file.path("profiles");
+        if (Migrations.isNewer(file)
+                && !(listed.isArray() && listed.valueStream().allMatch(SettingsFile::hasMarksInPlace))) {
+            throw SettingsJson.newer();
+        }
+        List<Profile> profiles =
+                SettingsJson.read(file, ProfileExchange.Bundle.class).profiles();
+        return profiles == null ? Profiles.NONE : new Profiles(profiles);
+    }
+
+    /**
+     * Returns whether a saved server's address and its production and read-only marks are where this version expects
+     * them. If a newer version stores them elsewhere, the server must not appear unmarked.
+     */
+    private static boolean hasMarksInPlace(JsonNode profile) {
+        return profile.at("/access/client").isString()
+                && profile.at("/marks/production").isBoolean()
+                && profile.at("/marks/readOnly").isBoolean();
+    }
+
+    /**
+     * Reads the settings, or returns empty if the file is missing, damaged or from a newer version. A damaged file is
+     * left in place, not renamed.
+     */
+    public Optional<Settings> tryRead() {
+        try {
+            return Optional.of(read(path));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static ObjectNode parse(Path file) throws IOException {
+        return SettingsJson.parse(TextFile.bytes(file, MAX_BYTES));
+    }
+
+    private static Settings read(Path file) throws IOException {
+        ObjectNode parsed = parse(file);
+        if (Migrations.isNewer(parsed)) {
+            throw SettingsJson.newer();
+        }
+        return SettingsJson.read(parsed, Settings.class);
+    }
+
+    /** Returns an unused path for a damaged file, so that files that were moved earlier are not overwritten. */
+    private Path unusedAsidePath() {
+        Path first = path.resolveSibling(path.getFileName() + ".aside");
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> number == 1 ? first : first.resolveSibling(first.getFileName() + "-" + number))
+                .filter(Files::notExists)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Loaded setAside(Path aside, Problem why) {
+        try {
+            Files.move(path, aside);
+        } catch (IOException stuck) {
+            return new Loaded.Unreadable(Settings.DEFAULT, AppProblem.of("settings.stuck", path, stuck));
+        }
+
+        Optional<Settings> backup = new SettingsFile(WholeFile.backupOf(path)).tryRead();
+        // Restore the backup at once, so that the command line sees the servers' production and read-only marks. A
+        // failure to save is reported at the next change.
+        backup.ifPresent(this::save);
+        return backup.map(
+                        settings -> new Loaded.Unreadable(settings, AppProblem.of("settings.aside.backup", why, aside)))
+                .orElseGet(
+                        () -> new Loaded.Unreadable(Settings.DEFAULT, AppProblem.of("settings.aside.new", why, aside)));
+    }
+
+    /** Overwrites the file with these settings. Returns the error if that fails; the old file is then intact. */
+    public Optional<Problem> save(Settings settings) {
+        return write(() -> settings);
+    }
+
+    /**
+     * Like {@link #save}, but writes only the differences between {@code before} and {@code after}. Changes that other
+     * consoles have saved are kept.
+     */
+    Optional<Problem> saveChanges(Settings before, Settings after) {
+        return write(() -> Files.exists(path) ? SettingsMerge.of(before, after, read(path), Settings.class) : after);
+    }
+
+    private Optional<Problem> write(UpdateLock.Update<Settings> next) {
+        try {
+            return UpdateLock.locked(path, () -> {
+                WholeFile.writeWithBackup(path, SettingsJson.write(next.run()), WholeFile.Readers.AS_USUAL);
+                return Optional.empty();
+            });
+        } catch (IOException failed) {
+            return Optional.of(AppProblem.of("settings.unwritten", path, Problem.from(failed)));
+        }
+    }
+}

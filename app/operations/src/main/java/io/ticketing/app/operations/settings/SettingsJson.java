@@ -1,0 +1,126 @@
+package io.ticketing.app.operations.settings;
+
+import io.ticketing.app.operations.platform.time.TimeText;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads and writes this package's files as human-readable JSON with a version number. */
+final class SettingsJson {
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(SerializationFeature.INDENT_OUTPUT)
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .enable(
+                    JsonReadFeature.ALLOW_TRAILING_COMMA,
+                    JsonReadFeature.ALLOW_JAVA_COMMENTS,
+                    JsonReadFeature.ALLOW_YAML_COMMENTS,
+                    JsonReadFeature.ALLOW_SINGLE_QUOTES,
+                    JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
+            .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS, MapperFeature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
+            .addHandler(new TypedTimes())
+            .build();
+
+    private SettingsJson() {}
+
+    /** Parses a time that is not in the written format in the same way as times that users type elsewhere. */
+    private static final class TypedTimes extends DeserializationProblemHandler {
+        @Override
+        public Object handleWeirdStringValue(DeserializationContext context, Class<?> type, String text, String why) {
+            OptionalLong millis = new TimeText(ZoneId.systemDefault(), System.currentTimeMillis()).read(text);
+            return type == Instant.class && millis.isPresent() ? Instant.ofEpochMilli(millis.getAsLong()) : NOT_HANDLED;
+        }
+    }
+
+    static byte[] write(Object file) {
+        return JSON.writeValueAsBytes(file);
+    }
+
+    /** Thrown for content that cannot be used. The message says where the error is. */
+    static final class Malformed extends ProblemException {
+        Malformed(Problem problem) {
+            super(problem);
+        }
+    }
+
+    /**
+     * Parses a file leniently, because users edit it by hand, and upgrades it unless it {@linkplain Migrations#isNewer
+     * is newer}.
+     */
+    static ObjectNode parse(byte[] bytes) throws Malformed {
+        if (!(syntax(bytes) instanceof ObjectNode file)) {
+            throw new Malformed(AppProblem.of("json.object"));
+        }
+        if (!Migrations.isNewer(file) && !Migrations.migrate(file)) {
+            throw notUnderstood("version");
+        }
+        return file;
+    }
+
+    private static JsonNode syntax(byte[] bytes) throws Malformed {
+        try {
+            return JSON.readTree(TextFile.decode(bytes));
+        } catch (UnreadableText noText) {
+            throw new Malformed(noText.problem());
+        } catch (JacksonException wrong) {
+            TokenStreamLocation at = Objects.requireNonNullElse(wrong.getLocation(), TokenStreamLocation.NA);
+            throw new Malformed(
+                    AppProblem.of("json.syntax", Math.max(1, at.getLineNr()), Math.max(1, at.getColumnNr())));
+        }
+    }
+
+    static JsonNode tree(Object value) {
+        return JSON.valueToTree(value);
+    }
+
+    /** Converts a tree to a value. The tree must be composed of results of {@link #tree} for the same type. */
+    static <T> T value(JsonNode tree, Class<T> type) {
+        return JSON.treeToValue(tree, type);
+    }
+
+    /**
+     * Converts a parsed file to a value. In a file from a newer version, unknown enum values such as colours are
+     * treated as missing.
+     */
+    static <T> T read(ObjectNode file, Class<T> type) throws Malformed {
+        ObjectReader reader = Migrations.isNewer(file)
+                ? JSON.reader().with(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+                : JSON.reader();
+        try {
+            return reader.treeToValue(file, type);
+        } catch (JacksonException wrong) {
+            throw notUnderstood(wrong.getPath().stream()
+                    .map(step ->
+                            Objects.requireNonNullElse(step.getPropertyName(), String.valueOf(step.getIndex() + 1)))
+                    .collect(Collectors.joining("/")));
+        }
+    }
+
+    private static Malformed notUnderstood(String place) {
+        return new Malformed(AppProblem.of("json.value", place));
+    }
+
+    static Malformed newer() {
+        return new Malformed(AppProblem.of("json.newer"));
+    }
+}

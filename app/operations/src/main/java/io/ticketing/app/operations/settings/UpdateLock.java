@@ -1,0 +1,54 @@
+package io.ticketing.app.operations.settings;
+
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.problem.ProblemException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** A lock file that lets several consoles update one file, one at a time. */
+public final class UpdateLock {
+    private static final int LOCK_TRIES = 500;
+    private static final long LOCK_PAUSE_MILLIS = 20;
+
+    private UpdateLock() {}
+
+    /** An action that reads a file and writes it back. */
+    @FunctionalInterface
+    public interface Update<T> {
+        T run() throws IOException;
+    }
+
+    /**
+     * Runs an update while no other process or thread updates this file. Calls must not be nested. The method is
+     * synchronized because a file lock belongs to the whole process.
+     *
+     * @throws IOException if the update throws it, or if another process holds the lock for about 10 s
+     */
+    public static synchronized <T> T locked(Path path, Update<T> update) throws IOException {
+        Files.createDirectories(path.toAbsolutePath().getParent());
+        Path lock = path.resolveSibling(path.getFileName() + ".lock");
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            for (int tries = 0; !tryLock(channel); tries++) {
+                if (tries == LOCK_TRIES) {
+                    throw new ProblemException(AppProblem.of("settings.locked"));
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOCK_PAUSE_MILLIS));
+            }
+            return update.run();
+        }
+    }
+
+    private static boolean tryLock(FileChannel channel) {
+        try {
+            return channel.tryLock() != null;
+        } catch (IOException _) {
+            // Some network file systems do not support locks. A rare collision is better than never being able to save.
+            return true;
+        }
+    }
+}

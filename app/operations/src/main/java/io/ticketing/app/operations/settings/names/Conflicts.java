@@ -1,0 +1,47 @@
+package io.ticketing.app.operations.settings.names;
+
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.problem.Problem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds key prefixes and client address ranges that the user's name table (which maps them to services) assigns to two
+ * different services.
+ */
+final class Conflicts {
+    private final Map<String, Service> byPrefix = new HashMap<>();
+    private final Map<AddressRange, Service> byRange = new HashMap<>();
+
+    static List<Problem> among(List<NameRow> rows) {
+        Conflicts conflicts = new Conflicts();
+        List<Problem> found = new ArrayList<>();
+        rows.forEach(row -> found.addAll(conflicts.add(row)));
+        return found;
+    }
+
+    /**
+     * Adds a mapping of a key prefix or address range to a service, and returns its conflicts with the mappings that
+     * were added before.
+     */
+    List<Problem> add(NameRow row) {
+        List<Problem> found = new ArrayList<>();
+        if (!row.prefix().isEmpty()) {
+            claim(byPrefix, row.prefix(), row.prefix(), row.service()).ifPresent(found::add);
+        }
+        AddressRange.parse(row.addresses())
+                .flatMap(range -> claim(byRange, range, row.addresses(), row.service()))
+                .ifPresent(found::add);
+        return found;
+    }
+
+    private static <T> Optional<Problem> claim(Map<T, Service> owners, T claimed, String written, Service service) {
+        Service first = owners.computeIfAbsent(claimed, _ -> service);
+        return first.equals(service)
+                ? Optional.empty()
+                : Optional.of(AppProblem.of("names.conflict", written, first.summary(), service.summary()));
+    }
+}

@@ -1,0 +1,90 @@
+package io.ticketing.app.operations.settings.names;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The columns of a name table (the user's file that maps key prefixes and client addresses to services), with the
+ * headings that users write for them.
+ */
+public enum NameField {
+    PREFIX(
+            "(key|schlüssel)?(prefix|präfix)(es)?|keys?|schlüssel",
+            "(lock|sperr)?(key|schlüssel)?(name)?(prefix|präfix|praefix)(es?)?|lock(key|name)s?|keypatterns?",
+            NameRow::prefix),
+    ADDRESSES(
+            "(client|ip)?(add?ress(es?|en)?)(range)?|ips?|(ip)?range|cidr|network|subnet",
+            "(client|source)?(ip)?(add?ress(es?|en)?|ips?|cidrs?|networks?|subnets?|(sub)?netze?)(ranges?|bereiche?)?",
+            NameRow::addresses),
+    SERVICE("service(name)?|dienst", "services|dienst(e|name)|application(name)?|anwendung", row -> row.service()
+            .name()),
+    TEAM("team", "teams|teamname|(owner|owning|responsible)team", row -> row.service()
+            .team()),
+    CONTACT(
+            "contact|kontakt",
+            "contact(s|person|details|info)|kontakt(e|person)|oncall(contact)?|ansprechpartner(in)?",
+            row -> row.service().contact()),
+    RUNBOOK("runbook(link|url)?", "(run|play)books?(links?|urls?)?", row -> row.service()
+            .runbook());
+
+    private static final Pattern NO_LETTER = Pattern.compile("\\P{L}");
+    private static final Pattern REMARK = Pattern.compile("\\([^()]*\\)");
+
+    private final Pattern headings;
+    private final Pattern synonyms;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The functions are stateless getters.
+    private final Function<NameRow, String> value;
+
+    NameField(String headings, String synonyms, Function<NameRow, String> value) {
+        this.headings = Pattern.compile(headings);
+        this.synonyms = Pattern.compile(headings + "|" + synonyms);
+        this.value = value;
+    }
+
+    /**
+     * Returns the field that a heading refers to. Only the heading's letters are compared, ignoring case and any remark
+     * in parentheses.
+     */
+    static Optional<NameField> ofHeading(String heading) {
+        String whole = letters(heading);
+        String withoutRemark = letters(REMARK.matcher(heading).replaceAll(""));
+        return Stream.of(values())
+                .filter(field -> field.headings.matcher(whole).matches()
+                        || field.synonyms.matcher(withoutRemark).matches())
+                .findFirst();
+    }
+
+    /**
+     * Returns whether this is the field's main heading rather than a synonym. If a table has both "Service" and
+     * "Application", the main heading "Service" is used.
+     */
+    boolean hasMainHeading(String heading) {
+        return headings.matcher(letters(heading)).matches();
+    }
+
+    private static String letters(String heading) {
+        return NO_LETTER.matcher(heading.toLowerCase(Locale.ROOT)).replaceAll("");
+    }
+
+    /** Returns the heading that is written to files. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns a row's value in this column. */
+    public String of(NameRow row) {
+        return value.apply(row);
+    }
+
+    /**
+     * Returns a row's value in this column, escaped for a file or an input field, so that {@link NameRow#read} restores
+     * it exactly.
+     */
+    public String escapedValue(NameRow row) {
+        return this == PREFIX ? PrefixText.escape(of(row)) : of(row);
+    }
+}

@@ -1,0 +1,99 @@
+package io.ticketing.app.operations.settings.names;
+
+import io.ticketing.observer.ClientAddress;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Maps key prefixes and client address ranges to the services that own them, as configured by the user. If two rows
+ * match equally well, the first is used. The results never change, and this class is thread-safe.
+ */
+public final class NameTable implements NameLookup {
+    /** A table without any names. */
+    public static final NameTable EMPTY = new NameTable(List.of());
+
+    private static final int MAX_REMEMBERED = 20_000;
+
+    private final Map<String, Service> byPrefix = new HashMap<>();
+    private final Map<String, Service> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final List<String> prefixes;
+    private final List<Integer> longestFirst;
+    private final List<Map.Entry<AddressRange, Service>> narrowestFirst = new ArrayList<>();
+    /** Caches the results by address, because a filter looks up the same few clients once for each key. */
+    private final Map<String, Optional<Service>> byAddress = new ConcurrentHashMap<>();
+
+    public NameTable(List<NameRow> rows) {
+        for (NameRow row : rows) {
+            byName.putIfAbsent(row.service().name(), row.service());
+            if (!row.prefix().isEmpty()) {
+                byPrefix.putIfAbsent(row.prefix(), row.service());
+            }
+            AddressRange.parse(row.addresses()).ifPresent(range -> narrowestFirst.add(Map.entry(range, row.service())));
+        }
+        narrowestFirst.sort(Comparator.comparing(entry -> entry.getKey().width()));
+        prefixes = byPrefix.keySet().stream().sorted().toList();
+        longestFirst = byPrefix.keySet().stream()
+                .map(String::length)
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+    }
+
+    @Override
+    public Optional<Service> ofKey(String key) {
+        for (int length : longestFirst) {
+            Service service = length <= key.length() ? byPrefix.get(key.substring(0, length)) : null;
+            if (service != null) {
+                return Optional.of(service);
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Service> ofAddress(String address) {
+        if (isEmpty()) {
+            return Optional.empty();
+        }
+        if (byAddress.size() >= MAX_REMEMBERED) {
+            byAddress.clear();
+        }
+        return byAddress.computeIfAbsent(address, _ -> namedLike(ClientAddress.tokenName(address))
+                .or(() -> AddressRange.address(ClientAddress.withoutName(address))
+                        .map(AddressRange::number)
+                        .flatMap(this::narrowest)));
+    }
+
+    private Optional<Service> namedLike(String tokenName) {
+        return tokenName.isEmpty() ? Optional.empty() : Optional.ofNullable(byName.get(tokenName));
+    }
+
+    private Optional<Service> narrowest(BigInteger number) {
+        return narrowestFirst.stream()
+                .filter(entry -> entry.getKey().contains(number))
+                .findFirst()
+                .map(Map.Entry::getValue);
+    }
+
+    @Override
+    public Optional<String> hostName(String address) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<String> prefixes() {
+        return prefixes;
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return byPrefix.isEmpty() && narrowestFirst.isEmpty();
+    }
+}

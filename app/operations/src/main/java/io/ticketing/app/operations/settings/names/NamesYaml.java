@@ -1,0 +1,197 @@
+package io.ticketing.app.operations.settings.names;
+
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.problem.InvalidValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/**
+ * Reads and writes a name table (which maps key prefixes and client addresses to services) as YAML. It accepts a list
+ * of entries, lists under headings, or entries under the names of their services. Every value is read as text, so 007
+ * is not converted to a number.
+ */
+final class NamesYaml {
+    private static final int MAX_DEPTH = 8;
+
+    private final NamesCollector collector;
+    private final YamlDocument document;
+
+    /** The nodes that were already visited. A YAML alias can refer to a node again, even from within that node. */
+    private final Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private NamesYaml(NamesCollector collector, YamlDocument document) {
+        this.collector = collector;
+        this.document = document;
+    }
+
+    static void read(String text, NamesCollector collector) {
+        YamlDocument.parse(
+                text, collector, document -> new NamesYaml(collector, document).visit(document.root(), "", 0));
+    }
+
+    /**
+     * Reads the service entries in a YAML node and its children.
+     *
+     * @param heading the YAML key under which the node appears, or an empty string
+     */
+    private void visit(Node node, String heading, int depth) {
+        if (!visited.add(node) || isEmpty(node)) {
+            return;
+        }
+        if (node instanceof SequenceNode list && depth < MAX_DEPTH) {
+            list.getValue().forEach(item -> visit(item, "", depth + 1));
+        } else if (node instanceof MappingNode mapping && isEntry(mapping, depth)) {
+            addEntry(mapping, heading);
+        } else if (node instanceof MappingNode sections && depth < MAX_DEPTH) {
+            visitSections(sections, depth);
+        } else {
+            collector.leaveOutEntry(document.lineOf(node), AppProblem.of("names.yaml"));
+        }
+    }
+
+    private void visitSections(MappingNode sections, int depth) {
+        if (sections.getValue().size() > 1) {
+            collector.forbidRewriting();
+        }
+        for (NodeTuple section : sections.getValue()) {
+            Node content = section.getValueNode();
+            if (content instanceof ScalarNode && (depth > 0 || !isEmpty(content))) {
+                collector.leaveOut(
+                        document.lineOf(section.getKeyNode()), AppProblem.of("names.heading.unknown", keyOf(section)));
+            } else {
+                visit(content, keyOf(section), depth + 1);
+            }
+        }
+    }
+
+    /**
+     * Returns whether a YAML mapping describes one service, rather than being a section that contains such mappings. A
+     * section heading such as "services" looks like a field name too, but it has mappings below it rather than a value.
+     */
+    private static boolean isEntry(MappingNode mapping, int depth) {
+        return mapping.getValue().stream()
+                .filter(field -> NameField.ofHeading(keyOf(field)).isPresent())
+                .map(NodeTuple::getValueNode)
+                .anyMatch(value -> isEmpty(value) ? depth > 0 : isValue(value));
+    }
+
+    private static boolean isValue(Node node) {
+        return node instanceof SequenceNode list
+                ? !list.getValue().isEmpty() && list.getValue().stream().allMatch(NamesYaml::isWord)
+                : node instanceof ScalarNode;
+    }
+
+    /**
+     * Returns whether a node is a single text. YAML parses an unquoted "invoice:" as a key without a value, so that
+     * form counts too.
+     */
+    private static boolean isWord(Node node) {
+        return node instanceof ScalarNode
+                || (node instanceof MappingNode mapping
+                        && mapping.getValue().size() == 1
+                        && isEmpty(mapping.getValue().getFirst().getValueNode()));
+    }
+
+    private void addEntry(MappingNode entry, String heading) {
+        List<NodeTuple> pairs = entry.getValue();
+        Headings headings = new Headings(pairs.stream().map(NamesYaml::keyOf).toList());
+        Set<String> keys = new HashSet<>();
+        List<String> values = new ArrayList<>();
+        for (NodeTuple pair : pairs) {
+            int line = document.lineOf(pair.getKeyNode());
+            try {
+                if (NameField.ofHeading(keyOf(pair)).isPresent() && !keys.add(keyOf(pair))) {
+                    throw new InvalidValue(AppProblem.of("names.twice", keyOf(pair)));
+                }
+                boolean isUsed = headings.isUsed(values.size());
+                values.add(isUsed ? valueOf(pair) : "");
+                if (!isUsed) {
+                    collector.skipHeading(line, keyOf(pair));
+                }
+            } catch (InvalidValue wrong) {
+                collector.leaveOutEntry(line, wrong.problem());
+                return;
+            }
+        }
+        Map<NameField, String> fields = headings.read(values);
+        if (!headings.fields().contains(NameField.SERVICE)) {
+            fields.put(NameField.SERVICE, heading);
+        }
+        collector.add(
+                document.lineOf(entry),
+                fields,
+                field -> document.lineOf(
+                        pairs.get(headings.columnsOf(field).getFirst()).getKeyNode()));
+    }
+
+    private static String valueOf(NodeTuple field) {
+        boolean isContact = NameField.ofHeading(keyOf(field)).equals(Optional.of(NameField.CONTACT));
+        Node value = field.getValueNode();
+        StringJoiner text = new StringJoiner(", ");
+        for (Node item : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
+            if (item instanceof MappingNode labelled && (isContact || isWord(item))) {
+                labelled.getValue()
+                        .forEach(pair -> append(text, scalar(pair.getKeyNode()) + ": " + scalar(pair.getValueNode())));
+            } else {
+                append(text, scalar(item));
+            }
+        }
+        return text.toString();
+    }
+
+    /** Appends an item. The length is checked each time, because aliases can repeat a long text many times. */
+    private static void append(StringJoiner text, String item) {
+        if (!item.isBlank() && text.add(item.strip()).length() > NameEntry.MAX_VALUE_LENGTH) {
+            throw new InvalidValue(AppProblem.of("names.long", NameEntry.MAX_VALUE_LENGTH));
+        }
+    }
+
+    private static String scalar(Node node) {
+        if (node instanceof ScalarNode scalar) {
+            return isEmpty(scalar) ? "" : scalar.getValue();
+        }
+        throw new InvalidValue(AppProblem.of("names.yaml"));
+    }
+
+    private static boolean isEmpty(Node node) {
+        return node instanceof ScalarNode scalar
+                && (scalar.getValue().isEmpty()
+                        || (scalar.isPlain() && scalar.getValue().matches("~|null")));
+    }
+
+    private static String keyOf(NodeTuple pair) {
+        return pair.getKeyNode() instanceof ScalarNode key ? key.getValue() : "?";
+    }
+
+    static String write(List<NameRow> rows) {
+        return new Dump(DumpSettings.builder()
+                        .setDefaultFlowStyle(FlowStyle.BLOCK)
+                        .setSplitLines(false)
+                        .build())
+                .dumpToString(rows.stream().map(NamesYaml::entry).toList());
+    }
+
+    private static Map<String, String> entry(NameRow row) {
+        Map<String, String> entry = new LinkedHashMap<>();
+        Stream.of(NameField.values()).forEach(field -> entry.put(field.id(), field.escapedValue(row)));
+        entry.values().removeIf(String::isEmpty);
+        return entry;
+    }
+}

@@ -1,0 +1,86 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.SnapshotProgress;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** An input to the {@link Store}. The state changes only through actions. */
+public sealed interface Action {
+    /**
+     * The operator has chosen a server or cluster to connect to. Everything known about the previous one is discarded.
+     */
+    record TargetChosen(Target target, boolean sandbox) implements Action {}
+
+    /** The console has disconnected from its server or cluster. */
+    record TargetLeft() implements Action {}
+
+    /** A server or a cluster is starting on this machine. */
+    record SandboxStarting() implements Action {}
+
+    /** The embedded server could not start. */
+    record SandboxFailed(Problem problem) implements Action {}
+
+    /**
+     * The connection that monitors one node has delivered data or changed its state.
+     *
+     * @param node the node's monitoring (observer) address
+     */
+    record Observed(Target target, HostPort node, Signal signal) implements Action {
+        /** Creates the action for a single server, which is its own only node. */
+        public Observed(Target target, Signal signal) {
+            this(target, target.observer(), signal);
+        }
+    }
+
+    /** A part of a large snapshot has arrived from the node with this monitoring address. It changes no keys. */
+    record KeysArriving(Target target, HostPort node, SnapshotProgress progress) implements Action {}
+
+    /**
+     * The server's history (its record of past lock activity) has been read.
+     *
+     * @param isWanted called on the thread that updates the state; returns false if the console has since connected to
+     *     another server
+     * @param leaderChanges the leader changes in the history, newest first
+     */
+    record HistoryRead(BooleanSupplier isWanted, HistoryEvents events, List<LeaderChange> leaderChanges)
+            implements Action {}
+
+    /** The configured monitoring (observer) port and client port turned out to belong to different servers. */
+    record PortsDiffer(Target target, Problem problem) implements Action {}
+
+    /** A login of the target's tunnel has begun or ceased to wait for the user. */
+    record LoginChanged(Target target, boolean isOpen) implements Action {}
+
+    /** A remembered node has answered in place of the target's own nodes. */
+    record ClusterFound(Target target, FoundCluster cluster) implements Action {}
+
+    /** The state of the connection on which the console sends acquires and releases has changed. */
+    record ClientChanged(Target target, ConnectionState connection) implements Action {}
+
+    /** The operator has started a request. */
+    record RequestStarted(RequestEntry entry) implements Action {}
+
+    /** A frame of a request was sent or received. */
+    record RequestFrame(long id, RequestEntry.Frame frame) implements Action {}
+
+    /** A request has ended with this status. */
+    record RequestEnded(long id, RequestStatus status, long nowNanos) implements Action {}
+
+    /** The operator has cleared the list of requests. Running requests stay in the list. */
+    record RequestsCleared() implements Action {}
+
+    /**
+     * The operator has chosen a follower, by its monitoring address, whose keys are to be compared with the leader's.
+     * An empty address ends the comparison.
+     */
+    record ReplicaChosen(Optional<HostPort> node) implements Action {}
+
+    /** The operator has acknowledged the warning that the states of some nodes differ. */
+    record DivergencesAcknowledged() implements Action {}
+}

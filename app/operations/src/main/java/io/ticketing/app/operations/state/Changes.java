@@ -1,0 +1,65 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.Key;
+import java.util.List;
+
+/**
+ * The changes to keys and events in one update of the console's state.
+ *
+ * @param replaceAll whether {@code keys} is a full snapshot that replaces all earlier keys
+ * @param newServer whether earlier events came from another server, or from before a restart
+ * @param missedEvents the number of events that are missing before the first of {@code events}
+ * @param newSource the name of the cluster node that supplies keys and events from now on, or empty if that node has
+ *     not changed
+ */
+public record Changes(
+        boolean replaceAll,
+        boolean newServer,
+        List<ReportedKey> keys,
+        List<Key> gone,
+        List<ReportedEvent> events,
+        long missedEvents,
+        String newSource) {
+    public static final Changes NONE = new Changes(false, false, List.of(), List.of(), List.of(), 0, "");
+
+    /**
+     * Returns the changes that discard all keys and events, as when the console disconnects or connects to another
+     * server.
+     */
+    public static Changes allGone() {
+        return new Changes(true, true, List.of(), List.of(), List.of(), 0, "");
+    }
+
+    /** Returns the changes to keys and events that a message from the monitoring connection contains. */
+    public static Changes of(Signal signal) {
+        return switch (signal) {
+            case Signal.Snapshot all -> new Changes(true, false, all.keys(), List.of(), List.of(), 0, "");
+            case Signal.Delta some -> new Changes(false, false, some.changed(), some.gone(), List.of(), 0, "");
+            case Signal.Events batch ->
+                new Changes(false, false, List.of(), List.of(), batch.events(), batch.missed(), "");
+            case Signal.Connecting _,
+                    Signal.Connected _,
+                    Signal.Refused _,
+                    Signal.Silent _,
+                    Signal.Heard _,
+                    Signal.Lost _,
+                    Signal.Figures _,
+                    Signal.RoundTrip _ -> NONE;
+        };
+    }
+
+    static Changes ofServer(boolean isNew) {
+        return new Changes(false, isNew, List.of(), List.of(), List.of(), 0, "");
+    }
+
+    public Changes withEvents(List<ReportedEvent> others, long missed) {
+        return new Changes(replaceAll, newServer, keys, gone, others, missed, newSource);
+    }
+
+    Changes from(String source) {
+        return new Changes(replaceAll, newServer, keys, gone, events, missedEvents, source);
+    }
+}

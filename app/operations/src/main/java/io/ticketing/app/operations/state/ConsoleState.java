@@ -1,0 +1,195 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Everything that the console knows, except for keys and events, which are delivered as {@link Changes}. This record is
+ * immutable, apart from {@code inherited}.
+ *
+ * @param target the server or cluster that the console is connected to, or empty
+ * @param sandbox whether the target is the embedded server; without a target, whether a local server is starting
+ * @param problem why the embedded server could not be started, or empty
+ * @param nodes the single server, or the nodes of the cluster
+ * @param replica the comparison of a follower's keys with the leader's, if the operator has asked for one
+ * @param client the state of the connection on which the console sends acquires and releases
+ * @param clientAddresses the addresses to which requests are sent
+ * @param requests a bounded list of the operator's requests, newest first
+ * @param earlier the events from the target's history, once it has been read
+ * @param outages the lost connections, restarts and leader changes since the target was chosen
+ * @param inherited the last known addresses of holders from before a failover or restart; this object keeps changing
+ *     after the state is created
+ */
+public record ConsoleState(
+        Optional<Target> target,
+        boolean sandbox,
+        Optional<Problem> problem,
+        Nodes nodes,
+        Optional<ReplicaState> replica,
+        ConnectionState client,
+        List<HostPort> clientAddresses,
+        List<RequestEntry> requests,
+        HistoryEvents earlier,
+        OutageLog outages,
+        InheritedHolders inherited) {
+    /** The state before any server is chosen. */
+    public static final ConsoleState EMPTY = new ConsoleState(
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            Nodes.NONE,
+            Optional.empty(),
+            new ConnectionState.Closed(),
+            List.of(),
+            List.of(),
+            HistoryEvents.NONE,
+            OutageLog.NONE,
+            InheritedHolders.NONE);
+
+    /** Returns the state of the monitoring connection that supplies the keys and events. */
+    public Link link() {
+        if (isStarting()) {
+            return new Link.Connecting(1);
+        }
+        return problem.isEmpty() ? nodes.link() : new Link.Refused(problem.get());
+    }
+
+    /** Returns whether a server is starting on this machine, to which the console will then connect. */
+    public boolean isStarting() {
+        return sandbox && target.isEmpty() && problem.isEmpty();
+    }
+
+    ConsoleState starting() {
+        return new ConsoleState(
+                target,
+                true,
+                Optional.empty(),
+                nodes,
+                replica,
+                client,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                inherited);
+    }
+
+    /** Returns what the node that supplies the keys and events has reported about itself. */
+    public ServerFacts facts() {
+        return nodes.facts();
+    }
+
+    /** Returns the fencing tokens of the locks that this console holds, as far as it knows. */
+    public Set<Long> ourTokens() {
+        Set<Long> tokens = new HashSet<>();
+        for (RequestEntry entry : requests) {
+            if (entry.status() instanceof RequestStatus.Granted granted && granted.held()) {
+                tokens.add(granted.fencingToken());
+            }
+        }
+        return tokens;
+    }
+
+    ConsoleState withProblem(Problem next) {
+        return new ConsoleState(
+                target,
+                sandbox,
+                Optional.of(next),
+                nodes,
+                replica,
+                client,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                inherited);
+    }
+
+    /**
+     * Returns a copy with other connection settings, so that a state replayed from a server's history can pass as a
+     * state of the live connection.
+     */
+    public ConsoleState withTarget(Optional<Target> next) {
+        return new ConsoleState(
+                next, sandbox, problem, nodes, replica, client, clientAddresses, requests, earlier, outages, inherited);
+    }
+
+    ConsoleState withNodes(Nodes next) {
+        return new ConsoleState(
+                target,
+                sandbox,
+                problem,
+                next,
+                replica,
+                client,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                inherited);
+    }
+
+    ConsoleState withEarlier(HistoryEvents next) {
+        return new ConsoleState(
+                target, sandbox, problem, nodes, replica, client, clientAddresses, requests, next, outages, inherited);
+    }
+
+    ConsoleState withOutages(List<Outage> more) {
+        return more.isEmpty()
+                ? this
+                : new ConsoleState(
+                        target,
+                        sandbox,
+                        problem,
+                        nodes,
+                        replica,
+                        client,
+                        clientAddresses,
+                        requests,
+                        earlier,
+                        outages.with(more),
+                        inherited);
+    }
+
+    ConsoleState withReplica(Optional<ReplicaState> next) {
+        return new ConsoleState(
+                target, sandbox, problem, nodes, next, client, clientAddresses, requests, earlier, outages, inherited);
+    }
+
+    ConsoleState withClient(ConnectionState next) {
+        return new ConsoleState(
+                target, sandbox, problem, nodes, replica, next, clientAddresses, requests, earlier, outages, inherited);
+    }
+
+    ConsoleState withRequests(List<RequestEntry> next) {
+        return new ConsoleState(
+                target, sandbox, problem, nodes, replica, client, clientAddresses, next, earlier, outages, inherited);
+    }
+
+    /**
+     * Returns all client addresses that the server is known by, including advertised ones that get no requests. A saved
+     * server's read-only or production mark applies if it has any of them.
+     */
+    public List<HostPort> knownClientAddresses() {
+        return Stream.concat(clientAddresses.stream(), ClientAddresses.advertised(nodes))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns this state with its client addresses updated from the addresses that the nodes advertise. */
+    ConsoleState withUpdatedAddresses() {
+        List<HostPort> next = target.map(chosen -> ClientAddresses.of(chosen, nodes, client, clientAddresses))
+                .orElse(List.of());
+        return next.equals(clientAddresses)
+                ? this
+                : new ConsoleState(
+                        target, sandbox, problem, nodes, replica, client, next, requests, earlier, outages, inherited);
+    }
+}

@@ -1,0 +1,113 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the addresses of holders that got their keys before a change of leader or a restart. The server then either
+ * has no address for such a holder, or guesses it from the first connection that sends similar owner ids with its
+ * requests. That guess can be wrong, because forked workers on other hosts share those ids. The thread that updates the
+ * console's state writes this object, and any thread may read it. It keeps at most {@value #MAX_HOLDERS} addresses.
+ */
+public final class InheritedHolders {
+    /** An empty instance that is never modified. */
+    static final InheritedHolders NONE = new InheritedHolders();
+
+    private static final int MAX_HOLDERS = 250_000;
+
+    private final Map<Key, Grant> grants = new ConcurrentHashMap<>();
+
+    /**
+     * True from a restart that lost the locks until the next snapshot. Tokens cannot be compared across such a restart,
+     * because servers of earlier versions then issue the same tokens again.
+     */
+    private boolean areKeysVoid;
+
+    private record Grant(long fencingToken, String address) {}
+
+    InheritedHolders() {}
+
+    /**
+     * Returns the holder's last known address if the server now reports no address for the holder, or an address on
+     * another host.
+     */
+    public Optional<String> lastAddress(Key key, ObservedHolder holder) {
+        Grant grant = grants.get(key);
+        return grant != null
+                        && grant.fencingToken() == holder.fencingToken()
+                        && !isSameHost(grant.address(), holder.address())
+                ? Optional.of(grant.address())
+                : Optional.empty();
+    }
+
+    void serverLostItsLocks() {
+        areKeysVoid = true;
+        grants.clear();
+    }
+
+    /**
+     * Remembers the previous address of each changed key's holder if the server no longer reports that address. Call
+     * this method before the changes are applied to {@code before}.
+     */
+    void accept(Changes changes, KeyMirror before) {
+        if (!areKeysVoid) {
+            changes.keys().forEach(key -> compare(key, before));
+        }
+        if (changes.replaceAll()) {
+            areKeysVoid = false;
+        }
+        changes.gone().forEach(grants::remove);
+    }
+
+    private void compare(ReportedKey key, KeyMirror keys) {
+        ObservedHolder now = key.holder();
+        ObservedHolder before = keys.holder(key.key());
+        if (now == null || before == null || before.fencingToken() != now.fencingToken()) {
+            grants.remove(key.key());
+        } else if (!grants.containsKey(key.key())) {
+            remember(key.key(), now, before.address());
+        }
+    }
+
+    /** Forgets the holders' addresses for all keys that have no holder in {@code keys}. */
+    void retain(KeyMirror keys) {
+        grants.keySet().removeIf(key -> keys.holder(key) == null);
+    }
+
+    /**
+     * Learns holders' addresses from the grant events in the server's history, for a console that was opened after a
+     * failover.
+     */
+    void learn(List<ReportedEvent> events, KeyMirror keys) {
+        for (ReportedEvent event : events) {
+            if (event.kind() == ObservedEvent.Kind.GRANTED) {
+                event.keys().forEach(key -> learn(key, event, keys.holder(key)));
+            }
+        }
+    }
+
+    private void learn(Key key, ReportedEvent grant, @Nullable ObservedHolder holder) {
+        if (holder != null && holder.fencingToken() == grant.fencingToken() && holder.owner() == grant.owner()) {
+            remember(key, holder, grant.address());
+        }
+    }
+
+    private void remember(Key key, ObservedHolder holder, String address) {
+        if (!address.isEmpty() && !isSameHost(address, holder.address()) && grants.size() < MAX_HOLDERS) {
+            grants.put(key, new Grant(holder.fencingToken(), address));
+        }
+    }
+
+    private static boolean isSameHost(String one, String other) {
+        int colon = one.lastIndexOf(':');
+        return colon == other.lastIndexOf(':') && one.regionMatches(0, other, 0, colon);
+    }
+}

@@ -1,0 +1,88 @@
+package io.ticketing.app.operations.state;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The leadership of a cluster, as the console has observed it. This record is immutable. Instants use the local
+ * monotonic clock.
+ *
+ * @param slot the most recent leader's index in the cluster, or {@link NodeState#NO_SLOT}
+ * @param term that leader's term
+ * @param seenNanos when that leader last reported that it leads
+ * @param leaderlessSinceNanos when the console noticed that there is no leader; meaningless while there is a leader
+ * @param hasLeader whether there is a leader now
+ * @param changes a bounded list of leader changes, newest first
+ */
+public record ObservedLeadership(
+        int slot, long term, long seenNanos, long leaderlessSinceNanos, boolean hasLeader, List<LeaderChange> changes) {
+    /** The maximum number of leader changes that are kept. */
+    public static final int MAX_CHANGES = 200;
+
+    static final ObservedLeadership NONE = new ObservedLeadership(NodeState.NO_SLOT, 0, 0, 0, false, List.of());
+
+    /**
+     * Returns the live node with the highest term among those that claim to lead. Several nodes can claim it, because a
+     * leader that was cut off may not notice for a while.
+     */
+    public static Optional<NodeState> leaderOf(List<NodeState> nodes) {
+        return nodes.stream().filter(NodeState::leads).max(Comparator.comparingLong(NodeState::term));
+    }
+
+    /** Returns the leadership according to the nodes' latest reports. */
+    ObservedLeadership after(List<NodeState> nodes, long nowNanos) {
+        Optional<NodeState> leader = leaderOf(nodes);
+        return leader.isPresent() ? ledBy(leader.get()) : without(nowNanos);
+    }
+
+    /**
+     * Adds the leader changes from the history. For a change that is in both lists, the history's version wins, because
+     * it knows the predecessor of the first leader that was seen live.
+     */
+    ObservedLeadership withEarlier(List<LeaderChange> earlier) {
+        Stream<LeaderChange> later =
+                changes.stream().filter(change -> earlier.stream().noneMatch(change::isSameAs));
+        return new ObservedLeadership(
+                slot,
+                term,
+                seenNanos,
+                leaderlessSinceNanos,
+                hasLeader,
+                Stream.concat(later, earlier.stream()).limit(MAX_CHANGES).toList());
+    }
+
+    private ObservedLeadership without(long nowNanos) {
+        boolean noticedNow = hasLeader || leaderlessSinceNanos == 0;
+        return noticedNow ? new ObservedLeadership(slot, term, seenNanos, nowNanos, false, changes) : this;
+    }
+
+    private ObservedLeadership ledBy(NodeState leader) {
+        boolean same = leader.slot() == slot && leader.term() == term;
+        return new ObservedLeadership(
+                leader.slot(),
+                leader.term(),
+                leader.facts().statisticsNanos(),
+                0,
+                true,
+                same ? changes : withChange(leader));
+    }
+
+    private List<LeaderChange> withChange(NodeState leader) {
+        long claimMillis = leader.facts().figures().getLeaderClaimMillis();
+        long beganNanos = leader.claimedSinceNanos();
+        LeaderChange change = new LeaderChange(
+                beganNanos,
+                leader.facts().figures().getClock().getWallMillis() - claimMillis,
+                slot,
+                leader.slot(),
+                leader.term(),
+                slot == NodeState.NO_SLOT ? 0 : Math.max(0, beganNanos - seenNanos));
+        List<LeaderChange> next = new ArrayList<>();
+        next.add(change);
+        changes.stream().limit(MAX_CHANGES - 1).forEach(next::add);
+        return List.copyOf(next);
+    }
+}

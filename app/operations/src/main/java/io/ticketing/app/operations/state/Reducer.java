@@ -1,0 +1,250 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Welcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Computes the next state from the current state and an action. No other class changes the state. Use it only on the
+ * state thread.
+ */
+final class Reducer {
+    private final KeyMirror keys = new KeyMirror();
+    private final ReplicaComparison replica = new ReplicaComparison(keys);
+    private NodeReducer nodeReducer = new NodeReducer();
+    private OutageDetector outages = new OutageDetector();
+    private InheritedHolders inherited = new InheritedHolders();
+    private final LongSupplier nanoTime;
+    private String serverId = "";
+    private boolean serverKeepsLocks;
+
+    Reducer(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * The result of one action.
+     *
+     * @param changes the changes to keys and events
+     */
+    record Step(ConsoleState state, Changes changes) {}
+
+    KeyMirror keys() {
+        return keys;
+    }
+
+    Step reduce(ConsoleState state, Action action) {
+        Step step =
+                switch (action) {
+                    case Action.TargetChosen chosen -> chosen(state, chosen);
+                    case Action.TargetLeft _ -> left(state);
+                    case Action.SandboxStarting _ -> unchanged(state.starting());
+                    case Action.SandboxFailed failed -> unchanged(state.withProblem(failed.problem()));
+                    case Action.Observed observed -> observed(state, observed);
+                    case Action.KeysArriving arriving -> unchanged(withProgress(state, arriving));
+                    case Action.HistoryRead read ->
+                        unchanged(read.isWanted().getAsBoolean() ? withHistory(state, read) : state);
+                    case Action.PortsDiffer differ -> portsDiffer(state, differ);
+                    case Action.LoginChanged login ->
+                        nodesOf(login.target(), state, nodes -> nodes.withLoginOpen(login.isOpen()));
+                    case Action.ClusterFound found ->
+                        nodesOf(found.target(), state, nodes -> nodes.withFound(found.cluster()));
+                    case Action.ClientChanged changed -> clientChanged(state, changed);
+                    case Action.RequestStarted started ->
+                        requests(state, RequestReducer.started(state.requests(), started.entry()));
+                    case Action.RequestFrame frame ->
+                        requests(
+                                state,
+                                RequestReducer.change(
+                                        state.requests(), frame.id(), entry -> entry.withFrame(frame.frame())));
+                    case Action.RequestEnded ended -> ended(state, ended);
+                    case Action.RequestsCleared _ -> requests(state, RequestReducer.cleared(state.requests()));
+                    case Action.ReplicaChosen chosen -> unchanged(state.withReplica(replica.choose(chosen.node())));
+                    case Action.DivergencesAcknowledged _ ->
+                        unchanged(state.withNodes(state.nodes()
+                                .withDivergences(state.nodes().divergences().acknowledge())));
+                };
+        apply(step.changes());
+        return action instanceof Action.Observed observed ? reconciled(comparedWithReplica(step, observed)) : step;
+    }
+
+    private void apply(Changes changes) {
+        if (changes.newServer() && !serverKeepsLocks) {
+            inherited.serverLostItsLocks();
+        }
+        inherited.accept(changes, keys);
+        keys.apply(changes);
+        if (changes.replaceAll()) {
+            inherited.retain(keys);
+        }
+    }
+
+    private static ConsoleState withProgress(ConsoleState state, Action.KeysArriving arriving) {
+        boolean isAwaited = state.target().filter(arriving.target()::equals).isPresent()
+                && state.nodes().isSource(arriving.node())
+                && state.link().isReading();
+        return isAwaited ? state.withNodes(state.nodes().withArriving(arriving.progress())) : state;
+    }
+
+    private ConsoleState withHistory(ConsoleState state, Action.HistoryRead read) {
+        read.events().batches().forEach(batch -> inherited.learn(batch.events(), keys));
+        return state.withEarlier(read.events()).withNodes(state.nodes().withEarlier(read.leaderChanges()));
+    }
+
+    /**
+     * Discards all observed data when the monitoring port turns out to belong to another server than the client port.
+     * It also marks all nodes as refused, so that their connections close.
+     */
+    private Step portsDiffer(ConsoleState state, Action.PortsDiffer differ) {
+        if (state.target().filter(differ.target()::equals).isEmpty()) {
+            return unchanged(state);
+        }
+        Nodes named = Nodes.of(differ.target());
+        Nodes refused = named.withAll(named.all().stream()
+                .map(node -> node.withLink(new Link.Refused(differ.problem())))
+                .toList());
+        return new Step(
+                state.withNodes(refused)
+                        .withEarlier(HistoryEvents.NONE)
+                        .withReplica(replica.choose(Optional.empty()))
+                        .withUpdatedAddresses(),
+                Changes.allGone());
+    }
+
+    private Step comparedWithReplica(Step step, Action.Observed observed) {
+        ConsoleState state = step.state();
+        if (state.replica().isEmpty()) {
+            return step;
+        }
+        Optional<ReplicaState> next = replica.after(state, observed, step.changes(), nanoTime.getAsLong());
+        return new Step(state.withReplica(next), step.changes());
+    }
+
+    private static Step unchanged(ConsoleState state) {
+        return new Step(state, Changes.NONE);
+    }
+
+    private Step reconciled(Step step) {
+        List<RequestEntry> before = step.state().requests();
+        if (before.isEmpty() || step.changes().equals(Changes.NONE)) {
+            return step;
+        }
+        boolean areLocksLost = step.changes().newServer() && !serverKeepsLocks;
+        List<RequestEntry> known = areLocksLost ? RequestReducer.serverRestarted(before) : before;
+        List<RequestEntry> next = RequestReducer.reconciled(known, step.changes(), keys);
+        return next.equals(before) ? step : new Step(step.state().withRequests(next), step.changes());
+    }
+
+    /**
+     * Resets the state for a newly chosen server or cluster. Finished requests are kept only if the same one was chosen
+     * again.
+     */
+    private Step chosen(ConsoleState state, Action.TargetChosen chosen) {
+        boolean again = state.target().filter(chosen.target()::equals).isPresent();
+        List<RequestEntry> ended = again ? state.requests() : RequestReducer.cleared(state.requests());
+        serverId = again ? serverId : "";
+        nodeReducer = new NodeReducer();
+        outages = new OutageDetector();
+        inherited = new InheritedHolders();
+        return new Step(
+                new ConsoleState(
+                        Optional.of(chosen.target()),
+                        chosen.sandbox(),
+                        Optional.empty(),
+                        Nodes.of(chosen.target()),
+                        replica.choose(Optional.empty()),
+                        new ConnectionState.Connecting(chosen.target().client(), 1),
+                        chosen.target().clients(),
+                        RequestReducer.left(ended),
+                        HistoryEvents.NONE,
+                        OutageLog.NONE,
+                        inherited),
+                Changes.allGone());
+    }
+
+    /** Ends a request. If no reply came, the keys are read again, because they can reveal the outcome. */
+    private Step ended(ConsoleState state, Action.RequestEnded ended) {
+        List<RequestEntry> next =
+                RequestReducer.ended(state.requests(), ended.id(), ended.status(), ended.nowNanos(), keys);
+        boolean unknown = next.stream()
+                .anyMatch(entry -> entry.id() == ended.id() && entry.status() instanceof RequestStatus.Unknown);
+        ConsoleState told = state.withRequests(next);
+        return unchanged(unknown ? told.withNodes(told.nodes().readAgain()) : told);
+    }
+
+    private Step left(ConsoleState state) {
+        serverId = "";
+        replica.choose(Optional.empty());
+        return new Step(ConsoleState.EMPTY.withRequests(RequestReducer.left(state.requests())), Changes.allGone());
+    }
+
+    private static Step nodesOf(Target target, ConsoleState state, UnaryOperator<Nodes> change) {
+        boolean isCurrent = state.target().filter(target::equals).isPresent();
+        return unchanged(isCurrent ? state.withNodes(change.apply(state.nodes())) : state);
+    }
+
+    private static Step requests(ConsoleState state, List<RequestEntry> next) {
+        return new Step(state.withRequests(next), Changes.NONE);
+    }
+
+    private static Step clientChanged(ConsoleState state, Action.ClientChanged changed) {
+        boolean current = state.target().filter(changed.target()::equals).isPresent();
+        return unchanged(current ? state.withClient(changed.connection()).withUpdatedAddresses() : state);
+    }
+
+    private Step observed(ConsoleState state, Action.Observed observed) {
+        return state.target()
+                .filter(observed.target()::equals)
+                .flatMap(_ -> state.nodes().node(observed.node()))
+                .filter(node -> !node.isRefused())
+                .map(node -> signal(state, node, observed.signal()))
+                .orElseGet(() -> unchanged(state));
+    }
+
+    private Step signal(ConsoleState state, NodeState node, Signal signal) {
+        Nodes nodes = nodeReducer.after(state.nodes(), node, signal, nanoTime.getAsLong());
+        Nodes settled = nodes.withUpdatedLeader(nanoTime.getAsLong());
+        Changes changes = nodes.isSource(node.id())
+                ? state.earlier().newIn(changes(settled, signal), node.facts())
+                : Changes.NONE;
+        ConsoleState after = state.withNodes(settled)
+                .withOutages(outages.find(state.nodes(), settled, node, signal, nanoTime.getAsLong()));
+        return new Step(
+                signal instanceof Signal.Connected ? after.withUpdatedAddresses() : after,
+                changes.from(newSource(state.nodes(), settled)));
+    }
+
+    private static String newSource(Nodes before, Nodes now) {
+        boolean same = now.source().equals(before.source()) || !now.isCluster();
+        return same ? "" : now.sourceName();
+    }
+
+    /**
+     * Returns the changes to keys and events in a message from the node that supplies them. In a cluster, incremental
+     * changes are ignored until the leader's snapshot has arrived.
+     */
+    private Changes changes(Nodes nodes, Signal signal) {
+        if (signal instanceof Signal.Connected connected && !nodes.isCluster()) {
+            return connected(connected.welcome());
+        }
+        boolean isEarly = signal instanceof Signal.Delta && nodes.isCluster() && !nodes.isRead();
+        return isEarly ? Changes.NONE : Changes.of(signal);
+    }
+
+    /**
+     * Detects the restart of a single server, which resets its events. Its locks survive only if the welcome message
+     * says that it keeps them.
+     */
+    private Changes connected(Welcome welcome) {
+        String id = welcome.getServerId();
+        serverKeepsLocks = welcome.getKeepsLocks();
+        boolean newServer = !serverId.isEmpty() && !serverId.equals(id);
+        serverId = id;
+        return Changes.ofServer(newServer);
+    }
+}

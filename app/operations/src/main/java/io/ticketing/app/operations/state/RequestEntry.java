@@ -1,0 +1,156 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One of the operator's requests and its outcome. This record is immutable.
+ *
+ * @param id an increasing number that is unique within this console
+ * @param owner the unsigned owner id that is sent with an acquire
+ * @param fencingToken the unsigned token to release, or the token that an acquire was granted (0 until then)
+ * @param startedNanos the local monotonic instant at which the request started
+ * @param endedNanos the instant at which the request ended, or 0 while it runs
+ * @param reason the reason that the operator gave for a force release
+ * @param status the request's current status
+ * @param observedStatus the status according to the observed keys and events, which may arrive before the reply
+ * @param frames the exact bytes that were sent and received, in order
+ */
+public record RequestEntry(
+        long id,
+        Kind kind,
+        Key key,
+        int waitSeconds,
+        int leaseSeconds,
+        long owner,
+        long fencingToken,
+        long startedNanos,
+        long endedNanos,
+        String reason,
+        RequestStatus status,
+        RequestStatus observedStatus,
+        List<Frame> frames) {
+    private static final RequestStatus RUNNING = new RequestStatus.Running();
+
+    public enum Kind {
+        ACQUIRE,
+        RELEASE,
+        FORCE_RELEASE,
+        /**
+         * A force release of several locks. The entry's key is the first of them, and its status is a
+         * {@link RequestStatus.Batch}.
+         */
+        FORCE_RELEASE_BATCH
+    }
+
+    /**
+     * A protocol message that was sent or received.
+     *
+     * @param wire the protocol version of the connection
+     * @param bytes the message's bytes, which must not be modified
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Frame(boolean sent, WireVersion wire, byte[] bytes) {}
+
+    /** Returns the entry for an acquire that has just started. */
+    public static RequestEntry acquire(
+            long id, Key key, int waitSeconds, int leaseSeconds, long owner, long startedNanos) {
+        return new RequestEntry(
+                id,
+                Kind.ACQUIRE,
+                key,
+                waitSeconds,
+                leaseSeconds,
+                owner,
+                0,
+                startedNanos,
+                0,
+                "",
+                RUNNING,
+                RUNNING,
+                List.of());
+    }
+
+    /** Returns the entry for a release or force release that has just started. */
+    public static RequestEntry release(
+            long id, Kind kind, Key key, long fencingToken, String reason, long startedNanos) {
+        return new RequestEntry(
+                id, kind, key, 0, 0, 0, fencingToken, startedNanos, 0, reason, RUNNING, RUNNING, List.of());
+    }
+
+    /** Returns whether the request is still waiting for its outcome. */
+    public boolean isRunning() {
+        return status instanceof RequestStatus.Batch batch
+                ? batch.releases().getLast().isRunning()
+                : status instanceof RequestStatus.Running;
+    }
+
+    /**
+     * Returns the requests to the server that this entry represents: the releases of a batch, or else the entry itself.
+     */
+    public List<RequestEntry> singleRequests() {
+        return status instanceof RequestStatus.Batch batch ? batch.releases() : List.of(this);
+    }
+
+    /**
+     * Returns whether this entry has force-released the token or is about to. It takes constant time, even for a batch.
+     */
+    public boolean forces(long token) {
+        if (status instanceof RequestStatus.Batch batch) {
+            Integer place = batch.indexByToken().get(token);
+            return place != null && batch.releases().get(place).forces(token);
+        }
+        return kind == Kind.FORCE_RELEASE
+                && fencingToken == token
+                && (isRunning() || status instanceof RequestStatus.Released);
+    }
+
+    public boolean isAcquire() {
+        return kind == Kind.ACQUIRE;
+    }
+
+    /**
+     * Returns this entry with its outcome. An entry that has already ended is returned unchanged. A batch accepts
+     * outcomes until all its releases have ended.
+     */
+    public RequestEntry ended(RequestStatus end, long nowNanos) {
+        return isRunning() ? with(end.combinedWith(observedStatus), observedStatus, nowNanos, frames) : this;
+    }
+
+    /** Returns this entry updated with the status that the observed keys and events imply. */
+    RequestEntry withObservedStatus(RequestStatus next) {
+        return next.equals(observedStatus) ? this : with(status.combinedWith(next), next, endedNanos, frames);
+    }
+
+    /** Returns this entry with another status, regardless of what was observed. */
+    RequestEntry withStatus(RequestStatus next) {
+        return with(next, observedStatus, endedNanos, frames);
+    }
+
+    RequestEntry withFrame(Frame frame) {
+        List<Frame> more = new ArrayList<>(frames);
+        more.add(frame);
+        return with(status, observedStatus, endedNanos, List.copyOf(more));
+    }
+
+    private RequestEntry with(
+            RequestStatus nextStatus, RequestStatus nextShown, long nextEndedNanos, List<Frame> nextFrames) {
+        long token = nextStatus instanceof RequestStatus.Granted granted ? granted.fencingToken() : fencingToken;
+        return new RequestEntry(
+                id,
+                kind,
+                key,
+                waitSeconds,
+                leaseSeconds,
+                owner,
+                token,
+                startedNanos,
+                nextEndedNanos,
+                reason,
+                nextStatus,
+                nextShown,
+                nextFrames);
+    }
+}

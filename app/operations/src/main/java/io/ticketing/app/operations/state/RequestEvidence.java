@@ -1,0 +1,148 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.app.operations.state.RequestStatus.NextHolder;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Infers the outcome of a request from the observed keys and events. Events are exact, but the key state may skip
+ * intermediate steps. The key state may also be older than a reply, because the two arrive over separate connections.
+ */
+final class RequestEvidence {
+    private static final NextHolder NOT_YET_KNOWN = new NextHolder.NotYetKnown();
+
+    private RequestEvidence() {}
+
+    /**
+     * Updates the entry from the current holder of its key.
+     *
+     * @param certain whether the server has just reported this key; if not, a null holder proves nothing
+     */
+    static RequestEntry byHolder(RequestEntry entry, @Nullable ObservedHolder holder, boolean certain) {
+        return entry.isAcquire() ? acquired(entry, holder, certain) : released(entry, holder, certain);
+    }
+
+    private static RequestEntry acquired(RequestEntry entry, @Nullable ObservedHolder holder, boolean certain) {
+        if (holder == null) {
+            return certain && entry.fencingToken() != 0 ? granted(entry, entry.fencingToken(), false) : entry;
+        }
+        if (entry.fencingToken() == 0) {
+            boolean ours = holder.owner() == entry.owner() && holder.grantedNanos() - entry.startedNanos() >= 0;
+            return ours ? granted(entry, holder.fencingToken(), true) : entry;
+        }
+        int age = Long.compareUnsigned(holder.fencingToken(), entry.fencingToken());
+        return age < 0 ? entry : granted(entry, entry.fencingToken(), age == 0);
+    }
+
+    private static RequestEntry granted(RequestEntry entry, long fencingToken, boolean held) {
+        return entry.withObservedStatus(new RequestStatus.Granted(fencingToken, held));
+    }
+
+    private static RequestEntry released(RequestEntry entry, @Nullable ObservedHolder holder, boolean certain) {
+        if (isKnown(entry)) {
+            return entry;
+        }
+        if (holder == null) {
+            return certain ? gone(entry, new NextHolder.Nobody()) : entry;
+        }
+        boolean before = entry.status() instanceof RequestStatus.Released
+                && Long.compareUnsigned(holder.fencingToken(), entry.fencingToken()) < 0;
+        return before || holder.fencingToken() == entry.fencingToken() ? entry : gone(entry, heldBy(holder));
+    }
+
+    private static boolean isKnown(RequestEntry entry) {
+        return entry.observedStatus() instanceof RequestStatus.NoLongerHeld gone
+                && !(gone.now() instanceof NextHolder.NotYetKnown);
+    }
+
+    private static RequestEntry gone(RequestEntry entry, NextHolder now) {
+        return entry.withObservedStatus(new RequestStatus.NoLongerHeld(now));
+    }
+
+    private static NextHolder heldBy(ObservedHolder holder) {
+        return new NextHolder.HeldBy(holder.owner(), holder.fencingToken(), holder.address());
+    }
+
+    /**
+     * Updates an entry whose reply was lost, after a new snapshot has been read. If the snapshot does not show the
+     * request's effect, the request had none.
+     */
+    static RequestEntry bySnapshot(RequestEntry entry, @Nullable ObservedHolder holder) {
+        if (!(entry.status() instanceof RequestStatus.Unknown)) {
+            return entry;
+        }
+        if (entry.isAcquire()) {
+            boolean ours = holder != null && holder.owner() == entry.owner();
+            return ours ? entry : entry.withStatus(new RequestStatus.NotHeld());
+        }
+        boolean still = holder != null && holder.fencingToken() == entry.fencingToken();
+        return still ? entry.withStatus(new RequestStatus.StillHeld()) : entry;
+    }
+
+    /** Updates the entry from an event. */
+    static RequestEntry byEvent(RequestEntry entry, ReportedEvent event, KeyMirror keys) {
+        if (!event.keys().contains(entry.key())) {
+            return entry;
+        }
+        return entry.isAcquire() ? acquireEvent(entry, event) : releaseEvent(entry, event, keys);
+    }
+
+    private static RequestEntry acquireEvent(RequestEntry entry, ReportedEvent event) {
+        boolean answer = event.owner() == entry.owner() && event.atNanos() - entry.startedNanos() >= 0;
+        return switch (event.kind()) {
+            case GRANTED -> answer ? granted(entry, event.fencingToken(), true) : entry;
+            case TIMED_OUT -> answer ? entry.withObservedStatus(new RequestStatus.TimedOut()) : entry;
+            case BUSY -> answer ? entry.withObservedStatus(new RequestStatus.Busy()) : entry;
+            case RELEASED, EXPIRED, GRANT_RETURNED -> noLongerOurs(entry, entry.key(), event.fencingToken());
+            case ACQUIRE_REQUESTED, RELEASE_REQUESTED, QUEUED, NOT_CURRENT, WAITER_DROPPED -> entry;
+        };
+    }
+
+    /** Marks the lock as no longer held if the entry is the acquire that was granted this token on this key. */
+    static RequestEntry noLongerOurs(RequestEntry entry, Key key, long fencingToken) {
+        boolean ours = entry.isAcquire()
+                && entry.key().equals(key)
+                && (entry.fencingToken() == fencingToken
+                        || (entry.observedStatus() instanceof RequestStatus.Granted shown
+                                && shown.fencingToken() == fencingToken));
+        return ours ? granted(entry, fencingToken, false) : entry;
+    }
+
+    private static RequestEntry releaseEvent(RequestEntry entry, ReportedEvent event, KeyMirror keys) {
+        long token = entry.fencingToken();
+        return switch (event.kind()) {
+            case RELEASED -> event.fencingToken() == token ? releasedBy(entry, event) : entry;
+            case GRANTED ->
+                event.previousToken() == token
+                        ? gone(entry, new NextHolder.HeldBy(event.owner(), event.fencingToken(), event.address()))
+                        : entry;
+            case NOT_CURRENT ->
+                event.fencingToken() == token && !(entry.status() instanceof RequestStatus.Released)
+                        ? gone(entry, current(event, keys.holder(entry.key())))
+                        : entry;
+            case ACQUIRE_REQUESTED, RELEASE_REQUESTED, QUEUED, TIMED_OUT, BUSY -> entry;
+            case EXPIRED, WAITER_DROPPED, GRANT_RETURNED -> entry;
+        };
+    }
+
+    /**
+     * Updates the operator's release request from the event that reports the release. If the key went to a waiter, the
+     * next holder is known only from the grant event that follows.
+     */
+    private static RequestEntry releasedBy(RequestEntry entry, ReportedEvent event) {
+        if (event.row() == MatrixRow.R2) {
+            return gone(entry, new NextHolder.Nobody());
+        }
+        return isKnown(entry) ? entry : gone(entry, NOT_YET_KNOWN);
+    }
+
+    private static NextHolder current(ReportedEvent event, @Nullable ObservedHolder holder) {
+        if (event.currentToken() == 0) {
+            return new NextHolder.Nobody();
+        }
+        return holder != null && holder.fencingToken() == event.currentToken() ? heldBy(holder) : NOT_YET_KNOWN;
+    }
+}

@@ -1,0 +1,65 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Welcome;
+
+/**
+ * What an observed server has reported about itself. Instants use the local monotonic clock.
+ *
+ * @param roundTripNanos the round-trip time, or 0 until it has been measured
+ * @param wallOffsetMillis the server's wall clock minus the local wall clock
+ * @param keysInAll the number of keys on the server, before any filter
+ * @param statisticsNanos when the newest statistics arrived, or 0 before the first report
+ * @param asOfNanos when the newest frame arrived, or 0 before the first frame
+ */
+public record ServerFacts(
+        Welcome welcome,
+        NodeFigures figures,
+        long roundTripNanos,
+        long wallOffsetMillis,
+        int keysInAll,
+        Rates rates,
+        long statisticsNanos,
+        long asOfNanos) {
+    /** The value before the server has reported anything. */
+    public static final ServerFacts NONE =
+            new ServerFacts(Welcome.getDefaultInstance(), NodeFigures.getDefaultInstance(), 0, 0, 0, Rates.NONE, 0, 0);
+
+    /** Returns the rate of state changes over about the last second. */
+    public double changesPerSecond() {
+        return rates.changesPerSecond();
+    }
+
+    /** Returns the rate of acquires and releases over about the last second. */
+    public double operationsPerSecond() {
+        return rates.operationsPerSecond();
+    }
+
+    /** Returns whether the server has ever sent a welcome message. */
+    public boolean isWelcomed() {
+        return !welcome.getServerId().isEmpty();
+    }
+
+    /**
+     * Returns a copy with the welcome message of a new connection. The rates are reset, but the old statistics stay as
+     * the last known values.
+     */
+    ServerFacts withWelcome(Welcome said) {
+        return new ServerFacts(
+                said, figures, roundTripNanos, wallOffsetMillis, keysInAll, Rates.NONE, statisticsNanos, asOfNanos);
+    }
+
+    ServerFacts withFigures(NodeFigures said, long nowNanos) {
+        return new ServerFacts(
+                welcome, said, roundTripNanos, wallOffsetMillis, keysInAll, rates.after(said), nowNanos, nowNanos);
+    }
+
+    ServerFacts withRoundTrip(long tripNanos, long offsetMillis, long nowNanos) {
+        return new ServerFacts(welcome, figures, tripNanos, offsetMillis, keysInAll, rates, statisticsNanos, nowNanos);
+    }
+
+    ServerFacts withKeys(int inAll, long nowNanos) {
+        return new ServerFacts(
+                welcome, figures, roundTripNanos, wallOffsetMillis, inAll, rates, statisticsNanos, nowNanos);
+    }
+}

@@ -1,0 +1,96 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.tunnel.LoginWatch;
+import io.ticketing.app.operations.platform.SerialExecutor;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.function.LongSupplier;
+
+/**
+ * Holds the console's state, which only the state thread changes. Any thread may dispatch actions, and they are applied
+ * in order. Listeners are called in order on the state thread, and must not block.
+ */
+public final class Store implements AutoCloseable {
+    private final Executor thread;
+    private final Runnable end;
+    private final Reducer reducer;
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private volatile ConsoleState state = ConsoleState.EMPTY;
+
+    /** Creates an empty store with its own state thread. All instants in the state use the given clock. */
+    public Store(LongSupplier nanoTime) {
+        this(nanoTime, new SerialExecutor("console-state"));
+    }
+
+    private Store(LongSupplier nanoTime, ExecutorService thread) {
+        this(nanoTime, thread, thread::shutdown);
+    }
+
+    private Store(LongSupplier nanoTime, Executor thread, Runnable end) {
+        this.reducer = new Reducer(nanoTime);
+        this.thread = thread;
+        this.end = end;
+    }
+
+    /**
+     * Creates an empty store without a thread. {@link #dispatch} then applies each action before it returns, and must
+     * be called from one thread only.
+     */
+    public static Store onCallingThread(LongSupplier nanoTime) {
+        return new Store(nanoTime, Runnable::run, () -> {});
+    }
+
+    /** Is notified after each action has been applied to the state. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Receives the state after an action, and the changes that the action made to keys and events. */
+        void onStep(ConsoleState state, Changes changes);
+    }
+
+    /** A listener's registration. Closing it removes the listener. */
+    @FunctionalInterface
+    public interface Subscription extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** Applies the action asynchronously on the state thread. Actions are dropped after {@link #close}. */
+    public void dispatch(Action action) {
+        thread.execute(() -> step(action));
+    }
+
+    private void step(Action action) {
+        Reducer.Step step = reducer.reduce(state, action);
+        state = step.state();
+        listeners.forEach(listener -> listener.onStep(step.state(), step.changes()));
+    }
+
+    /** Registers a listener for all later state updates. */
+    public Subscription listen(Listener listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    /** Returns the keys that belong to {@link #state}. Use them only on the state thread. */
+    public KeyMirror keys() {
+        return reducer.keys();
+    }
+
+    /** Keeps the state informed of the logins of the current target's tunnel. The store must have its own thread. */
+    public LoginWatch followLogins(Target target) {
+        return LoginWatch.start(target.tunnel(), isOpen -> dispatch(new Action.LoginChanged(target, isOpen)));
+    }
+
+    /** Returns the newest state. Any thread may call this method. */
+    public ConsoleState state() {
+        return state;
+    }
+
+    @Override
+    public void close() {
+        end.run();
+    }
+}

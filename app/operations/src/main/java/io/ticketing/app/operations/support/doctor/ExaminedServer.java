@@ -1,0 +1,17 @@
+package io.ticketing.app.operations.support.doctor;
+
+import java.util.Optional;
+
+/**
+ * A server whose checks have been run.
+ *
+ * @param observerProbe the connection to its observer (monitoring) port, which stays open for the cluster checks until
+ *     this record is closed
+ */
+record ExaminedServer(String address, DoctorResult result, Optional<ObserverProbe> observerProbe)
+        implements AutoCloseable {
+    @Override
+    public void close() {
+        observerProbe.ifPresent(ObserverProbe::close);
+    }
+}

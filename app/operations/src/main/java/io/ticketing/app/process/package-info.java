@@ -1,5 +1,0 @@
-/** Starts external programs and tracks all processes that they start in turn. */
-@NullMarked
-package io.ticketing.app.process;
-
-import org.jspecify.annotations.NullMarked;

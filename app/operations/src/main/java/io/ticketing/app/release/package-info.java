@@ -1,5 +1,0 @@
-/** Force-releases locks with safety checks and auditing. The console and the command line share this code. */
-@NullMarked
-package io.ticketing.app.release;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checks the saved servers in the background, briefly and without asking the user anything. */
-@NullMarked
-package io.ticketing.app.serverstatus;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Collects information for troubleshooting into a support bundle, with secrets removed. See
- * {@code docs/troubleshooting.md}.
- */
-@NullMarked
-package io.ticketing.app.support;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Detects which thresholds are exceeded, and from when to when. This package does not depend on the user interface or
- * the network, and the time is passed in with each call.
- */
-@NullMarked
-package io.ticketing.app.threshold;
-
-import org.jspecify.annotations.NullMarked;

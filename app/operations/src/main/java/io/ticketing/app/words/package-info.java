@@ -1,5 +1,0 @@
-/** Localisation: the strings of each feature in English and German, and the formatting of numbers and times. */
-@NullMarked
-package io.ticketing.app.words;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package io.ticketing.app.operations.analysis;
+
+import io.ticketing.app.operations.analysis.locks.InsightLimits;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.List;
+
+/**
+ * Computes statistics from keys and events that a test passes in directly. The simulated server is connected unless the
+ * test changes that.
+ */
+final class FedInsight {
+    private static final Target SINGLE = Target.at(HostPort.DEFAULT);
+
+    private final Insight insight;
+    private final Store store = Store.onCallingThread(this::nowNanos);
+    private long nowNanos;
+
+    FedInsight() {
+        this(InsightLimits.DEFAULT);
+    }
+
+    FedInsight(InsightLimits limits) {
+        insight = new Insight(limits);
+        store.dispatch(new Action.TargetChosen(SINGLE, false));
+        store.dispatch(new Action.Observed(SINGLE, new Signal.Snapshot(List.of(), 0, 0)));
+    }
+
+    private long nowNanos() {
+        return nowNanos;
+    }
+
+    void accept(Changes changes, long atNanos) {
+        nowNanos = atNanos;
+        insight.accept(store.state(), changes, atNanos);
+    }
+
+    void link(boolean isHeard, long atNanos) {
+        store.dispatch(new Action.Observed(
+                SINGLE, isHeard ? new Signal.Snapshot(List.of(), 0, atNanos) : new Signal.Silent(atNanos)));
+        accept(Changes.NONE, atNanos);
+    }
+
+    /** Switches to a cluster that the node with index {@code slot} has led since the given time. */
+    void leads(int slot, long term, long atNanos) {
+        Target cluster = ClusterObservations.cluster();
+        nowNanos = atNanos;
+        if (!store.state().nodes().isCluster()) {
+            store.dispatch(new Action.TargetChosen(cluster, false));
+        }
+        for (Signal signal : List.of(
+                ClusterObservations.connected(slot),
+                ClusterObservations.statisticsSignal(
+                        ClusterObservations.leads(slot, term, 1).setLeaderClaimMillis(0), atNanos),
+                new Signal.Snapshot(List.of(), 0, atNanos))) {
+            store.dispatch(new Action.Observed(cluster, ClusterObservations.observer(slot), signal));
+        }
+        accept(Changes.NONE, atNanos);
+    }
+
+    void started(RequestEntry request) {
+        store.dispatch(new Action.RequestStarted(request));
+    }
+
+    InsightSnapshot snapshot(InsightQuery query, long atNanos) {
+        if (store.state().link().isLive() && atNanos > nowNanos) {
+            accept(Changes.NONE, atNanos);
+        }
+        return insight.snapshot(query, atNanos);
+    }
+
+    List<ObservedWaiter> queueOf(Key key) {
+        return insight.queueOf(key);
+    }
+}

@@ -1,0 +1,78 @@
+package io.ticketing.app.operations.analysis;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.statistics.contention.HeatCounter;
+import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
+import io.ticketing.app.operations.testing.ScriptedLocks;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HeatMapTest {
+    private static final long START = 7_200 * SECOND;
+
+    private final ScriptedLocks locks = new ScriptedLocks(START);
+    private final InsightFixture insight = InsightFixture.withSmallLimits();
+
+    @Test
+    void aCellIsTheAverageNumberOfWaitersInItsSlot() {
+        locks.hold(1, "k")
+                .queue(2, "k")
+                .after(30)
+                .queue(3, "k")
+                .after(45)
+                .timeOut("k")
+                .after(45);
+        assertThat(rows().getFirst().waiters().values()).endsWith(Double.NaN, 1.5, 1.25);
+    }
+
+    @Test
+    void manyKeysAreGroupedByPrefixExceptTheHotKeyWithoutLosingWaitTime() {
+        locks.hold(1, "order:hot").queue(2, "order:hot").after(500).timeOut("order:hot");
+        for (int i = 0; i < 100_000; i++) {
+            String key = (i % 2 == 0 ? "order:" : "user:") + i;
+            long millis = i == 99_999 ? 40_030 : 30;
+            locks.script.after(millis * 1_000_000).timedOut(3, millis, key);
+        }
+        List<HeatMap.Row> rows = rows();
+        assertThat(rows).extracting(HeatMap.Row::name).containsExactly("order:", "order:hot", "user:");
+        assertThat(waitedSeconds(rows)).isCloseTo(3_540, within(0.001));
+        assertThat(rows.getLast().hottest().getLast()).contains(Key.of("user:99999"));
+    }
+
+    @Test
+    void tooManyPrefixesEndInOneRowOfAllOthers() {
+        locks.hold(1, "k");
+        for (int i = 0; i < 600; i++) {
+            locks.after(1).script.timedOut(3, 1_000, "%c%c:1".formatted('a' + i / 26, 'a' + i % 26));
+        }
+        assertThat(rows()).hasSize(HeatMap.MAX_ROWS).last().returns("", HeatMap.Row::name);
+        assertThat(waitedSeconds(rows())).isCloseTo(600, within(0.001));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop:order:17:lines, shop:order:", "job/nightly, job/", "key17, key", "17, ''", "plain, ''"})
+    void aPrefixEndsBeforeTheVaryingPartOfTheKey(String key, String prefix) {
+        assertThat(HeatCounter.prefixOf(Key.of(key))).isEqualTo(prefix);
+    }
+
+    private static double waitedSeconds(List<HeatMap.Row> rows) {
+        return 60
+                * rows.stream()
+                        .flatMap(row -> row.waiters().values().stream())
+                        .filter(Double::isFinite)
+                        .reduce(0.0, Double::sum);
+    }
+
+    private List<HeatMap.Row> rows() {
+        return insight.of(locks, InsightQuery.DEFAULT.withWindow(TimeWindow.HOUR))
+                .heatMap()
+                .rows();
+    }
+}

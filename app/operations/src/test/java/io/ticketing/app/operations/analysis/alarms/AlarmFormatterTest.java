@@ -1,0 +1,21 @@
+package io.ticketing.app.operations.analysis.alarms;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class AlarmFormatterTest {
+    private static final ClockReading START = new ClockReading(5 * SECOND, 1_764_590_400_000L);
+
+    private final AlarmFormatter formatter = new AlarmFormatter();
+
+    @Test
+    void onlyAnAlarmOfAnotherDayHasADate() {
+        String today = formatter.timestamp(START, 6 * SECOND);
+        String tomorrow = formatter.timestamp(START, 5 * SECOND + 24 * 3_600 * SECOND);
+
+        assertThat(today).matches("\\d\\d:\\d\\d:\\d\\d");
+        assertThat(tomorrow).endsWith(", " + today).hasSizeGreaterThan(today.length() + 4);
+    }
+}

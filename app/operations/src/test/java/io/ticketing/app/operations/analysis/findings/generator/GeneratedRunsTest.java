@@ -1,0 +1,102 @@
+package io.ticketing.app.operations.analysis.findings.generator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.testing.Seeds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Tests the diagnosis on simulated incidents and on healthy loads that look similar. docs/testing.md explains how to
+ * choose the simulations ("stories") and seeds.
+ */
+class GeneratedRunsTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void incidentsAreFoundAndHealthyRunsGetNoWarning() {
+        examine(1, Sampling.LIVE);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void incidentsAreFoundAndHealthyRunsGetNoWarningWithManySeeds(Sampling sampling) {
+        examine(20, sampling);
+    }
+
+    @Test
+    void anIncidentHasTheSameFindingsLiveFromARecordingAndFromTheHistory() throws IOException {
+        compareSources(Stories.named("dead-holder"), 0);
+    }
+
+    @Test
+    @Tag("slow")
+    void everyStoryHasTheSameFindingsLiveFromARecordingAndFromTheHistory() {
+        assertAll(Stories.chosen().stream()
+                .flatMap(story -> Seeds.first(3).<Executable>mapToObj(seed -> () -> compareSources(story, seed))));
+    }
+
+    private static void examine(int seeds, Sampling sampling) {
+        Scorecard card =
+                Scorecard.of(Stories.chosen(), Seeds.first(seeds).boxed().toList(), sampling);
+        System.out.println("Sampled as " + sampling + ":\n" + card.report());
+
+        assertThat(card.shareOfIncidentsFound())
+                .as("share of incidents with the right first finding")
+                .isGreaterThanOrEqualTo(0.95);
+        assertThat(card.falseAlarms()).isEmpty();
+    }
+
+    /**
+     * Compares the live diagnosis of a run with the diagnoses of its recording and of the server's stored history. A
+     * recording has the same updates, so every second must agree. The history is coarser, so only the kinds of problem
+     * must agree.
+     */
+    private void compareSources(Story story, long seed) throws IOException {
+        Run run = World.play(story, seed, Sampling.LIVE);
+        String which = story.name() + ", seed " + seed + " (" + run.notes() + ")";
+        Checkup live = Checkup.of(run);
+
+        Path file = folder.resolve(story.name() + "-" + seed + ".rec");
+        run.record(file);
+        Checkup sampled = Checkup.of(World.play(story, seed, Sampling.HISTORY));
+
+        try (Recording recording = Recording.open(file)) {
+            assertThat(outline(Checkup.of(recording, run.endNanos())))
+                    .as("from a recording: " + which)
+                    .isEqualTo(outline(live));
+        }
+        assertThat(kindsWithoutUnreachable(sampled))
+                .as("from the history: " + which)
+                .isEqualTo(kindsWithoutUnreachable(live));
+    }
+
+    /**
+     * Returns the kinds of problem that were diagnosed, except "unreachable", because a server's stored history does
+     * not record whether an observer could reach the server.
+     */
+    private static List<String> kindsWithoutUnreachable(Checkup checkup) {
+        return checkup.kinds().stream()
+                .filter(kind -> !kind.equals("unreachable"))
+                .toList();
+    }
+
+    private static List<String> outline(Checkup checkup) {
+        return checkup.looks().stream()
+                .flatMap(second -> second.activeFindings().stream()
+                        .map(finding -> second.atNanos() + " " + finding.severity() + " "
+                                + finding.kind().id() + " " + finding.subject()))
+                .toList();
+    }
+}

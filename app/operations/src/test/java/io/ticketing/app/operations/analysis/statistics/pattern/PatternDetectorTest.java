@@ -1,0 +1,93 @@
+package io.ticketing.app.operations.analysis.statistics.pattern;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PatternDetectorTest {
+    private final PatternDetector detector = new PatternDetector();
+
+    @ParameterizedTest
+    @CsvSource({
+        "order:4711, order:*",
+        "user:17:profile, user:*:profile",
+        "upload-9f3a, upload-*",
+        "partition/eu/12, partition/eu/*",
+        "order:6f1e2a9c-aaaa-4bbb-beef-0123456789ab, order:*",
+        "order:deadbeef-aaaa-4bbb-beef-0123456789ab:lines, order:*:lines",
+        "inventory:sku-4711, inventory:sku-*",
+        "job-17-lock, job-*-lock",
+        "report:2026-12-26, report:*",
+        "host:10.0.3.7, host:*",
+        "mail:anna.berg@example.org:send, mail:*:send",
+        "shard17, shard*",
+        "s3:v2:bucket:9, s3:v2:bucket:*",
+        "주문:42, 주문:*",
+        "billing:invoice-run, billing:invoice-run",
+        "nightly, nightly",
+        "a::b:, a::b:"
+    })
+    void idsAreRecognisedByTheirForm(String key, String pattern) {
+        assertThat(of(key)).isEqualTo(pattern);
+        assertThat(new KeyPattern(pattern).matches(Key.of(key))).isTrue();
+    }
+
+    @Test
+    void manyWordsAtOnePositionBecomeIdsIncludingEarlierWords() {
+        assertThat(of("user:alice:profile")).isEqualTo("user:alice:profile");
+        int version = detector.version();
+
+        words(40).forEach(name -> of("user:" + name + ":profile"));
+
+        assertThat(of("user:alice:profile")).isEqualTo("user:*:profile");
+        assertThat(detector.version()).isGreaterThan(version);
+    }
+
+    @Test
+    void manySubsystemsUnderOnePrefixKeepTheirNames() {
+        words(60).forEach(name -> of("shop:" + name + ":17"));
+
+        assertThat(of("shop:cart:17")).isEqualTo("shop:cart:*");
+    }
+
+    @Test
+    void keysWithoutAnyStructureDoNotSwallowTheOthers() {
+        of("cart:17");
+
+        assertThat(words(100_000).map(this::of).distinct()).hasSizeLessThan(250);
+        assertThat(of("cart:18")).isEqualTo("cart:*");
+    }
+
+    @Test
+    void theTableOfNamesAddsPatternsAndMergesNoneThatHaveIds() {
+        detector.usePrefixes(List.of("tenant", "shop:"));
+
+        assertThat(Stream.of("tenant-acme", "shop:cart:17").map(this::of)).containsExactly("tenant-*", "shop:cart:*");
+    }
+
+    @Test
+    void aStarDoesNotReachAcrossASeparator() {
+        assertThat(new KeyPattern("order:*").matches(Key.of("order:17:lines"))).isFalse();
+    }
+
+    private String of(String key) {
+        return detector.of(Key.of(key)).text();
+    }
+
+    /** Returns distinct words that do not look like ids. */
+    private static Stream<String> words(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> "w"
+                        + Integer.toString(number)
+                                .chars()
+                                .mapToObj(digit -> Character.toString('k' + digit - '0'))
+                                .collect(Collectors.joining()));
+    }
+}

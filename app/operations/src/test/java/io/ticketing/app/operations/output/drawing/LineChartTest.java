@@ -1,0 +1,66 @@
+package io.ticketing.app.operations.output.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LineChartTest {
+    private static final long HOUR = 3_600_000;
+    private final DrawingBuilder builder = new DrawingBuilder(438, 131, 10);
+
+    private LineChart draw(IntFunction<Double> bySecond, LineChart.Marker... markers) {
+        List<LineChart.Sample> samples = IntStream.rangeClosed(0, 3_600)
+                .mapToObj(second -> new LineChart.Sample(second * 1_000L, bySecond.apply(second)))
+                .toList();
+        LineChart chart = new LineChart(samples, 0, HOUR, ThemeColour.WAITING, List.of(markers));
+        chart.draw(builder);
+        return chart;
+    }
+
+    private <M> Stream<M> marks(Class<M> kind) {
+        return builder.build().elements().stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    private Stream<DrawingElement.Line> line() {
+        return marks(DrawingElement.Line.class).filter(line -> line.colour() == ThemeColour.WAITING);
+    }
+
+    @Test
+    void aPeakOfOneSecondSurvivesInAnHourOnFewPixels() {
+        LineChart chart = draw(second -> second == 1_801 ? 4_000.0 : 0);
+
+        assertThat(line()).hasSize(200);
+        assertThat(line().filter(part -> part.toY() == 14).map(part -> chart.millisAt(builder, part.toX())))
+                .containsExactly(HOUR / 2);
+        assertThat(marks(DrawingElement.Text.class).map(DrawingElement.Text::text))
+                .startsWith("0", "2k", "4k");
+    }
+
+    @Test
+    void unknownValuesLeaveAGapInTheLine() {
+        LineChart chart = draw(second -> second > 900 && second < 2_700 ? Double.NaN : 3);
+
+        assertThat(line()).hasSize(100).allMatch(part -> part.toX() <= 132 || part.fromX() >= 332);
+        assertThat(chart.valueAt(HOUR / 2)).isNaN();
+        assertThat(chart.valueAt(HOUR)).isEqualTo(3);
+    }
+
+    @Test
+    void outOfRangeMarkersAndOverlappingDuplicatesAreOmitted() {
+        draw(
+                _ -> 0.0,
+                new LineChart.Marker(-1, "a", ThemeColour.ALARM),
+                new LineChart.Marker(5, "b", ThemeColour.ALARM),
+                new LineChart.Marker(6, "b", ThemeColour.ALARM),
+                new LineChart.Marker(7, "c", ThemeColour.ALARM));
+
+        assertThat(marks(DrawingElement.Text.class)
+                        .filter(text -> text.colour() == ThemeColour.ALARM)
+                        .map(DrawingElement.Text::text))
+                .containsExactly("b", "c");
+    }
+}

@@ -1,0 +1,61 @@
+package io.ticketing.app.operations.platform.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+class LogFileTest {
+    private static final Logger LOG = LoggerFactory.getLogger("io.ticketing.app.operations.platform.log.LogFileTest");
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void close() {
+        LogFile.close();
+    }
+
+    @Test
+    void onlyMessagesAtOrAboveTheLevelAreWrittenWithStackTraces() throws Exception {
+        LogFile.open(folder, Level.INFO);
+        LOG.info("one thing");
+        LOG.debug("another thing");
+        LOG.error("it broke", new IllegalStateException("why"));
+        LogFile.close();
+        assertThat(folder.resolve(LogFile.NAME))
+                .content()
+                .contains("INFO  LogFileTest", "one thing", "IllegalStateException: why", "\tat ")
+                .doesNotContain("another thing");
+    }
+
+    @Test
+    void fullFilesAreRotatedAndThreeAreKept() throws Exception {
+        LogFile.open(folder, Level.INFO);
+        String line = "x".repeat(64 * 1024);
+        for (int i = 0; i < 160; i++) {
+            LOG.info(line);
+        }
+        LogFile.close();
+        try (Stream<Path> files = Files.list(folder)) {
+            assertThat(files.map(path -> path.getFileName().toString()))
+                    .containsExactlyInAnyOrder(
+                            "ticketing.log", "ticketing.log.1", "ticketing.log.2", "ticketing.log.3");
+        }
+    }
+
+    @Test
+    void anUnusableLogDirectoryDoesNotCauseAFailure() throws Exception {
+        Path file = Files.writeString(folder.resolve("file"), "");
+        LogFile.open(file.resolve("below"), Level.INFO);
+        LOG.info("nowhere");
+        assertThat(file).isRegularFile();
+    }
+}

@@ -1,0 +1,100 @@
+package io.ticketing.app.operations.recording.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.operations.analysis.InsightFeed;
+import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Observations;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BackfillTest {
+    private final Store store = Store.onCallingThread(System::nanoTime);
+    private final InsightFeed insights = new InsightFeed(store, System::nanoTime);
+    private final AlarmFeed alarms = new AlarmFeed(store, System::nanoTime, InstantSource.system());
+    private final List<Problem> problems = new CopyOnWriteArrayList<>();
+    private final Backfill backfill = new Backfill(store, insights, alarms, problems::add);
+    private ServerSocket silent;
+
+    @BeforeEach
+    void listen() throws IOException {
+        silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        silent.setSoTimeout(30_000);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        backfill.close();
+        alarms.close();
+        insights.close();
+        silent.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closeAlsoWaitsForTheReaderOfAnEarlierConnection(boolean isLeft) throws IOException {
+        connect(true);
+        try (Socket _ = silent.accept()) {
+            Thread reader = readers().getFirst();
+            if (isLeft) {
+                store.dispatch(new Action.TargetLeft());
+            }
+
+            backfill.close();
+
+            assertThat(reader.isAlive()).isFalse();
+            assertThat(problems).isEmpty();
+        }
+    }
+
+    @Test
+    void aServerThatOffersNoHistoryIsNotAskedAndIsWatchedFromNowOn() {
+        alarms.watch(List.of(new Threshold.Waiters(0)));
+
+        connect(false);
+
+        assertThat(readers()).isEmpty();
+        await().until(() -> alarms.newest().current().size() == 1);
+        assertThat(problems).isEmpty();
+    }
+
+    private void connect(boolean keepsHistory) {
+        HostPort address = new HostPort("127.0.0.1", silent.getLocalPort());
+        Target target = new Target("", address, address);
+        Welcome welcome = Welcome.newBuilder()
+                .setServerId("s")
+                .setKeepsHistory(keepsHistory)
+                .build();
+        store.dispatch(new Action.TargetChosen(target, false));
+        store.dispatch(new Action.Observed(target, new Signal.Connected(address, welcome)));
+        store.dispatch(new Action.Observed(
+                target,
+                Observations.snapshot(Observations.held(Key.of("k"), 1, 1, "a:1", Observations.waiter(2, "b:1")))));
+    }
+
+    private static List<Thread> readers() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("console-backfill"))
+                .toList();
+    }
+}

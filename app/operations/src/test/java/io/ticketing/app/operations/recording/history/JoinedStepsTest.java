@@ -1,0 +1,89 @@
+package io.ticketing.app.operations.recording.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.Steps;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JoinedStepsTest {
+    private static final Target TARGET = Target.at(new HostPort("db7", 5225));
+
+    private final Steps steps = new Steps(() -> 1);
+    private final List<Changes> deliveredChanges = new ArrayList<>();
+    private final JoinedSteps joined = new JoinedSteps(step -> deliveredChanges.add(step.changes()));
+
+    @BeforeEach
+    void connect() {
+        steps.reduce(new Action.TargetChosen(TARGET, false));
+        welcome("first");
+        joined.addEarlier(events(1, 5, 0));
+    }
+
+    private void welcome(String id) {
+        steps.reduce(new Action.Observed(
+                TARGET,
+                new Signal.Connected(
+                        TARGET.observer(), Welcome.newBuilder().setServerId(id).build())));
+    }
+
+    private JoinedSteps.Step events(long first, long last, long missed) {
+        steps.reduce(new Action.Observed(
+                TARGET,
+                new Signal.Events(
+                        LongStream.rangeClosed(first, last)
+                                .mapToObj(i -> Observed.granted(i, "k", i))
+                                .toList(),
+                        missed)));
+        return new JoinedSteps.Step(steps.state(), steps.changes(), 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 6, 0", "5, 6, 0", "6, 6, 0", "8, 8, 2"})
+    void whereverTheLiveEventsBeginEachIsDeliveredOnceOrCountedAsMissed(long firstLive, long firstNew, long missed) {
+        joined.addLive(events(firstLive, 9, 0));
+
+        assertThat(deliveredChanges.getLast().events())
+                .extracting(ReportedEvent::sequence)
+                .isEqualTo(LongStream.rangeClosed(firstNew, 9).boxed().toList());
+        assertThat(deliveredChanges.getLast().missedEvents()).isEqualTo(missed);
+    }
+
+    @Test
+    void aRestartedServerNumbersItsEventsAnew() {
+        welcome("second");
+        joined.addLive(events(1, 2, 0));
+
+        assertThat(deliveredChanges.getLast().events()).hasSize(2);
+    }
+
+    @Test
+    void liveEventsAlreadyInTheHistoryAreNotDeliveredAgain() {
+        steps.reduce(new Action.HistoryRead(() -> true, joined.earlier(), List.of()));
+
+        Changes late = events(4, 7, 3).changes();
+
+        assertThat(late.events()).extracting(ReportedEvent::sequence).containsExactly(6L, 7L);
+        assertThat(late.missedEvents()).isZero();
+    }
+
+    @Test
+    void historyArrivingAfterDisconnectIsIgnored() {
+        steps.reduce(new Action.HistoryRead(() -> false, joined.earlier(), List.of()));
+
+        assertThat(events(4, 7, 0).changes().events()).hasSize(4);
+    }
+}

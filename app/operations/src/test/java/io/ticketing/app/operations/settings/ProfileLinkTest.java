@@ -1,0 +1,129 @@
+package io.ticketing.app.operations.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.ProfileLink.Parsed;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProfileLinkTest {
+    private static void reads(String text, ProfileLink link) {
+        assertThat(ProfileLink.parse(text)).isEqualTo(new Parsed.Link(link));
+    }
+
+    @Test
+    void aLinkNamesAServerOrAProfile() {
+        reads(
+                "ticketing://db7:5225",
+                new ProfileLink("db7:5225", "", "", "off", "", false, Optional.empty(), Optional.empty()));
+        reads(
+                "ticketing://prod-eu/",
+                new ProfileLink("prod-eu", "", "", "off", "", false, Optional.empty(), Optional.empty()));
+        reads(
+                "ticketing://[::1]:5225",
+                new ProfileLink("[::1]:5225", "", "", "off", "", false, Optional.empty(), Optional.empty()));
+        reads(
+                "ticketing://a:1,b:2",
+                new ProfileLink("a:1,b:2", "", "", "off", "", false, Optional.empty(), Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "db7:5225|''|ticketing://db7:5225?",
+                "a:5225,b:5226,c:5227|''|ticketing://a:5225?nodes=b:5226,c:5227&",
+                "[::1]:5225|''|ticketing://[::1]:5225?",
+                "[fd00::1]:1,[fd00::2]:2|7,8|ticketing://[fd00::1]:1?nodes=%5Bfd00::2%5D:2&observer=%5Bfd00::1%5D:7,%5Bfd00::2%5D:8&",
+                "[fe80::1%eth0]:5225|''|ticketing:///?nodes=%5Bfe80::1%25eth0%5D:5225&",
+                "büro:1,b:2|''|ticketing:///?nodes=b%C3%BCro:1,b:2&"
+            })
+    void aCopiedLinkIsAValidUrlAndLeadsToTheSameNodes(String clients, String observers, String start)
+            throws URISyntaxException {
+        Target target = new ConnectForm(clients, observers, "").target().orElseThrow();
+
+        String link = ProfileLink.write(target, Optional.empty(), Instant.EPOCH);
+
+        assertThat(link).isEqualTo(start + "at=1970-01-01T00:00:00Z");
+        assertThat(new URI(link).parseServerAuthority().toASCIIString()).isEqualTo(link);
+        ProfileLink read = ((Parsed.Link) ProfileLink.parse(link)).link();
+        assertThat(LinkTarget.of(read, new Profiles(List.of())).map(Target::endpoints))
+                .contains(target.endpoints());
+    }
+
+    @Test
+    void linksThatEarlierVersionsCopiedStillOpen() {
+        reads(
+                "ticketing://%5B::1%5D:5225,%5B::1%5D:5226?at=1970-01-01T00:00:00Z",
+                new ProfileLink(
+                        "[::1]:5225,[::1]:5226",
+                        "",
+                        "",
+                        "off",
+                        "",
+                        false,
+                        Optional.empty(),
+                        Optional.of(Instant.EPOCH)));
+    }
+
+    @Test
+    void optionalParametersAreParsed() {
+        reads(
+                "ticketing://db7:5225?observer=db7:5325&name=orders%20%26%20stock&tls=system&readonly=yes",
+                new ProfileLink(
+                        "db7:5225",
+                        "db7:5325",
+                        "orders & stock",
+                        "system",
+                        "",
+                        true,
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "http://db7:5225",
+                "ticketing://",
+                "ticketing:///",
+                "ticketing://me:secret@db7:5225",
+                "ticketing://db7:5225?nodes=me:secret@db8:5225",
+                "ticketing:///?nodes=",
+                "ticketing://db7:5225?token=secret",
+                "ticketing://db7:5225?tls=insecure",
+                "ticketing://db7:5225?production=no",
+                "ticketing://db7%ZZ",
+            })
+    void malformedLinksAndForbiddenParametersAreRefused(String text) {
+        assertThat(ProfileLink.parse(text)).isInstanceOf(Parsed.Bad.class);
+    }
+
+    @Test
+    void aRefusalDoesNotRepeatWhatMayBeASecret() {
+        assertThat(ProfileLink.parse("ticketing://me:s3cret@db7:5225").toString())
+                .doesNotContain("s3cret");
+        assertThat(ProfileLink.parse("ticketing://db7:5225?token=s3cret").toString())
+                .doesNotContain("s3cret");
+    }
+
+    @Test
+    void anOverlongLinkIsRefused() {
+        assertThat(ProfileLink.parse("ticketing://" + "a".repeat(5_000))).isInstanceOf(Parsed.Bad.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at=yesterday", "at=+999999999-01-01T00:00:00Z", "key="})
+    void anInvalidTimeOrKeyIsRefused(String part) {
+        assertThat(ProfileLink.parse("ticketing://db7?" + part)).isInstanceOf(ProfileLink.Parsed.Bad.class);
+    }
+}

@@ -1,0 +1,112 @@
+package io.ticketing.app.operations.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests two consoles of one user that were started with the same settings file. */
+class TwoConsolesTest {
+    private static final ProfileMarks PRODUCTION = new ProfileMarks(ProfileMarks.Colour.NONE, true, true);
+    private static final Profile OLD = server(1);
+    private static final Settings START = Settings.DEFAULT.with(Profiles.NONE.with(OLD));
+
+    @TempDir
+    private Path folder;
+
+    private static Profile server(int port) {
+        return Profile.of(Target.at(new HostPort("db7", port)), "", ProfileMarks.NONE, TokenStorage.NONE);
+    }
+
+    private static UnaryOperator<Settings> saving(Profile profile) {
+        return now -> now.with(now.profiles().with(profile));
+    }
+
+    private SettingsFile file() {
+        return new SettingsFile(folder.resolve("console.json"));
+    }
+
+    private SettingsStore console() {
+        return new SettingsStore(file(), START, _ -> {});
+    }
+
+    private void inAConsole(UnaryOperator<Settings> change) {
+        try (SettingsStore console = console()) {
+            console.change(change);
+        }
+    }
+
+    @Test
+    void aThemeChangeKeepsTheOtherConsolesProfileChanges() {
+        Profiles next = Profiles.NONE.with(server(2).with(PRODUCTION));
+        inAConsole(now -> now.with(next));
+        inAConsole(now -> now.withTheme(Settings.Theme.DARK));
+
+        assertThat(file().tryRead()).contains(START.with(next).withTheme(Settings.Theme.DARK));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void connectingToAnOldOrANewServerLeavesTheMarksThatTheOtherSet(int port) throws IOException {
+        inAConsole(saving(server(port).with(PRODUCTION)));
+        inAConsole(saving(server(port).usedAt(Instant.EPOCH)));
+
+        assertThat(file().profiles().all())
+                .contains(server(port).with(PRODUCTION).usedAt(Instant.EPOCH));
+    }
+
+    @Test
+    void thresholdsFromBothConsolesAreMerged() {
+        inAConsole(now -> now.withAlarms(now.alarms().withEverywhere(List.of("node-down", "waiters>1"))));
+        inAConsole(now -> now.withAlarms(now.alarms().withEverywhere(List.of("node-down", "wait>1s"))));
+
+        assertThat(file().load().settings().alarms().everywhere()).containsExactly("node-down", "wait>1s", "waiters>1");
+    }
+
+    @Test
+    void concurrentSavesLoseNoProfile() throws IOException {
+        try (ExecutorService consoles = Executors.newFixedThreadPool(8)) {
+            IntStream.rangeClosed(2, 9).forEach(port -> consoles.execute(() -> inAConsole(saving(server(port)))));
+        }
+
+        assertThat(file().profiles().all()).hasSize(9);
+    }
+
+    @Test
+    void aConsolePicksUpTheOthersServersButKeepsItsOwnTheme() {
+        UnaryOperator<Settings> marking = saving(OLD.with(PRODUCTION));
+        inAConsole(now -> marking.apply(now).withTheme(Settings.Theme.DARK));
+        List<Settings> shown = new ArrayList<>();
+        try (SettingsStore console = console()) {
+            console.poll(Runnable::run, () -> shown.add(console.current()));
+        }
+
+        assertThat(shown).containsExactly(marking.apply(START));
+    }
+
+    @Test
+    void aChangeWhileTheFileIsReadIsNotLost() throws IOException {
+        inAConsole(saving(server(2)));
+        List<Runnable> later = new ArrayList<>();
+        try (SettingsStore console = console()) {
+            console.poll(later::add, () -> {});
+            console.change(saving(server(3)));
+            later.getFirst().run();
+        }
+
+        assertThat(file().profiles().all()).containsExactlyInAnyOrder(OLD, server(2), server(3));
+    }
+}
