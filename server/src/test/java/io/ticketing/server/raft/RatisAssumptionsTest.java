@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the assumptions under "Upgrading Ratis" in {@code docs/architecture.md} that no feature test covers. */
+/** Checks the assumptions in {@code docs/upgrading-ratis.md} that no feature test covers. */
 class RatisAssumptionsTest {
     private static final TermIndex LAST = TermIndex.valueOf(1, 1);
 

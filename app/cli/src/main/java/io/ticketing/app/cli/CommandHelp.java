@@ -1,6 +1,8 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.cli.base.terminal.StandardStreams;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -31,6 +33,21 @@ final class CommandHelp {
         command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, CommandHelp::footer);
         command.getSubcommands().values().forEach(CommandHelp::addTo);
         return command;
+    }
+
+    /** Lists the program's commands under the headings of their tasks. */
+    static String commandsByTask(Help help) {
+        StringBuilder list = new StringBuilder();
+        for (TicketingCommand.Task task : TicketingCommand.TASKS) {
+            Map<String, Help> commands = new LinkedHashMap<>(help.subcommands());
+            commands.keySet()
+                    .retainAll(task.commands().stream()
+                            .map(command -> command.getAnnotation(CommandLine.Command.class)
+                                    .name())
+                            .toList());
+            list.append(help.createHeading("%n %s%n", task.heading())).append(help.commandList(commands));
+        }
+        return list.toString();
     }
 
     /** Renders the footer without wrapping its lines, so that examples can be copied. */

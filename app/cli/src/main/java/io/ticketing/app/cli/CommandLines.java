@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses and runs a command line. It maps every outcome to an exit code and prints usage errors as a single line. */
@@ -46,6 +47,7 @@ public final class CommandLines {
         CommandLine program = new CommandLine(new TicketingCommand());
         // Picocli applies a command's model transformer only if the command has its own CommandLine.
         commands.forEach(command -> program.addSubcommand(new CommandLine(command)));
+        program.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandHelp::commandsByTask);
         return CommandHelp.addTo(program)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Path.class, new PathArgument())

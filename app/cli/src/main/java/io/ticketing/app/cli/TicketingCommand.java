@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 /**
  * The top-level command, which lists all others.
  *
- * <p>To add a command, write a subclass of {@code BaseCommand} and add it to {@link #COMMANDS}. Its {@code @Command}
+ * <p>To add a command, write a subclass of {@code BaseCommand} and add it to {@link #TASKS}. Its {@code @Command}
  * annotation holds the name, the description and, in {@code footer}, the examples. Its {@code run()} method prints with
  * {@code textOut().line} and reports usage errors with {@code throw usageError(message)}. The help, the man page and
  * the shell completions are generated from the annotations.
@@ -58,28 +58,33 @@ import picocli.CommandLine.Option;
             "or from the files given with --client-token-file and --observer-token-file."
         })
 final class TicketingCommand extends CommandGroup {
-    /** The commands, in the order in which the help lists them. */
-    static final List<Class<?>> COMMANDS = List.of(
-            ServeCommand.class,
-            ClusterCommand.class,
-            DrillCommand.class,
-            RelayCommand.class,
-            DemoCommand.class,
-            ConsoleCommand.class,
-            DiagnoseCommand.class,
-            KeysCommand.class,
-            WatchCommand.class,
-            RecordCommand.class,
-            ReplayCommand.class,
-            AcquireCommand.class,
-            ReleaseCommand.class,
-            ForceReleaseCommand.class,
-            MembersCommand.class,
-            DoctorCommand.class,
-            SupportBundleCommand.class,
-            HistoryCommand.class,
-            ScenarioCommand.class,
-            CommandLine.HelpCommand.class);
+    /** The commands, as the help groups them. Each group has its own package. */
+    static final List<Task> TASKS = List.of(
+            new Task(
+                    "See who holds and who waits",
+                    List.of(
+                            DemoCommand.class,
+                            ConsoleCommand.class,
+                            DiagnoseCommand.class,
+                            KeysCommand.class,
+                            WatchCommand.class,
+                            RecordCommand.class,
+                            ReplayCommand.class)),
+            new Task(
+                    "Acquire and release locks",
+                    List.of(AcquireCommand.class, ReleaseCommand.class, ForceReleaseCommand.class)),
+            new Task("Run servers", List.of(ServeCommand.class, MembersCommand.class, RelayCommand.class)),
+            new Task("Test failovers", List.of(ClusterCommand.class, DrillCommand.class, HistoryCommand.class)),
+            new Task("Teach and learn", List.of(ScenarioCommand.class)),
+            new Task(
+                    "Get help",
+                    List.of(DoctorCommand.class, SupportBundleCommand.class, CommandLine.HelpCommand.class)));
+
+    static final List<Class<?>> COMMANDS =
+            TASKS.stream().flatMap(task -> task.commands().stream()).toList();
+
+    /** Something that users come to do, and the commands for it. */
+    record Task(String heading, List<Class<?>> commands) {}
 
     @Option(
             names = {"-V", "--version"},

@@ -118,6 +118,25 @@ class HelpTest {
     }
 
     @Test
+    void theCommandsAreGroupedByTask() {
+        assertThat(new RunningCommand("--help").assertExitCode(0).out())
+                .containsSubsequence(
+                        "See who holds",
+                        "  keys ",
+                        "Acquire and release",
+                        "  force-release ",
+                        "Run servers",
+                        "  serve ",
+                        "Test failovers",
+                        "  drill ",
+                        "Teach and learn",
+                        "  scenario ",
+                        "Get help",
+                        "  help ")
+                .containsOnlyOnce("  drill ");
+    }
+
+    @Test
     void aLongExampleStaysOnOneLine() {
         assertThat(help("ticketing record").lines())
                 .contains("  ticketing record --server a:5225,b:5225,c:5225 --limit 500 --seconds 3600 monday.rec");
