@@ -125,6 +125,12 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.ticketing</groupId>
+        <artifactId>ticketing-console</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>

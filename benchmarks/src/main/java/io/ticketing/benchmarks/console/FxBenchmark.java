@@ -1,38 +1,21 @@
 package io.ticketing.benchmarks.console;
 
-import io.ticketing.app.operations.recording.archive.DiskArchive;
-import io.ticketing.app.operations.action.audit.AuditFile;
-import io.ticketing.app.drills.results.DrillResults;
+import io.ticketing.app.console.ConsoleEnvironment;
+import io.ticketing.app.console.ConsoleSecrets;
+import io.ticketing.app.console.LiveConsole;
+import io.ticketing.app.console.SharedServices;
+import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.drills.demo.DemoSandbox;
+import io.ticketing.app.drills.demo.Story;
 import io.ticketing.app.drills.run.DrillRunner;
-import io.ticketing.app.drills.run.LocalLab;
-import io.ticketing.app.console.fx.FxBridge;
-import io.ticketing.app.console.fx.Ticker;
-import io.ticketing.app.operations.analysis.InsightFeed;
 import io.ticketing.app.operations.action.Intent;
-import io.ticketing.app.operations.settings.keyring.TokenStore;
-import io.ticketing.app.operations.settings.names.ReverseDnsCache;
-import io.ticketing.app.operations.settings.names.ServerNames;
-import io.ticketing.app.operations.recording.BackgroundRecorder;
-import io.ticketing.app.operations.recording.replay.Replay;
-import io.ticketing.app.operations.analysis.serverstatus.ServerStatus;
-import io.ticketing.app.operations.analysis.serverstatus.StatusBoard;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.desktop.DesktopNotifier;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.SettingsStore;
-import io.ticketing.app.operations.state.Action;
-import io.ticketing.app.operations.state.Store;
-import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.connection.Tokens;
-import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
-import io.ticketing.app.console.pages.connect.ConnectViewModel;
-import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
-import io.ticketing.app.console.kit.WindowClocks;
-import io.ticketing.app.console.pages.recordings.RecordingsViewModel;
-import io.ticketing.app.console.shell.ConsoleServices;
-import io.ticketing.app.console.shell.ConsoleWindow;
-import io.ticketing.app.console.shell.WindowMode;
-import io.ticketing.app.console.pages.start.StartServices;
-import io.ticketing.file.UserFolders;
+import io.ticketing.app.operations.settings.names.ReverseDnsCache;
+import io.ticketing.app.operations.support.doctor.PortPairing;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ReportedKey;
@@ -43,19 +26,16 @@ import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javafx.animation.AnimationTimer;
 import javafx.application.Application;
-import javafx.scene.Scene;
 import javafx.stage.Stage;
 import org.HdrHistogram.Histogram;
 
@@ -72,7 +52,7 @@ public final class FxBenchmark extends Application {
     private static final int MEASURED_SECONDS = 20;
     private static final Target TARGET = Target.at(new HostPort("127.0.0.1", 5225));
 
-    private final Store store = new Store(System::nanoTime);
+    private final ScriptedNetwork network = new ScriptedNetwork();
     private final Random random = new Random(1);
     private final AtomicLong token = new AtomicLong(KEYS);
     private final AtomicLong oldestUnshownNanos = new AtomicLong();
@@ -87,85 +67,47 @@ public final class FxBenchmark extends Application {
         for (int i = 0; i < KEYS; i++) {
             keys.add(Key.of("bench:" + i));
         }
-        SettingsFile file = new SettingsFile(Files.createTempDirectory("bench").resolve("settings.json"));
-        SettingsStore settings = new SettingsStore(file, Settings.DEFAULT, System.err::println);
-        var worker = Executors.newSingleThreadExecutor(
-                Thread.ofPlatform().daemon().name("console-worker").factory());
-        ConnectViewModel servers = new ConnectViewModel(
-                settings,
-                TokenStore.beside(file),
-                Tokens.NONE,
-                FxBenchmark::ignore,
-                (_, _) -> CompletableFuture.completedFuture(null),
-                worker,
-                FxBridge::later,
-                InstantSource.system());
-        ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
-                settings,
-                servers,
-                new ServerNames(ReverseDnsCache.ofSystem()),
-                UserFolders.ofThisProcess().forSaving(),
-                FxBenchmark::ignore,
-                WindowClocks.live(System::nanoTime),
-                worker,
-                FxBridge::later,
-                random::nextLong,
-                new DrillViewModel(
-                        new DrillRunner(new LocalLab(new DrillResults())), Optional.empty(), worker, FxBridge::later),
-                new InsightFeed(store, System::nanoTime),
-                new AlarmFeed(store, System::nanoTime, InstantSource.system()),
-                new AuditFile(Path.of("target", "audit.jsonl")),
-                new DiskArchive(
-                        store,
-                        Path.of("target", "events"),
-                        System::nanoTime,
-                        InstantSource.system(),
-                        System.err::println),
-                new WindowMode.LiveMode(
-                        new RecordingsViewModel(
-                                new BackgroundRecorder(System::nanoTime, InstantSource.system()),
-                                System::nanoTime,
-                                Replay::close,
-                                worker,
-                                FxBridge::later),
-                        Optional.empty(),
-                        new StartServices(
-                                new StatusBoard(
-                                        _ -> new ServerStatus.NotChecked(ServerStatus.Obstacle.TOKEN),
-                                        worker,
-                                        InstantSource.system()),
-                                _ -> {}))));
-        Scene scene = new Scene(window, 1280, 800);
-        Ticker ticker = new Ticker(System::nanoTime);
-        FxBridge bridge = new FxBridge(store, ticker);
-        bridge.addView(window::accept);
-        window.refreshWith(ticker);
-        scene.addPostLayoutPulseListener(this::pulseDone);
+        LiveConsole console = newConsole(Files.createTempDirectory("bench"));
+        console.setUp(stage, _ -> {});
+        stage.getScene().addPostLayoutPulseListener(this::pulseDone);
         new AnimationTimer() {
             @Override
             public void handle(long now) {
                 frames++;
             }
         }.start();
-        stage.setScene(scene);
-        stage.show();
+        console.show();
+        console.run(new Intent.Connect(TARGET));
+        ConsoleWindow window = console.parts().window();
         window.open("keys");
         window.keys().sortBy("REMAINING", true);
         begin();
     }
 
-    private static void ignore(Intent intent) {}
-
-    private void begin() {
-        store.dispatch(new Action.TargetChosen(TARGET, false));
-        List<ReportedKey> all = keys.stream().map(key -> held(key, 30)).toList();
-        observe(new Signal.Snapshot(all, KEYS, System.nanoTime()));
-        var _ = feeder.scheduleAtFixedRate(this::change, 1_000, BATCH_MILLIS, TimeUnit.MILLISECONDS);
-        Thread.ofPlatform().daemon().name("bench-measure").start(this::measure);
+    private LiveConsole newConsole(Path folder) {
+        SettingsFile file = new SettingsFile(folder.resolve("settings.json"));
+        SettingsStore settings = new SettingsStore(file, Settings.DEFAULT, System.err::println);
+        DemoSandbox sandbox = new DemoSandbox(Story.EVERYDAY, 0, _ -> {});
+        ConsoleEnvironment environment = new ConsoleEnvironment(
+                _ -> network,
+                (_, _) -> PortPairing.Verdict.SAME,
+                Duration.ofSeconds(5),
+                ReverseDnsCache::ofSystem,
+                sandbox,
+                new DrillRunner(sandbox.lab()),
+                DesktopNotifier.NONE,
+                folder.resolve("events"),
+                folder,
+                random::nextLong);
+        return new LiveConsole(SharedServices.of(file, settings, ConsoleSecrets.NONE), environment, false);
     }
 
-    private void observe(Signal signal) {
-        store.dispatch(new Action.Observed(TARGET, signal));
+    private void begin() {
+
+        List<ReportedKey> all = keys.stream().map(key -> held(key, 30)).toList();
+        network.send(new Signal.Snapshot(all, KEYS, System.nanoTime()));
+        var _ = feeder.scheduleAtFixedRate(this::change, 1_000, BATCH_MILLIS, TimeUnit.MILLISECONDS);
+        Thread.ofPlatform().daemon().name("bench-measure").start(this::measure);
     }
 
     private void change() {
@@ -175,7 +117,7 @@ public final class FxBenchmark extends Application {
             changed.add(held(keys.get(random.nextInt(KEYS)), 5 + random.nextInt(55)));
         }
         oldestUnshownNanos.compareAndSet(0, System.nanoTime());
-        observe(new Signal.Delta(changed, List.of(), KEYS, token.get(), System.nanoTime()));
+        network.send(new Signal.Delta(changed, List.of(), KEYS, token.get(), System.nanoTime()));
     }
 
     private ReportedKey held(Key key, int leaseSeconds) {

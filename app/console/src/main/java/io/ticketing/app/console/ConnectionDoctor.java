@@ -30,16 +30,11 @@ import java.util.function.BiConsumer;
  * @param timeout the timeout of each check
  * @param prompts asks the questions of the tunnel
  */
-public record ConnectionDoctor(
+record ConnectionDoctor(
         RequestGuard guard, Optional<IdentityFingerprint> identity, Duration timeout, TunnelPrompts prompts)
         implements ConnectionTester {
     /** The default timeout of each check, which is also that of the command. */
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
-
-    /** Creates a tester whose tunnels cannot ask questions. */
-    public ConnectionDoctor(RequestGuard guard, Optional<IdentityFingerprint> identity, Duration timeout) {
-        this(guard, identity, timeout, TunnelPrompts.NONE);
-    }
 
     @Override
     public CompletableFuture<Void> test(Target target, BiConsumer<String, CheckResult> progress) {

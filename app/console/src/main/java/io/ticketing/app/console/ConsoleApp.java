@@ -95,7 +95,10 @@ public final class ConsoleApp extends Application {
     }
 
     private LiveConsole newConsole(DemoSandbox sandbox) {
-        return new LiveConsole(shared(), sandbox, named().containsKey("read-only"));
+        return new LiveConsole(
+                shared(),
+                ConsoleEnvironment.ofThisMachine(shared().secrets(), sandbox),
+                named().containsKey("read-only"));
     }
 
     /** Returns the window that shows the messages which concern the whole program. */

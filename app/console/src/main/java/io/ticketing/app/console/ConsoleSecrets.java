@@ -11,5 +11,5 @@ import java.util.Optional;
  * @param identity the fingerprint that identifies the cluster, if the user gave one
  */
 public record ConsoleSecrets(Tokens tokens, Optional<IdentityFingerprint> identity) {
-    static final ConsoleSecrets NONE = new ConsoleSecrets(Tokens.NONE, Optional.empty());
+    public static final ConsoleSecrets NONE = new ConsoleSecrets(Tokens.NONE, Optional.empty());
 }

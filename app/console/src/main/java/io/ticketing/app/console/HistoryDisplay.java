@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * running while it is hidden, so its alarms are still reported and it is up to date when the user returns to it. Use
  * this class only on the JavaFX thread.
  */
-public final class HistoryDisplay implements HistoryViewModel.Display {
+final class HistoryDisplay implements HistoryViewModel.Display {
     private final Stage stage;
     private final ReplayWindowFactory windows;
     private final HistoryViewModel model = new HistoryViewModel(this, FxBridge::later);
@@ -38,13 +38,13 @@ public final class HistoryDisplay implements HistoryViewModel.Display {
     private @Nullable Scene liveScene;
     private Runnable closeHistory = () -> {};
 
-    public HistoryDisplay(Stage stage, ReplayWindowFactory windows) {
+    HistoryDisplay(Stage stage, ReplayWindowFactory windows) {
         this.stage = stage;
         this.windows = windows;
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, new WeakEventHandler<>(onHiding));
     }
 
-    public HistoryViewModel model() {
+    HistoryViewModel model() {
         return model;
     }
 

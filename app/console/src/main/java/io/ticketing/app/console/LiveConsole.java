@@ -13,9 +13,7 @@ import io.ticketing.app.console.shell.ConsoleWindow;
 import io.ticketing.app.console.shell.WindowMode;
 import io.ticketing.app.console.status.LinkFormatter;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
-import io.ticketing.app.drills.demo.DemoSandbox;
 import io.ticketing.app.drills.results.DrillResults;
-import io.ticketing.app.drills.run.DrillRunner;
 import io.ticketing.app.drills.run.Drills;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.IntentRunner;
@@ -23,9 +21,7 @@ import io.ticketing.app.operations.action.RequestGuard;
 import io.ticketing.app.operations.action.audit.AuditTrail;
 import io.ticketing.app.operations.analysis.InsightFeed;
 import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
-import io.ticketing.app.operations.connection.TcpNetwork;
 import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
-import io.ticketing.app.operations.platform.desktop.NotifySend;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.BackgroundRecorder;
 import io.ticketing.app.operations.recording.TappedNetwork;
@@ -33,16 +29,11 @@ import io.ticketing.app.operations.recording.archive.DiskArchive;
 import io.ticketing.app.operations.recording.history.Backfill;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.settings.discovery.NodeRecall;
-import io.ticketing.app.operations.settings.names.ReverseDnsCache;
 import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.support.doctor.PortGuard;
-import io.ticketing.app.operations.support.doctor.PortPairing;
-import io.ticketing.client.OwnerSource;
-import io.ticketing.file.UserFolders;
 import io.ticketing.problem.Problem;
-import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
@@ -59,23 +50,18 @@ import org.slf4j.LoggerFactory;
  * One window that connects to servers, with its own store and connections. Create and close it on any thread, and use it
  * in between only on the JavaFX thread.
  */
-final class LiveConsole implements AutoCloseable {
+public final class LiveConsole implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveConsole.class);
     private static final String TITLE = "Ticketing Console";
 
     private final LongSupplier nanoTime = System::nanoTime;
     private final Store store = new Store(nanoTime);
     private final InsightFeed insights = new InsightFeed(store, nanoTime);
-    private final DiskArchive archive = new DiskArchive(
-            store,
-            UserFolders.ofThisProcess().state().orElseThrow().resolve("events"),
-            nanoTime,
-            InstantSource.system(),
-            this::showProblemLater);
+    private final DiskArchive archive;
     private final AlarmFeed alarms = new AlarmFeed(store, nanoTime, InstantSource.system());
     private final Backfill backfill = new Backfill(store, insights, alarms, this::showProblemLater);
     private final BackgroundRecorder recorder = new BackgroundRecorder(nanoTime, InstantSource.system());
-    private final OwnerSource owners = new OwnerSource(new SecureRandom());
+    private final ConsoleEnvironment environment;
     private final SharedServices shared;
     private final ConnectViewModel servers;
     private final Drills drills;
@@ -84,21 +70,26 @@ final class LiveConsole implements AutoCloseable {
     private @Nullable Parts parts;
 
     /** The parts that exist once the console has a stage. */
-    record Parts(
+    public record Parts(
             Stage stage,
             ConsoleWindow window,
+            ServerNames names,
+            Ticker ticker,
             FxBridge bridge,
             HistoryViewModel history,
             RecordingsViewModel recordings) {}
 
-    LiveConsole(SharedServices shared, DemoSandbox sandbox, boolean isReadOnly) {
+    public LiveConsole(SharedServices shared, ConsoleEnvironment environment, boolean isReadOnly) {
         this.shared = shared;
+        this.environment = environment;
+        archive =
+                new DiskArchive(store, environment.events(), nanoTime, InstantSource.system(), this::showProblemLater);
         ConsoleSecrets secrets = shared.secrets();
         TunnelPrompts tunnelPrompts = new TunnelDialogs(() -> parts().stage(), FxBridge::later);
         store.listen(new ConnectionLogger());
         store.listen(new PortGuard(
                 store,
-                (target, endpoint) -> PortPairing.of(target, secrets.identity()).check(endpoint),
+                environment.portCheck(),
                 Thread.ofPlatform().name("console-ports").daemon()::start,
                 this::showProblemLater));
         recall = new NodeRecall(store, shared.nodes(), tunnelPrompts, this::showProblemLater);
@@ -106,13 +97,13 @@ final class LiveConsole implements AutoCloseable {
         RequestGuard guard = new RequestGuard(
                 isReadOnly,
                 (server, nodes) -> shared.settings().current().profiles().safeguardsOf(server, nodes));
-        drills = new DrillRunner(sandbox.lab());
+        drills = environment.drills();
         DrillResults results = drills.results();
         shared.reader().execute(() -> results.keepBeside(shared.file().path()));
         runner = new IntentRunner(
                 store,
-                new TappedNetwork(new TcpNetwork(secrets.identity(), tunnelPrompts), recorder.tap()),
-                sandbox,
+                new TappedNetwork(environment.network().apply(tunnelPrompts), recorder.tap()),
+                environment.sandbox(),
                 nanoTime,
                 AuditTrail.ofThisProcess(shared.audit(), this::showProblemLater),
                 guard);
@@ -121,21 +112,22 @@ final class LiveConsole implements AutoCloseable {
                 shared.tokens(),
                 secrets.tokens(),
                 this::run,
-                new ConnectionDoctor(guard, secrets.identity(), ConnectionDoctor.DEFAULT_TIMEOUT, tunnelPrompts),
+                new ConnectionDoctor(guard, secrets.identity(), environment.checkTimeout(), tunnelPrompts),
                 shared.slowWork(),
                 FxBridge::later,
                 InstantSource.system());
     }
 
-    ConnectViewModel servers() {
+    public ConnectViewModel servers() {
         return servers;
     }
 
-    Parts parts() {
+    public Parts parts() {
         return Objects.requireNonNull(parts);
     }
 
-    private void run(Intent intent) {
+    /** Carries out what the user asked for. Any thread may call it. */
+    public void run(Intent intent) {
         if (intent instanceof Intent.Connect connect) {
             shared.statuses().opened(connect.target());
         }
@@ -143,29 +135,30 @@ final class LiveConsole implements AutoCloseable {
     }
 
     /** Builds the window on a stage that is not shown yet. */
-    void setUp(Stage stage, Consumer<Profile> openInNewWindow) {
+    public void setUp(Stage stage, Consumer<Profile> openInNewWindow) {
         ReplayWindowFactory replays = new ReplayWindowFactory(
                 shared.settings(),
                 shared.worker(),
                 shared.reader(),
                 nanoTime,
-                drills,
+                environment,
                 shared.audit(),
                 archive,
                 servers);
         HistoryViewModel history = new HistoryDisplay(stage, replays).model();
         RecordingsViewModel recordings = new RecordingsViewModel(
                 recorder, nanoTime, replays::open, LiveConsole::openInBackground, FxBridge::later);
+        ServerNames names = new ServerNames(environment.hostNames().get());
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
                 shared.settings(),
                 servers,
-                new ServerNames(ReverseDnsCache.ofSystem()),
-                UserFolders.ofThisProcess().forSaving(),
+                names,
+                environment.documents(),
                 this::run,
                 WindowClocks.live(nanoTime),
                 shared.worker(),
                 FxBridge::later,
-                owners::next,
+                environment.owners(),
                 new DrillViewModel(drills, shared.secrets().identity(), shared.worker(), FxBridge::later),
                 insights,
                 alarms,
@@ -180,7 +173,7 @@ final class LiveConsole implements AutoCloseable {
         ConsoleStage.setUp(stage, TITLE, window, ticker);
         window.restoreBounds(stage);
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
-        parts = new Parts(stage, window, bridge, history, recordings);
+        parts = new Parts(stage, window, names, ticker, bridge, history, recordings);
     }
 
     /** Puts the server first, because a task bar cuts the end of a title. */
@@ -193,11 +186,11 @@ final class LiveConsole implements AutoCloseable {
         Thread.ofVirtual().name("console-opening").start(opening);
     }
 
-    void show() {
+    public void show() {
         Parts shown = parts();
         shown.stage().show();
         shown.window().shownIn(shown.stage());
-        shown.window().enableDesktopNotices(new NotifySend(FxBridge::later));
+        shown.window().enableDesktopNotices(environment.desktop());
     }
 
     /** Connects if the named parameters of {@link ConsoleApp} specify a server. */

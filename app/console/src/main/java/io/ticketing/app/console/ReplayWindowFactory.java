@@ -12,16 +12,13 @@ import io.ticketing.app.console.shell.ConsoleServices;
 import io.ticketing.app.console.shell.ConsoleWindow;
 import io.ticketing.app.console.shell.WindowMode;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
-import io.ticketing.app.drills.run.Drills;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.recording.archive.Archive;
 import io.ticketing.app.operations.recording.replay.Replay;
 import io.ticketing.app.operations.settings.SettingsStore;
-import io.ticketing.app.operations.settings.names.ReverseDnsCache;
 import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.state.Action;
-import io.ticketing.file.UserFolders;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -34,19 +31,19 @@ import javafx.stage.Stage;
  * @param reader reads files, one task at a time
  * @param nanoTime the real clock, as opposed to the recording's clock
  */
-public record ReplayWindowFactory(
+record ReplayWindowFactory(
         SettingsStore settings,
         Executor worker,
         Executor reader,
         LongSupplier nanoTime,
-        Drills drills,
+        ConsoleEnvironment environment,
         AuditFile audit,
         Archive archive,
         ConnectViewModel servers) {
     /**
      * Opens a window for the replay, and closes the replay when that window is closed. Call it on the JavaFX thread.
      */
-    public void open(Replay replay) {
+    void open(Replay replay) {
         ComparisonViewModel comparison = comparisonOf(replay);
         ConsoleWindow window = window(replay, comparison, Optional.empty());
         Stage stage = new Stage();
@@ -69,14 +66,14 @@ public record ReplayWindowFactory(
         return new ConsoleWindow(new ConsoleServices(
                 settings,
                 servers,
-                new ServerNames(ReverseDnsCache.ofSystem()),
-                UserFolders.ofThisProcess().forSaving(),
+                new ServerNames(environment.hostNames().get()),
+                environment.documents(),
                 intent -> execute(intent, replay),
                 new WindowClocks(replay::nowNanos, nanoTime),
                 worker,
                 FxBridge::later,
                 () -> 0,
-                new DrillViewModel(drills, Optional.empty(), worker, FxBridge::later),
+                new DrillViewModel(environment.drills(), Optional.empty(), worker, FxBridge::later),
                 replay.insights(),
                 replay.alarms(),
                 audit,

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.keyring.TokenStore;
 import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
 
 /**
  * What all windows of one console share.
@@ -19,7 +20,7 @@ import java.util.concurrent.ExecutorService;
  *     thread that sorts tables
  * @param slowWork runs tasks that may block on user input or on the keyring
  */
-record SharedServices(
+public record SharedServices(
         SettingsFile file,
         SettingsStore settings,
         ConsoleSecrets secrets,
@@ -32,12 +33,26 @@ record SharedServices(
         ExecutorService slowWork)
         implements AutoCloseable {
 
-    static SharedServices of(SettingsFile file, SettingsStore settings, ConsoleSecrets secrets) {
+    public static SharedServices of(SettingsFile file, SettingsStore settings, ConsoleSecrets secrets) {
         TokenStore tokens = TokenStore.beside(file);
         TokenStore quiet = tokens.forBackground();
+        return of(
+                file,
+                settings,
+                secrets,
+                tokens,
+                nodes -> new ServerCheck(server -> quiet.findWithoutPrompt(server.tokens(), server.id()), nodes));
+    }
+
+    /** Creates the services with the given store of tokens, and the given check of the servers on the start page. */
+    public static SharedServices of(
+            SettingsFile file,
+            SettingsStore settings,
+            ConsoleSecrets secrets,
+            TokenStore tokens,
+            Function<RememberedNodes, StatusBoard.Check> check) {
         RememberedNodes nodes =
                 new RememberedNodes(file, () -> settings.current().profiles());
-        ServerCheck check = new ServerCheck(server -> quiet.findWithoutPrompt(server.tokens(), server.id()), nodes);
         return new SharedServices(
                 file,
                 settings,
@@ -46,7 +61,9 @@ record SharedServices(
                 new AuditFile(file.auditPath()),
                 nodes,
                 new StatusBoard(
-                        check, Thread.ofPlatform().name("console-status").daemon()::start, InstantSource.system()),
+                        check.apply(nodes),
+                        Thread.ofPlatform().name("console-status").daemon()::start,
+                        InstantSource.system()),
                 new SerialExecutor("console-worker"),
                 new SerialExecutor("console-reader"),
                 new SerialExecutor("console-slow-work"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.action.RequestGuard;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
 import io.ticketing.app.operations.support.doctor.CheckStatus;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.protocol.HostPort;
@@ -35,7 +36,7 @@ class ConnectionDoctorTest {
 
     private static Map<String, CheckStatus> test(RequestGuard guard, Target target) {
         Map<String, CheckStatus> steps = new ConcurrentHashMap<>();
-        new ConnectionDoctor(guard, Optional.empty(), Duration.ofMinutes(1))
+        new ConnectionDoctor(guard, Optional.empty(), Duration.ofMinutes(1), TunnelPrompts.NONE)
                 .test(target, (_, step) -> steps.put(step.name(), step.verdict()))
                 .join();
         return steps;

@@ -1,9 +1,10 @@
 package io.ticketing.app.system.faults;
 
+import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.ConsoleApp;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import javafx.application.Application;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
@@ -41,25 +41,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxToolkit;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Drives the real console's Cluster view against real nodes. */
 @Tag("clusters")
-final class LabUiTest {
+final class LabUiTest extends ConsoleTestBase {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    @TempDir
-    private Path folder;
-
     private Stage stage;
-    private Application console;
 
     @BeforeEach
     void openClusterView() throws Exception {
-        stage = FxToolkit.registerPrimaryStage();
-        console = FxToolkit.setupApplication(ConsoleApp.class, "--settings=" + folder.resolve("settings.json"));
+        stage = launchApplication();
         press("#rail-cluster");
     }
 
@@ -70,8 +62,7 @@ final class LabUiTest {
 
     @AfterEach
     void noNodeOutlivesTheConsole() throws Exception {
-        FxToolkit.cleanupStages();
-        FxToolkit.cleanupApplication(console);
+        closeConsole();
         assertThat(ProcessHandle.current().children())
                 .noneMatch(child -> child.info().commandLine().orElse("").contains("agent.jar"));
     }
@@ -262,7 +253,7 @@ final class LabUiTest {
     private DrillResult awaitResult(int count) {
         DrillResults kept = new DrillResults();
         await().atMost(PATIENCE).until(() -> {
-            kept.keepBeside(folder.resolve("settings.json"));
+            kept.keepBeside(settings());
             return kept.all().size() == count;
         });
         return kept.all().getFirst().result();
@@ -314,9 +305,5 @@ final class LabUiTest {
                 .atMost(PATIENCE)
                 .until(() -> onFx(search), Optional::isPresent)
                 .orElseThrow();
-    }
-
-    private static <T> T onFx(Callable<T> task) {
-        return WaitForAsyncUtils.waitForAsyncFx(PATIENCE.toMillis(), task);
     }
 }

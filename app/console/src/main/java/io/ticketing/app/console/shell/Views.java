@@ -15,13 +15,13 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  * Holds a window's views in the order of the navigation bar, and tracks which one is open. Use it only on the JavaFX
  * thread.
  */
-public final class Views {
+final class Views {
     static final String OVERVIEW = "overview";
     static final String KEYS = "keys";
     static final String CONNECT = "connect";
     static final String START = "start";
     /** These views open from the server menu, not from the navigation bar. */
-    public static final List<String> IN_SERVER_MENU = List.of(CONNECT, "names", "recordings", START);
+    static final List<String> IN_SERVER_MENU = List.of(CONNECT, "names", "recordings", START);
 
     private final ReadOnlyObjectWrapper<Optional<ViewEntry>> open = new ReadOnlyObjectWrapper<>(Optional.empty());
     private List<ViewEntry> all = List.of();

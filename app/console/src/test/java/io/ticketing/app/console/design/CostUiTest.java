@@ -7,7 +7,7 @@ import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
@@ -17,7 +17,6 @@ import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.SnapshotProgress;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -25,35 +24,21 @@ import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the whole window where it saves work or time. {@code ./bench idle} measures the savings. */
-@ExtendWith(UiRobot.class)
-class CostUiTest {
-    private Stage stage;
-    private ConsoleFixture console;
+class CostUiTest extends ConsoleTestBase {
 
     @BeforeEach
-    void connect(@TempDir Path directory) {
-        Path settings = directory.resolve("s.json");
+    void connect() {
         // The default thresholds raise only notices, which never reach the desktop.
         AlarmSettings alarms = AlarmSettings.DEFAULT.withEverywhere(List.of("waiters>5"));
-        assertThat(new SettingsFile(settings).save(Settings.DEFAULT.withAlarms(alarms)))
+        assertThat(new SettingsFile(settings()).save(Settings.DEFAULT.withAlarms(alarms)))
                 .isEmpty();
-        // The test has its own stage, because a minimised one cannot be restored without a window manager.
-        stage = onFx(Stage::new);
-        console = onFx(() -> new ConsoleFixture(stage, settings, Theme.LIGHT, 1024, 700));
-        console.connectAndAwaitKeys();
-    }
 
-    @AfterEach
-    void close() throws Exception {
-        console.close();
+        openConsole(Theme.LIGHT, 1024, 700);
+        console.connectAndAwaitKeys();
     }
 
     @Test
@@ -62,7 +47,7 @@ class CostUiTest {
         UiRobot.settle();
         onFx(Executors.callable(() -> {
             console.window.enableDesktopNotices((_, text, _) -> notified.add(text));
-            stage.setIconified(true);
+            console.stage.setIconified(true);
         }));
         long now = System.nanoTime();
 
@@ -73,7 +58,7 @@ class CostUiTest {
                 IntStream.range(0, 6).mapToObj(owner -> waiter(owner + 2, now)).toList()));
 
         await().until(() -> !notified.isEmpty());
-        assertThat(onFx(stage::isIconified)).isTrue();
+        assertThat(onFx(console.stage::isIconified)).isTrue();
     }
 
     @Test

@@ -9,13 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.Bundles;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import javafx.scene.control.Button;
@@ -23,30 +22,15 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Tests that the language can be switched without a restart, and that nothing else changes. */
-@ExtendWith(UiRobot.class)
-class LanguageUiTest {
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
-    }
+class LanguageUiTest extends ConsoleTestBase {
 
     @BeforeEach
     void connect() {
+        openConsole(Settings.Theme.LIGHT, 1_240, 760);
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
@@ -58,26 +42,20 @@ class LanguageUiTest {
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
     }
 
-    @AfterEach
-    void stop() throws Exception {
-        switchLanguage(Language.SYSTEM);
-        console.close();
-    }
-
     @Test
-    void thePaletteLeadsToGermanAndBack(FxRobot robot) throws Exception {
-        palette(robot, "german");
-        await().until(() -> "Schlüssel".equals(onFx(() -> view(robot, "keys").getText())));
+    void thePaletteLeadsToGermanAndBack() throws Exception {
+        palette("german");
+        await().until(() -> "Schlüssel".equals(onFx(() -> view("keys").getText())));
 
-        palette(robot, "englisch");
-        await().until(() -> "Keys".equals(onFx(() -> view(robot, "keys").getText())));
+        palette("englisch");
+        await().until(() -> "Keys".equals(onFx(() -> view("keys").getText())));
         assertThat(onFx(() ->
                         robot.lookup("#action-force").queryAs(Button.class).getText()))
                 .isEqualTo("Force release…");
     }
 
     @Test
-    void shortcutsUseTheKeyNamesOfAGermanKeyboard(FxRobot robot) throws Exception {
+    void shortcutsUseTheKeyNamesOfAGermanKeyboard() throws Exception {
         switchLanguage(Language.GERMAN);
         robot.type(KeyCode.F1);
 
@@ -89,7 +67,7 @@ class LanguageUiTest {
     }
 
     @Test
-    void selectionAndTypedTextSurviveALanguageSwitch(FxRobot robot) throws Exception {
+    void selectionAndTypedTextSurviveALanguageSwitch() throws Exception {
         onFx(() -> {
             robot.lookup("#key-filter").queryAs(TextField.class).setText("stock");
             console.window.keys().selectedKeyProperty().set(Key.of("stock:A"));
@@ -110,7 +88,7 @@ class LanguageUiTest {
 
     /** Each view is opened in English first, so that it has displayed the texts that it must then translate. */
     @Test
-    void noViewKeepsAWordOfTheOtherLanguage(FxRobot robot) throws Exception {
+    void noViewKeepsAWordOfTheOtherLanguage() throws Exception {
         Bundles english = Bundles.english();
         Bundles german = Bundles.german();
         TreeSet<String> left = new TreeSet<>();
@@ -137,18 +115,11 @@ class LanguageUiTest {
         });
     }
 
-    private static ToggleButton view(FxRobot robot, String id) {
+    private ToggleButton view(String id) {
         return robot.lookup("#rail-" + id).queryAs(ToggleButton.class);
     }
 
-    private void switchLanguage(Language language) throws Exception {
-        onFx(() -> {
-            console.window.switchLanguage(language);
-            return null;
-        });
-    }
-
-    private static void palette(FxRobot robot, String typed) {
+    private void palette(String typed) {
         robot.push(KeyCode.CONTROL, KeyCode.K);
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
         robot.write(typed).type(KeyCode.ENTER);

@@ -10,44 +10,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.testfx.util.WaitForAsyncUtils.asyncFx;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import javafx.scene.Node;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.text.Text;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Tests that long numbers and notices are fully visible in a small window. */
-@ExtendWith(UiRobot.class)
-class LongNumbersUiTest {
+class LongNumbersUiTest extends ConsoleTestBase {
     private static final long NUMBER = 1_030_931_200_005_012L;
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1000, 640);
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Theme.LIGHT, 1000, 640);
     }
 
     @Test
@@ -96,7 +78,7 @@ class LongNumbersUiTest {
     }
 
     @Test
-    void aClickShowsALongNoticeInFullWithinTheWindowsWidth(FxRobot robot) throws Exception {
+    void aClickShowsALongNoticeInFullWithinTheWindowsWidth() throws Exception {
         String notice = "The settings file is damaged. ".repeat(7) + NUMBER;
         asyncFx(() -> console.window.showNotice(notice)).get();
         robot.clickOn("#notice");

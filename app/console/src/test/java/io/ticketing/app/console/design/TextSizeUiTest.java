@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.offset;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
@@ -18,7 +18,6 @@ import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -31,63 +30,37 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /**
  * Tests sizes from 100 to 200 percent, in German because its words are longer. Screenshots go to target/screenshots.
  */
-@ExtendWith(UiRobot.class)
-class TextSizeUiTest {
-    @TempDir
-    private Path folder;
+class TextSizeUiTest extends ConsoleTestBase {
 
-    private Stage stage;
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_280, 800);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        switchLanguage(Language.SYSTEM);
-        // Reset the stage, because later tests reuse it.
-        onFx(() -> {
-            stage.sizeToScene();
-            stage.setX(0);
-            stage.setY(0);
-            return null;
-        });
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
     }
 
     @ParameterizedTest
     @CsvSource({"LIGHT, 100, 1280, 800", "LIGHT, 150, 1920, 1080"})
     @Tag("pictures")
-    void noButtonIsCutInOtherSizes(Settings.Theme theme, int percent, double width, double height, FxRobot robot)
-            throws Exception {
-        everyViewDrawsAndNoButtonIsCut(theme, percent, width, height, robot);
+    void noButtonIsCutInOtherSizes(Settings.Theme theme, int percent, double width, double height) throws Exception {
+        everyViewDrawsAndNoButtonIsCut(theme, percent, width, height);
     }
 
     @ParameterizedTest
     @CsvSource("DARK, 200, 1280, 800")
-    void everyViewDrawsAndNoButtonIsCut(Settings.Theme theme, int percent, double width, double height, FxRobot robot)
+    void everyViewDrawsAndNoButtonIsCut(Settings.Theme theme, int percent, double width, double height)
             throws Exception {
-        open(robot, theme, width, height);
+        open(theme, width, height);
         fill();
         switchLanguage(Language.GERMAN);
-        resize(robot, percent);
+        resize(percent);
         Set<String> cut = new TreeSet<>();
         for (String view : console.viewIds()) {
             console.open(view);
@@ -96,11 +69,11 @@ class TextSizeUiTest {
                     console.window);
             cut.addAll(onFx(() -> cut(console.window)));
         }
-        cut.addAll(inForceRelease(robot, theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width + "-" + percent));
+        cut.addAll(inForceRelease(theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width + "-" + percent));
         assertThat(cut).isEmpty();
     }
 
-    private Set<String> inForceRelease(FxRobot robot, String suffix) throws Exception {
+    private Set<String> inForceRelease(String suffix) throws Exception {
         onFx(() -> {
             console.window.open("keys");
             robot.lookup(".keys-table").query().requestFocus();
@@ -114,7 +87,7 @@ class TextSizeUiTest {
     }
 
     @Test
-    void shortcutsChangeTheTextSizeAndRowsGrowWithTheText(FxRobot robot) throws Exception {
+    void shortcutsChangeTheTextSizeAndRowsGrowWithTheText() throws Exception {
         fill();
         double before =
                 onFx(() -> robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize());
@@ -132,14 +105,14 @@ class TextSizeUiTest {
     }
 
     @Test
-    void columnsGrowWithTheTextEvenInTheOpenView(FxRobot robot) throws Exception {
+    void columnsGrowWithTheTextEvenInTheOpenView() throws Exception {
         fill();
         TableView<?> table = robot.lookup(".keys-table").query();
         TableColumn<?, ?> token = table.getColumns().get(2);
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
         UiRobot.settle();
         double before = onFx(token::getWidth);
-        resize(robot, 200);
+        resize(200);
 
         await().untilAsserted(() -> assertThat(onFx(token::getWidth)).isCloseTo(2 * before, offset(4.0)));
         assertThat(onFx(token::isVisible)).isTrue();
@@ -147,20 +120,20 @@ class TextSizeUiTest {
                         () -> assertThat(onFx(() -> LayoutFaults.in(table))).isEmpty());
         assertThat(onFx(() -> table.localToScene(0, 0).getY()))
                 .as("the filter stands above the table, and below the bar")
-                .isGreaterThan(onFx(() -> filterBottom(robot)));
+                .isGreaterThan(onFx(() -> filterBottom()));
         assertThat(onFx(() ->
                         robot.lookup("#key-filter").query().localToScene(0, 0).getY()))
                 .isGreaterThanOrEqualTo(onFx(
                         () -> robot.lookup(".rail").query().localToScene(0, 0).getY()));
     }
 
-    private static double filterBottom(FxRobot robot) {
+    private double filterBottom() {
         Region filter = robot.lookup("#key-filter").query();
         return filter.localToScene(0, filter.getHeight()).getY();
     }
 
     @Test
-    void theSettingsChangeTheLanguageAtOnceAndStayOpen(FxRobot robot) throws Exception {
+    void theSettingsChangeTheLanguageAtOnceAndStayOpen() throws Exception {
         onFx(() -> {
             robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
             return null;
@@ -176,10 +149,10 @@ class TextSizeUiTest {
                 .contains("Sprache", "Animationen");
     }
 
-    private void open(FxRobot robot, Settings.Theme theme, double width, double height) throws Exception {
+    private void open(Settings.Theme theme, double width, double height) throws Exception {
         onFx(() -> {
-            stage.setWidth(width);
-            stage.setHeight(height);
+            console.stage.setWidth(width);
+            console.stage.setHeight(height);
             if (theme == Settings.Theme.DARK) {
                 robot.lookup("#rail-theme").queryAs(ButtonBase.class).fire();
             }
@@ -204,7 +177,7 @@ class TextSizeUiTest {
         });
     }
 
-    private static void resize(FxRobot robot, int percent) throws Exception {
+    private void resize(int percent) throws Exception {
         onFx(() -> {
             robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
             return null;
@@ -228,12 +201,5 @@ class TextSizeUiTest {
                 .filter(button -> !button.getStyleClass().contains(Labels.CUT_AT_END))
                 .forEach(button -> cut.add(button.getId() + " " + button.getText()));
         return cut;
-    }
-
-    private void switchLanguage(Language language) throws Exception {
-        onFx(() -> {
-            console.window.switchLanguage(language);
-            return null;
-        });
     }
 }

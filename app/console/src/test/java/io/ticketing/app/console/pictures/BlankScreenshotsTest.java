@@ -4,59 +4,36 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.DialogPane;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
-import javafx.stage.Stage;
 import org.awaitility.core.ConditionTimeoutException;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Checks that {@link Screenshots} fails for a view that is not drawn, although the rest of the window is. */
-@ExtendWith(UiRobot.class)
 @Tag("pictures")
-class BlankScreenshotsTest {
-    @TempDir
-    private Path folder;
+class BlankScreenshotsTest extends ConsoleTestBase {
 
-    private Stage stage;
-    private ConsoleFixture console;
     private Pane centre;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
 
     @BeforeEach
     void openAConsoleWhoseViewIsAccepted() throws IOException {
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1000, 640));
+        openConsole(Theme.LIGHT, 1000, 640);
         centre = (Pane) console.window.getCenter();
         Screenshots.take("not-blank", console.window);
     }
 
-    @AfterEach
-    void close() throws Exception {
-        console.close();
-    }
-
     @Test
-    void aViewWithOnlyABackgroundAndABorderIsRejected(FxRobot robot) {
+    void aViewWithOnlyABackgroundAndABorderIsRejected() {
         robot.interact(() -> {
             Region empty = new Region();
             empty.setStyle("-fx-background-color: yellow; -fx-border-color: red;");
@@ -67,14 +44,14 @@ class BlankScreenshotsTest {
     }
 
     @Test
-    void anInvisibleViewIsRejected(FxRobot robot) {
+    void anInvisibleViewIsRejected() {
         robot.interact(() -> centre.getChildren().getFirst().setVisible(false));
 
         assertRejected(console.window);
     }
 
     @Test
-    void aDialogWithOnlyAHeaderAndButtonsIsRejected(FxRobot robot) {
+    void aDialogWithOnlyAHeaderAndButtonsIsRejected() {
         DialogPane dialog = onFx(DialogPane::new);
         robot.interact(() -> {
             dialog.setHeaderText("A header");

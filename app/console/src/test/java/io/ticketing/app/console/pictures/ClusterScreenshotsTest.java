@@ -13,45 +13,28 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.held;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
  * Takes screenshots of a cluster that is healthy, has a follower whose keys differ from the leader's, has no leader, or
  * has nodes with different states at the same log index.
  */
-@ExtendWith(UiRobot.class)
 @Tag("pictures")
-class ClusterScreenshotsTest {
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
+class ClusterScreenshotsTest extends ConsoleTestBase {
 
     @ParameterizedTest
     @CsvSource({
@@ -62,47 +45,40 @@ class ClusterScreenshotsTest {
         "LIGHT, 1000, 640",
         "DARK, 1000, 640"
     })
-    void everyStateOfAClusterDraws(Theme theme, double width, double height, FxRobot robot) throws Exception {
-        ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+    void everyStateOfAClusterDraws(Theme theme, double width, double height) throws Exception {
+        openConsole(theme, width, height);
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
-        try {
-            open(console, "nodes");
-            Screenshots.take("nodes-empty-" + suffix, console.window);
-            lead(console);
-            open(console, "nodes");
-            Screenshots.take("nodes-" + suffix, console.window);
-            compare(console, robot);
-            Screenshots.take("nodes-replica-" + suffix, console.window);
-            beLeaderless(console, robot);
-            Screenshots.take("nodes-leaderless-" + suffix, console.window);
-            open(console, "keys");
-            Screenshots.take("keys-leaderless-" + suffix, console.window);
-            open(console, "nodes");
-            differ(console, robot);
-            Screenshots.take("nodes-differ-" + suffix, console.window);
-        } finally {
-            console.close();
-        }
+        open("nodes");
+        Screenshots.take("nodes-empty-" + suffix, console.window);
+        lead();
+        open("nodes");
+        Screenshots.take("nodes-" + suffix, console.window);
+        compare();
+        Screenshots.take("nodes-replica-" + suffix, console.window);
+        beLeaderless();
+        Screenshots.take("nodes-leaderless-" + suffix, console.window);
+        open("keys");
+        Screenshots.take("keys-leaderless-" + suffix, console.window);
+        open("nodes");
+        differ();
+        Screenshots.take("nodes-differ-" + suffix, console.window);
     }
 
-    private static void lead(ConsoleFixture console) throws Exception {
+    private void lead() throws Exception {
         console.connectCluster();
         await().until(() -> console.network.asked.size() == 3);
         for (int step = 0; step < 2; step++) {
             send(
-                    console,
                     1,
                     counting(follows(0, 13, 18_204), 0, step * SECOND)
                             .setConnections(2)
                             .setLeaderClaimMillis(610_000));
             send(
-                    console,
                     2,
                     counting(follows(0, 13, 18_201), 0, step * SECOND)
                             .setConnections(3)
                             .setLeaderClaimMillis(609_000));
             send(
-                    console,
                     0,
                     counting(leads(0, 13, 18_204), step * 1_204L, step * SECOND)
                             .setConnections(13)
@@ -132,34 +108,34 @@ class ClusterScreenshotsTest {
         return new Signal.Snapshot(List.copyOf(keys), keys.size(), System.nanoTime());
     }
 
-    private static void compare(ConsoleFixture console, FxRobot robot) {
+    private void compare() {
         robot.clickOn("10.0.3.2:5225");
         await().until(() -> console.network.asked(observer(1)).keys());
         console.network.send(observer(1), keys(5_012, 4_999, 5_010));
         await().until(() -> {
-            send(console, 0, leads(0, 13, 18_210).setConnections(13).setLeaderClaimMillis(612_000));
-            send(console, 1, follows(0, 13, 18_210).setConnections(2).setLeaderClaimMillis(611_000));
+            send(0, leads(0, 13, 18_210).setConnections(13).setLeaderClaimMillis(612_000));
+            send(1, follows(0, 13, 18_210).setConnections(2).setLeaderClaimMillis(611_000));
             return isShown(robot, "Other token");
         });
         console.network.send(
                 observer(1), new Signal.Delta(List.of(), List.of(Key.of("job:nightly")), 2, 2, System.nanoTime()));
-        send(console, 0, leads(0, 13, 18_212).setConnections(13).setLeaderClaimMillis(613_000));
+        send(0, leads(0, 13, 18_212).setConnections(13).setLeaderClaimMillis(613_000));
         await().until(() -> isShown(robot, "Missing (lag)"));
     }
 
-    private static void beLeaderless(ConsoleFixture console, FxRobot robot) {
+    private void beLeaderless() {
         console.network.send(observer(0), lost(0, System.nanoTime() + 2 * SECOND));
-        send(console, 1, figures(Role.ROLE_CANDIDATE, -1, 14, 18_212));
+        send(1, figures(Role.ROLE_CANDIDATE, -1, 14, 18_212));
         await().until(() -> isShown(robot, "Candidate"));
     }
 
-    private static void differ(ConsoleFixture console, FxRobot robot) {
-        send(console, 1, leads(1, 15, 18_230).setConnections(9).setLeaderClaimMillis(300));
-        send(console, 2, follows(1, 15, 18_230).setConnections(6).setStateChecksum(0x5eed_0000_1234L));
+    private void differ() {
+        send(1, leads(1, 15, 18_230).setConnections(9).setLeaderClaimMillis(300));
+        send(2, follows(1, 15, 18_230).setConnections(6).setStateChecksum(0x5eed_0000_1234L));
         await().until(() -> robot.lookup("#divergence-banner").query().isVisible());
     }
 
-    private static void open(ConsoleFixture console, String feature) throws Exception {
+    private void open(String feature) throws Exception {
         onFx(() -> {
             console.window.open(feature);
             return null;
@@ -167,7 +143,7 @@ class ClusterScreenshotsTest {
         WaitForAsyncUtils.waitForFxEvents(20);
     }
 
-    private static void send(ConsoleFixture console, int slot, NodeFigures.Builder figures) {
+    private void send(int slot, NodeFigures.Builder figures) {
         console.network.send(observer(slot), statisticsSignal(figures, System.nanoTime()));
     }
 }

@@ -6,7 +6,7 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.BlockedServer;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LeasedServer;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
@@ -15,48 +15,25 @@ import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.MatrixRow;
-import java.nio.file.Path;
 import java.util.Locale;
 import javafx.geometry.Pos;
 import javafx.scene.control.ComboBox;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.framework.junit5.Start;
 
 /** Takes screenshots of the diagnostic views: each pane of the Blocking view, the details of a key, and timelines. */
-@ExtendWith(UiRobot.class)
 @Tag("pictures")
-class InsightScreenshotsTest {
-    private final UiRobot robot = new UiRobot();
+class InsightScreenshotsTest extends ConsoleTestBase {
 
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-    private ConsoleFixture console;
     private String suffix = "";
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
-    }
 
     @ParameterizedTest
     @CsvSource({"LIGHT, 1280, 800", "DARK, 1280, 800", "LIGHT, 1024, 700", "DARK, 1024, 700"})
     void aBlockageIsDrawnInEveryView(Settings.Theme theme, int width, int height) throws Exception {
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        openConsole(theme, width, height);
         suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
         open("blocking");
         take("blocking-empty");
@@ -77,7 +54,7 @@ class InsightScreenshotsTest {
     @ParameterizedTest
     @CsvSource({"LIGHT, 1280, 800", "DARK, 1024, 700"})
     void leasesAreDrawnInThePatternsAndOnTheTimeline(Settings.Theme theme, int width, int height) throws Exception {
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        openConsole(theme, width, height);
         suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
         console.connectAndAwaitKeys();
         LeasedServer.play(console);
@@ -99,7 +76,7 @@ class InsightScreenshotsTest {
 
     @Test
     void shortHoldsTimeoutsAndMissedEventsAreDrawnOnTheTimeline() throws Exception {
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1280, 800));
+        openConsole(Settings.Theme.LIGHT, 1280, 800);
         console.connectAndAwaitKeys();
         EventScript script = new EventScript(System.nanoTime() - 45 * SECOND);
         for (int token = 1; token <= 3_000; token++) {

@@ -5,9 +5,9 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.ConsoleApp;
 import io.ticketing.app.console.shell.ConsoleWindow;
 import io.ticketing.app.console.shell.SecondWindowUiTest;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.PaymentsServer;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
@@ -34,8 +34,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import javafx.application.Application;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
@@ -46,39 +44,22 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javax.imageio.ImageIO;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxToolkit;
 
 /**
  * Takes the manual's pictures from the real console, with real servers and the demo's clients. Nothing is faked, so the
  * incidents take minutes. {@code docs/update-images} runs this class.
  */
-@ExtendWith(UiRobot.class)
 @Tag("manual")
-class ManualPicturesTest {
+class ManualPicturesTest extends ConsoleTestBase {
     private static final Path PICTURES = Path.of("target", "manual-pictures");
     private static final Key STUCK = Key.of("payment:settle");
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private Application console;
     private Stage stage;
     private int animationFrames;
-
-    @AfterEach
-    void close() throws Exception {
-        robot.interact(() -> window().switchLanguage(Language.SYSTEM));
-        FxToolkit.cleanupStages();
-        FxToolkit.cleanupApplication(console);
-    }
 
     @Test
     void theFirstStart() throws Exception {
@@ -99,7 +80,7 @@ class ManualPicturesTest {
             ProfileMarks production = new ProfileMarks(ProfileMarks.Colour.ORANGE, true, false);
             Target stopped = new Target("load-test", TestPorts.next(), TestPorts.next());
             SecondWindowUiTest.save(
-                    folder.resolve("console.json"),
+                    settings(),
                     List.of(
                             Profile.of(payments.target(), "eu", production, TokenStorage.NONE),
                             Profile.of(targetOf("jobs", jobs), "eu", production, TokenStorage.NONE),
@@ -284,12 +265,7 @@ class ManualPicturesTest {
 
     private void launch(String... parameters) throws Exception {
         Files.createDirectories(PICTURES);
-        Path settings = folder.resolve("console.json");
-        stage = FxToolkit.registerStage(Stage::new);
-        console = FxToolkit.setupApplication(
-                ConsoleApp.class,
-                Stream.concat(Stream.of("--settings=" + settings), Stream.of(parameters))
-                        .toArray(String[]::new));
+        stage = launchApplication(parameters);
         robot.interact(() -> {
             stage.setX(0);
             stage.setY(0);

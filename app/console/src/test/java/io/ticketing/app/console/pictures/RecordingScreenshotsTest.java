@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.shell.ConsoleWindow;
 import io.ticketing.app.console.testing.BusyServer;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
@@ -18,7 +18,6 @@ import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,30 +25,13 @@ import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Records a server and navigates through the recording. A screenshot of each step goes to target/screenshots. */
-@ExtendWith(UiRobot.class)
-class RecordingScreenshotsTest {
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
+class RecordingScreenshotsTest extends ConsoleTestBase {
 
     @ParameterizedTest
     @CsvSource({"LIGHT, 1240, 760", "DARK, 1240, 760"})
@@ -61,66 +43,56 @@ class RecordingScreenshotsTest {
     @ParameterizedTest
     @CsvSource("LIGHT, 1000, 640")
     void aRecordingIsReplayedMomentByMoment(Theme theme, double width, double height) throws Exception {
-        ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        openConsole(theme, width, height);
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
-        try {
-            record(console, robot, suffix);
-            robot.clickOn("#recordings-open");
-            await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
-            ConsoleWindow past = onFx(() -> sized(robot, width, height));
-            await().until(() -> isThere(past, "before"));
-            assertThat(text(robot, "#replay-banner")).startsWith("Recording of 10.0.3.1:5325 (monday.rec), as of ");
+        record(suffix);
+        robot.clickOn("#recordings-open");
+        await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
+        ConsoleWindow past = onFx(() -> sized(width, height));
+        await().until(() -> isThere(past, "before"));
+        assertThat(text("#replay-banner")).startsWith("Recording of 10.0.3.1:5325 (monday.rec), as of ");
 
-            // The server sent three batches of events, and the keys arrived before the last one.
-            robot.clickOn("#replay-next").clickOn("#replay-next").clickOn("#replay-next");
-            await().until(() -> isThere(past, "stock:A") && !isThere(past, "before"));
-            onFx(() -> {
-                past.keys().selectedKeyProperty().set(Key.of("stock:A"));
-                return null;
-            });
-            Node force = robot.from(past).lookup("#action-force").query();
-            assertThat(force.isDisabled()).isTrue();
-            assertThat(force.getAccessibleHelp()).contains("recorded data, which cannot be changed");
-            Screenshots.take("replay-" + suffix, past);
-            compare(past, robot, suffix);
+        // The server sent three batches of events, and the keys arrived before the last one.
+        robot.clickOn("#replay-next").clickOn("#replay-next").clickOn("#replay-next");
+        await().until(() -> isThere(past, "stock:A") && !isThere(past, "before"));
+        onFx(() -> {
+            past.keys().selectedKeyProperty().set(Key.of("stock:A"));
+            return null;
+        });
+        Node force = robot.from(past).lookup("#action-force").query();
+        assertThat(force.isDisabled()).isTrue();
+        assertThat(force.getAccessibleHelp()).contains("recorded data, which cannot be changed");
+        Screenshots.take("replay-" + suffix, past);
+        compare(past, suffix);
 
-            robot.clickOn("#replay-slider").type(KeyCode.HOME);
-            await().until(() -> isThere(past, "before") && !isThere(past, "stock:A"));
-        } finally {
-            console.close();
-        }
+        robot.clickOn("#replay-slider").type(KeyCode.HOME);
+        await().until(() -> isThere(past, "before") && !isThere(past, "stock:A"));
     }
 
     @Test
     void theSmallestReplayWindowFitsGerman() throws Exception {
-        ConsoleFixture console =
-                onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1024, 700));
-        try {
-            record(console, robot, "german");
-            robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
-            robot.clickOn("#recordings-open");
-            await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
-            ConsoleWindow past = onFx(() -> sized(robot, 1024, 700));
-            await().until(() -> isThere(past, "before"));
-            robot.clickOn("#replay-slider").type(KeyCode.END);
-            await().until(() -> isThere(past, BusyServer.UUID_KEY));
+        openConsole(Theme.LIGHT, 1024, 700);
+        record("german");
+        switchLanguage(Language.GERMAN);
+        robot.clickOn("#recordings-open");
+        await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
+        ConsoleWindow past = onFx(() -> sized(1024, 700));
+        await().until(() -> isThere(past, "before"));
+        robot.clickOn("#replay-slider").type(KeyCode.END);
+        await().until(() -> isThere(past, BusyServer.UUID_KEY));
 
-            List<String> faults = new ArrayList<>();
-            for (String view :
-                    List.of("overview", "keys", "patterns", "blocking", "timeline", "events", "cluster", "compare")) {
-                robot.interact(() -> past.open(view));
-                faults.addAll(faultsOf(past, view));
-            }
-            compare(past, robot, "german");
-            faults.addAll(faultsOf(past, "compared"));
-
-            assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
-            assertThat(robot.lookup("#comparison-figures").queryTableView().getVisibleLeafColumns())
-                    .hasSize(17);
-        } finally {
-            robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-            console.close();
+        List<String> faults = new ArrayList<>();
+        for (String view :
+                List.of("overview", "keys", "patterns", "blocking", "timeline", "events", "cluster", "compare")) {
+            robot.interact(() -> past.open(view));
+            faults.addAll(faultsOf(past, view));
         }
+        compare(past, "german");
+        faults.addAll(faultsOf(past, "compared"));
+
+        assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
+        assertThat(robot.lookup("#comparison-figures").queryTableView().getVisibleLeafColumns())
+                .hasSize(17);
     }
 
     private static List<String> faultsOf(ConsoleWindow window, String name) throws IOException {
@@ -134,7 +106,7 @@ class RecordingScreenshotsTest {
                 .toList();
     }
 
-    private void record(ConsoleFixture console, FxRobot robot, String suffix) throws Exception {
+    private void record(String suffix) throws Exception {
         console.connectAndAwaitKeys();
         console.network.snapshot(held("before", 1, System.nanoTime() + 9 * SECOND));
         console.open("recordings");
@@ -146,17 +118,17 @@ class RecordingScreenshotsTest {
         });
         await().until(() -> !robot.lookup("#recordings-record").query().isDisabled());
         robot.clickOn("#recordings-record");
-        await().until(() -> text(robot, "#recordings-status").startsWith("Recording to "));
+        await().until(() -> text("#recordings-status").startsWith("Recording to "));
         new BusyServer(console.network, System.nanoTime()).play();
         console.network.send(new Signal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
         Screenshots.take("recordings-" + suffix, console.window);
         robot.clickOn("#recordings-record");
-        await().until(() -> text(robot, "#recordings-status").contains(" is complete: "));
+        await().until(() -> text("#recordings-status").contains(" is complete: "));
     }
 
     /** Compares the recording with itself, so nothing differs and both sides have the same statistics. */
-    private void compare(ConsoleWindow past, FxRobot robot, String suffix) throws Exception {
+    private void compare(ConsoleWindow past, String suffix) throws Exception {
         onFx(() -> {
             past.open("compare");
             robot.lookup("#comparison-file")
@@ -170,7 +142,7 @@ class RecordingScreenshotsTest {
         Screenshots.take("compare-" + suffix, past);
     }
 
-    private static ConsoleWindow sized(FxRobot robot, double width, double height) {
+    private ConsoleWindow sized(double width, double height) {
         Node root = robot.lookup("#replay-banner").query().getScene().getRoot();
         root.getScene().getWindow().setWidth(width);
         root.getScene().getWindow().setHeight(height);
@@ -181,7 +153,7 @@ class RecordingScreenshotsTest {
         return onFx(() -> window.keys().row(Key.of(key)).isPresent());
     }
 
-    private static String text(FxRobot robot, String query) {
+    private String text(String query) {
         return robot.lookup(query).queryAs(Labeled.class).getText();
     }
 }

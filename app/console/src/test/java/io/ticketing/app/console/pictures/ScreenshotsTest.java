@@ -8,7 +8,7 @@ import static io.ticketing.app.operations.testing.Observed.held;
 import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
@@ -16,93 +16,70 @@ import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
  * Takes a screenshot of every view, light and dark, small and large, and saves it in target/screenshots.
  * {@code docs/update-images} copies the manual's pictures from there.
  */
-@ExtendWith(UiRobot.class)
 @Tag("pictures")
-class ScreenshotsTest {
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
+class ScreenshotsTest extends ConsoleTestBase {
 
     @ParameterizedTest
     @CsvSource({"LIGHT, 1240, 760", "DARK, 1240, 760", "LIGHT, 1000, 640"})
     void everyViewDraws(Theme theme, double width, double height) throws Exception {
-        ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        openConsole(theme, width, height);
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
-        try {
 
-            console.open("connect");
-            take("connect-" + suffix, console);
-            fill(console);
-            take("keys-" + suffix, console);
-            open(console, "events");
-            take("events-" + suffix, console);
-            open(console, "requests");
-            robot.clickOn("#acquire-key").write("mine:1").clickOn("#acquire-button");
-            robot.clickOn("#release-key").write("a b");
-            UiRobot.settle();
-            take("requests-" + suffix, console);
-            open(console, "rows");
-            robot.clickOn("#row-A1");
-            take("rows-" + suffix, console);
-            robot.clickOn("#row-A1").clickOn("#learn-scenarios").clickOn("#story-steps");
-            for (int i = 0; i < 3; i++) {
-                robot.clickOn("#story-step");
-            }
-            take("scenario-" + suffix, console);
-
-            open(console, "keys");
-            robot.push(KeyCode.CONTROL, KeyCode.K);
-            await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
-            robot.write("order");
-            Screenshots.take("palette-" + suffix, robot.lookup("#palette-found").query());
-            robot.type(KeyCode.ESCAPE);
-            robot.clickOn("order:2026-1042").type(KeyCode.F);
-            await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
-            Screenshots.take(
-                    "force-release-" + suffix,
-                    robot.lookup("#force-release-dialog").query());
-            robot.type(KeyCode.ESCAPE);
-            open(console, "audit");
-            await().until(() ->
-                    !robot.lookup("#audit-table").queryTableView().getItems().isEmpty());
-            take("audit-" + suffix, console);
-            open(console, "keys");
-            console.network.send(new Signal.Silent(System.nanoTime()));
-            await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
-            take("keys-stale-" + suffix, console);
-            production(console, robot, suffix);
-        } finally {
-            console.close();
+        console.open("connect");
+        take("connect-" + suffix);
+        fill();
+        take("keys-" + suffix);
+        open("events");
+        take("events-" + suffix);
+        open("requests");
+        robot.clickOn("#acquire-key").write("mine:1").clickOn("#acquire-button");
+        robot.clickOn("#release-key").write("a b");
+        UiRobot.settle();
+        take("requests-" + suffix);
+        open("rows");
+        robot.clickOn("#row-A1");
+        take("rows-" + suffix);
+        robot.clickOn("#row-A1").clickOn("#learn-scenarios").clickOn("#story-steps");
+        for (int i = 0; i < 3; i++) {
+            robot.clickOn("#story-step");
         }
+        take("scenario-" + suffix);
+
+        open("keys");
+        robot.push(KeyCode.CONTROL, KeyCode.K);
+        await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
+        robot.write("order");
+        Screenshots.take("palette-" + suffix, robot.lookup("#palette-found").query());
+        robot.type(KeyCode.ESCAPE);
+        robot.clickOn("order:2026-1042").type(KeyCode.F);
+        await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
+        Screenshots.take(
+                "force-release-" + suffix, robot.lookup("#force-release-dialog").query());
+        robot.type(KeyCode.ESCAPE);
+        open("audit");
+        await().until(() ->
+                !robot.lookup("#audit-table").queryTableView().getItems().isEmpty());
+        take("audit-" + suffix);
+        open("keys");
+        console.network.send(new Signal.Silent(System.nanoTime()));
+        await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
+        take("keys-stale-" + suffix);
+        production(suffix);
     }
 
-    private static void production(ConsoleFixture console, FxRobot robot, String suffix) throws Exception {
+    private void production(String suffix) throws Exception {
         int asked = console.network.subscriptions.size();
         console.connect(new Safeguards(true, false));
         await().until(() -> console.network.subscriptions.size() > asked);
@@ -117,13 +94,13 @@ class ScreenshotsTest {
         });
         robot.type(KeyCode.F);
         await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
-        take("production-" + suffix, console);
+        take("production-" + suffix);
         Screenshots.take(
                 "force-release-production-" + suffix,
                 robot.lookup("#force-release-dialog").query());
     }
 
-    private static void open(ConsoleFixture console, String feature) throws Exception {
+    private void open(String feature) throws Exception {
         onFx(() -> {
             console.window.open(feature);
             return null;
@@ -131,7 +108,7 @@ class ScreenshotsTest {
         UiRobot.settle();
     }
 
-    private static void fill(ConsoleFixture console) throws Exception {
+    private void fill() throws Exception {
         long now = System.nanoTime();
         console.network.acquireOutcome = new AcquireOutcome.Granted(5_014);
         console.connect();
@@ -160,7 +137,7 @@ class ScreenshotsTest {
         WaitForAsyncUtils.waitForFxEvents(20);
     }
 
-    private static void take(String name, ConsoleFixture console) throws Exception {
+    private void take(String name) throws Exception {
         Screenshots.take(name, console.window);
     }
 }

@@ -7,14 +7,13 @@ import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,38 +31,22 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.stage.Stage;
 import javafx.stage.Window;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /**
  * Tests the console with a screen reader and without a mouse: every control must have a name and a role, and must be
  * reachable with Tab.
  */
-@ExtendWith(UiRobot.class)
-class AccessibilityUiTest {
+class AccessibilityUiTest extends ConsoleTestBase {
     private static final int MORE_THAN_ANY_VIEW_HAS = 200;
-
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_280, 800);
-    }
 
     @BeforeEach
     void connect() throws Exception {
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
         console.connect(new Safeguards(true, false));
         await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
@@ -75,20 +58,11 @@ class AccessibilityUiTest {
         });
     }
 
-    @AfterEach
-    void stop() throws Exception {
-        onFx(() -> {
-            console.window.switchLanguage(Language.SYSTEM);
-            return null;
-        });
-        console.close();
-    }
-
     @ParameterizedTest
     @EnumSource(
             value = Language.class,
             names = {"ENGLISH", "GERMAN"})
-    void everyControlOfEveryViewHasANameAndARole(Language language, FxRobot robot) throws Exception {
+    void everyControlOfEveryViewHasANameAndARole(Language language) throws Exception {
         Set<String> nameless = new TreeSet<>();
         onFx(() -> {
             console.window.switchLanguage(language);
@@ -113,7 +87,7 @@ class AccessibilityUiTest {
     @EnumSource(
             value = Language.class,
             names = {"ENGLISH", "GERMAN"})
-    void everyControlOfEveryDialogHasANameAndARole(Language language, FxRobot robot) throws Exception {
+    void everyControlOfEveryDialogHasANameAndARole(Language language) throws Exception {
         onFx(() -> {
             console.window.switchLanguage(language);
             robot.lookup(".keys-table").query().requestFocus();
@@ -122,7 +96,7 @@ class AccessibilityUiTest {
         Set<String> nameless = new TreeSet<>();
         for (KeyCode opening : List.of(KeyCode.F1, KeyCode.F)) {
             robot.type(opening);
-            nameless.addAll(inDialog(robot));
+            nameless.addAll(inDialog());
         }
         robot.push(KeyCode.CONTROL, KeyCode.K);
         Parent palette = robot.lookup(".palette").queryParent();
@@ -132,12 +106,12 @@ class AccessibilityUiTest {
             robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
             return null;
         });
-        nameless.addAll(inDialog(robot));
+        nameless.addAll(inDialog());
         assertThat(nameless).isEmpty();
     }
 
     @Test
-    void theTabKeyReachesEveryControlOfEveryView(FxRobot robot) throws Exception {
+    void theTabKeyReachesEveryControlOfEveryView() throws Exception {
         Set<String> unreached = new TreeSet<>();
         for (String view : console.viewIds()) {
             console.open(view);
@@ -146,7 +120,7 @@ class AccessibilityUiTest {
         assertThat(unreached).isEmpty();
     }
 
-    private static Set<String> inDialog(FxRobot robot) throws Exception {
+    private Set<String> inDialog() throws Exception {
         await().until(() -> onFx(() -> openDialog().isPresent()));
         Set<String> found = onFx(() -> nameless(openDialog().orElseThrow()));
         robot.type(KeyCode.ESCAPE);

@@ -8,7 +8,7 @@ import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.FakeNetwork;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
@@ -30,33 +30,17 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
-@ExtendWith(UiRobot.class)
-class ConsoleUiTest {
-    private final UiRobot robot = new UiRobot();
+class ConsoleUiTest extends ConsoleTestBase {
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
     private FakeNetwork network;
 
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_240, 760);
         network = console.network;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
     }
 
     @Test
@@ -100,7 +84,7 @@ class ConsoleUiTest {
 
     @Test
     void anInsecureConnectionIsMarkedForAsLongAsItLives() throws Exception {
-        chooseTls(robot, 3);
+        chooseTls(3);
         robot.clickOn("#connect-button");
 
         await().until(() -> !network.targets.isEmpty());
@@ -108,7 +92,7 @@ class ConsoleUiTest {
         await().until(() -> robot.lookup("#insecure-mark").query().isVisible());
         assertThat(robot.lookup("#insecure-mark").<Labeled>query().getText()).contains("not verified");
 
-        chooseTls(robot, 1);
+        chooseTls(1);
         robot.clickOn("#connect-button");
         await().until(() -> !robot.lookup("#insecure-mark").query().isVisible());
         await().untilAsserted(() -> assertThat(network.targets.getLast().tls()).isEqualTo(new ClientTls.SystemRoots()));
@@ -116,7 +100,7 @@ class ConsoleUiTest {
 
     @Test
     void aCaFileIsAskedForBeforeItIsTrusted() throws Exception {
-        chooseTls(robot, 2);
+        chooseTls(2);
         assertThat(robot.lookup("#connect-button").queryButton().isDisabled()).isTrue();
         robot.clickOn("#connect-ca-file").write("/etc/ca.pem").clickOn("#connect-button");
 
@@ -124,7 +108,7 @@ class ConsoleUiTest {
         assertThat(network.targets.getLast().tls()).isEqualTo(new ClientTls.CaFile(Path.of("/etc/ca.pem")));
     }
 
-    private static void chooseTls(FxRobot robot, int index) throws Exception {
+    private void chooseTls(int index) throws Exception {
         robot.clickOn("#server-menu").clickOn("#server-connect");
         onFx(() -> {
             robot.lookup("#connect-security").<ToggleButton>query().setSelected(true);
@@ -140,7 +124,7 @@ class ConsoleUiTest {
     @Test
     void aSelectedKeyShowsItsHolderAndSubscribesToItsQueue() {
         showKeys();
-        select(robot, "order:1");
+        select("order:1");
 
         await().until(() -> isShown(robot, "10.0.5.2:5000"));
         await().untilAsserted(() -> assertThat(network.subscriptions)
@@ -175,7 +159,7 @@ class ConsoleUiTest {
     @Test
     void aForceReleaseCarriesTheTokenThatWasSeen() {
         showKeys();
-        openForceRelease(robot, "order:1");
+        openForceRelease("order:1");
         robot.clickOn("#force-release");
 
         await().untilAsserted(() ->
@@ -185,7 +169,7 @@ class ConsoleUiTest {
     @Test
     void whenTheHolderChangesWhileTheDialogIsOpenNothingCanBeReleased() {
         showKeys();
-        openForceRelease(robot, "order:1");
+        openForceRelease("order:1");
         network.change(held("order:1", 13, System.nanoTime() + 600 * SECOND));
 
         await().until(() -> robot.lookup("#force-release").queryButton().isDisabled());
@@ -202,7 +186,7 @@ class ConsoleUiTest {
     void whenTheServerAnswersNotCurrentTheNewHolderIsNamed() {
         network.releaseOutcome = new ReleaseOutcome.NotCurrent();
         showKeys();
-        openForceRelease(robot, "order:1");
+        openForceRelease("order:1");
         robot.clickOn("#force-release");
         await().until(() -> !network.releases.isEmpty());
         network.change(held("order:1", 13, System.nanoTime() + 600 * SECOND));
@@ -214,7 +198,7 @@ class ConsoleUiTest {
     @Test
     void enterPressedTwiceReleasesNothing() {
         showKeys();
-        openForceRelease(robot, "order:1");
+        openForceRelease("order:1");
         robot.type(KeyCode.ENTER).type(KeyCode.ENTER);
 
         await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
@@ -224,7 +208,7 @@ class ConsoleUiTest {
     @Test
     void whenTheSelectedKeyVanishesItsActionsAreDisabledAndNoNeighbourIsAffected() {
         showKeys();
-        select(robot, "order:1");
+        select("order:1");
         network.drop("order:1");
 
         await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
@@ -237,7 +221,7 @@ class ConsoleUiTest {
     @Test
     void theSelectionStaysWithItsKeyWhileRowsComeAndGoAroundIt() throws Exception {
         showKeys();
-        select(robot, "order:1");
+        select("order:1");
         for (int i = 0; i < 6; i++) {
             network.change(held("a:" + i, 100 + i, System.nanoTime() + 600 * SECOND));
             int shown = 3 + i;
@@ -245,7 +229,7 @@ class ConsoleUiTest {
             UiRobot.settle();
             assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                     .isEqualTo(Key.of("order:1"));
-            assertThat(onFx(() -> table(robot).getSelectionModel().getSelectedIndex()))
+            assertThat(onFx(() -> table().getSelectionModel().getSelectedIndex()))
                     .isZero();
         }
     }
@@ -253,11 +237,11 @@ class ConsoleUiTest {
     @Test
     void aSilentLinkGreysTheTableAndTurnsForceReleaseOff() {
         showKeys();
-        select(robot, "order:1");
+        select("order:1");
         network.send(new Signal.Silent(System.nanoTime()));
 
         await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
-        await().untilAsserted(() -> assertThat(table(robot).getPseudoClassStates())
+        await().untilAsserted(() -> assertThat(table().getPseudoClassStates())
                 .anySatisfy(state -> assertThat(state.getPseudoClassName()).isEqualTo("stale")));
     }
 
@@ -281,14 +265,14 @@ class ConsoleUiTest {
         UiRobot.settle();
     }
 
-    private void select(FxRobot robot, String key) {
+    private void select(String key) {
         robot.clickOn(key);
         await().until(() -> Key.of(key)
                 .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
     }
 
-    private void openForceRelease(FxRobot robot, String key) {
-        select(robot, key);
+    private void openForceRelease(String key) {
+        select(key);
         robot.type(KeyCode.F);
         await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
     }
@@ -299,7 +283,7 @@ class ConsoleUiTest {
                 .toList());
     }
 
-    private static TableView<?> table(FxRobot robot) {
+    private TableView<?> table() {
         return robot.lookup(".keys-table").query();
     }
 }

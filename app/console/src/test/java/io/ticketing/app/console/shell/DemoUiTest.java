@@ -4,7 +4,7 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
@@ -15,45 +15,27 @@ import io.ticketing.app.drills.demo.Story;
 import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
 /** Tests the console on the demo's server, which has an hour of simulated history. */
-@ExtendWith(UiRobot.class)
-class DemoUiTest {
-    private final UiRobot robot = new UiRobot();
+class DemoUiTest extends ConsoleTestBase {
     private final Sandbox sandbox = new DemoSandbox(Story.EVERYDAY, 0, _ -> {});
-
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
 
     @AfterEach
     void stop() throws Exception {
         try (sandbox) {
-            console.close();
+            closeConsole();
         }
     }
 
     private void open(Settings.Theme theme, int width, int height) {
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        openConsole(theme, width, height);
         console.connect(((Sandbox.Start.Running) sandbox.start(true)).target());
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(textsOf("#findings-ended")).contains("Hanging holder", "Hot key"));
@@ -93,23 +75,19 @@ class DemoUiTest {
     @Test
     void findingsAlarmsThresholdsAndTheWallFitTheSmallestWindowInGerman() throws Exception {
         open(Settings.Theme.DARK, 1_024, 700);
-        try {
-            robot.interact(() -> console.window.switchLanguage(Settings.Language.GERMAN));
-            await().untilAsserted(() -> assertThat(textsOf("#findings-ended")).contains("Hängender Inhaber"));
-            assertFits("demo-overview-german", ".overview");
+        switchLanguage(Settings.Language.GERMAN);
+        await().untilAsserted(() -> assertThat(textsOf("#findings-ended")).contains("Hängender Inhaber"));
+        assertFits("demo-overview-german", ".overview");
 
-            robot.interact(() ->
-                    robot.lookup("#overview-alarms").queryAs(Hyperlink.class).fire());
-            assertFits("demo-alarms-german", ".overview");
+        robot.interact(
+                () -> robot.lookup("#overview-alarms").queryAs(Hyperlink.class).fire());
+        assertFits("demo-alarms-german", ".overview");
 
-            robot.clickOn("#overview-thresholds");
-            assertFits("demo-thresholds-german", "#thresholds");
-            robot.clickOn("#thresholds-close").clickOn("#overview-wall");
-            await().untilAsserted(() -> assertThat(textsOf("#wall")).contains("Überlasteter Schlüssel"));
-            assertFits("demo-wall-german", "#wall");
-        } finally {
-            robot.interact(() -> console.window.switchLanguage(Settings.Language.SYSTEM));
-        }
+        robot.clickOn("#overview-thresholds");
+        assertFits("demo-thresholds-german", "#thresholds");
+        robot.clickOn("#thresholds-close").clickOn("#overview-wall");
+        await().untilAsserted(() -> assertThat(textsOf("#wall")).contains("Überlasteter Schlüssel"));
+        assertFits("demo-wall-german", "#wall");
     }
 
     private void assertFits(String picture, String query) throws Exception {

@@ -4,7 +4,7 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
@@ -34,33 +34,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javafx.scene.Node;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
 /** Watches a real server whose clients all come from one host and differ only in the names of their tokens. */
-@ExtendWith(UiRobot.class)
-class NamedTokensUiTest {
+class NamedTokensUiTest extends ConsoleTestBase {
     private static final KeySet KEYS = KeySet.of(Key.of("invoice:7"));
 
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.DARK, 1_024, 700);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.DARK, 1_024, 700);
     }
 
     @Test

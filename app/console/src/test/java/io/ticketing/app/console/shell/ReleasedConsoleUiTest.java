@@ -5,8 +5,7 @@ import static io.ticketing.app.operations.testing.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
-import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.settings.LinkTarget;
@@ -15,22 +14,15 @@ import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.Observed;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Tests that the settings, links and view names of release 0.1 keep working. */
-@ExtendWith(UiRobot.class)
-class ReleasedConsoleUiTest {
+class ReleasedConsoleUiTest extends ConsoleTestBase {
     private static final String SETTINGS =
             """
             {"version": 3,
@@ -45,24 +37,14 @@ class ReleasedConsoleUiTest {
              "comfort": {"language": "SYSTEM", "percent": 110, "motion": "REDUCED"}}
             """;
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) throws IOException {
-        console = new ConsoleFixture(
-                stage, Files.writeString(folder.resolve("s.json"), SETTINGS), Settings.Theme.LIGHT, 1_280, 800);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
+    @BeforeEach
+    void start() throws IOException {
+        Files.writeString(settings(), SETTINGS);
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
     }
 
     @Test
-    void aLinkOpensItsSavedServerWithItsSavedLayout(FxRobot robot) {
+    void aLinkOpensItsSavedServerWithItsSavedLayout() {
         ProfileLink link = ((ProfileLink.Parsed.Link) ProfileLink.parse("ticketing://orders/?readonly=yes")).link();
         robot.interact(() -> console.servers.connect(
                 LinkTarget.of(link, console.servers.profilesProperty().get()).orElseThrow(), Tokens.NONE));
@@ -86,14 +68,14 @@ class ReleasedConsoleUiTest {
     }
 
     @Test
-    void releasedViewNamesStillOpenTheSameContent(FxRobot robot) {
+    void releasedViewNamesStillOpenTheSameContent() {
         robot.push(KeyCode.CONTROL, KeyCode.K).write("show drill").type(KeyCode.ENTER);
-        assertThat(openOnRail(robot)).isEqualTo("Cluster");
+        assertThat(openOnRail()).isEqualTo("Cluster");
         robot.push(KeyCode.CONTROL, KeyCode.K).write("show audit").type(KeyCode.ENTER);
         assertThat(robot.lookup(".audit-view").query().isVisible()).isTrue();
     }
 
-    private static String openOnRail(FxRobot robot) {
+    private String openOnRail() {
         return robot.lookup(".rail .toggle-button:selected").queryLabeled().getText();
     }
 }

@@ -4,7 +4,7 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.ConsoleApp;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.Profile;
@@ -22,18 +22,12 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.server.TicketingServer;
 import java.nio.file.Path;
 import java.util.List;
-import javafx.application.Application;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxToolkit;
 
 /** Runs the real application against a real server. */
-@ExtendWith(UiRobot.class)
-public class SecondWindowUiTest {
-    private final UiRobot robot = new UiRobot();
+public class SecondWindowUiTest extends ConsoleTestBase {
 
     /** Writes a settings file that has these saved servers. */
     public static void save(Path file, List<Profile> servers) {
@@ -57,31 +51,24 @@ public class SecondWindowUiTest {
     }
 
     @Test
-    void aSecondWindowIsNamedAfterItsServerAndOutlivesTheFirst(@TempDir Path folder) throws Exception {
+    void aSecondWindowIsNamedAfterItsServerAndOutlivesTheFirst() throws Exception {
         try (TicketingServer server = Servers.start()) {
-            Path file = folder.resolve("console.json");
-            save(file, List.of(Profile.of(targetOf("orders", server), "", ProfileMarks.NONE, TokenStorage.NONE)));
-            Stage first = FxToolkit.registerStage(Stage::new);
-            Application console = FxToolkit.setupApplication(ConsoleApp.class, "--settings=" + file);
-            try {
-                await().until(() -> UiRobot.isShown(robot, "Quick check found nothing"));
+            save(settings(), List.of(Profile.of(targetOf("orders", server), "", ProfileMarks.NONE, TokenStorage.NONE)));
+            Stage first = launchApplication();
+            await().until(() -> UiRobot.isShown(robot, "Quick check found nothing"));
 
-                robot.clickOn("#start-new-window");
-                await().untilAsserted(() ->
-                        assertThat(titles()).containsExactly("Ticketing Console", "orders - Ticketing Console"));
+            robot.clickOn("#start-new-window");
+            await().untilAsserted(() ->
+                    assertThat(titles()).containsExactly("Ticketing Console", "orders - Ticketing Console"));
 
-                robot.interact(first::close);
-                assertThat(titles()).containsExactly("orders - Ticketing Console");
-                ConsoleWindow second = robot.lookup(".console-window").query();
-                robot.interact(() -> second.open("keys"));
-                try (NettyTicketingClient client = Servers.client(server)) {
-                    var _ = client.acquire(new AcquireRequest(KeySet.of(Key.of("order:1")), 10, 600, 1))
-                            .join();
-                    await().until(() -> UiRobot.isShown(robot, "order:1"));
-                }
-            } finally {
-                FxToolkit.cleanupStages();
-                FxToolkit.cleanupApplication(console);
+            robot.interact(first::close);
+            assertThat(titles()).containsExactly("orders - Ticketing Console");
+            ConsoleWindow second = robot.lookup(".console-window").query();
+            robot.interact(() -> second.open("keys"));
+            try (NettyTicketingClient client = Servers.client(server)) {
+                var _ = client.acquire(new AcquireRequest(KeySet.of(Key.of("order:1")), 10, 600, 1))
+                        .join();
+                await().until(() -> UiRobot.isShown(robot, "order:1"));
             }
         }
     }

@@ -4,41 +4,24 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
-import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.operations.settings.Settings;
-import java.nio.file.Path;
 import javafx.application.Platform;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
-@ExtendWith(UiRobot.class)
-class UncaughtErrorUiTest {
-    @TempDir
-    private Path folder;
+class UncaughtErrorUiTest extends ConsoleTestBase {
 
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_000, 700);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_000, 700);
     }
 
     @Test
-    void anErrorShowsANoticeWithCopyableDetailsAndTheConsoleKeepsRunning(FxRobot robot) throws Exception {
+    void anErrorShowsANoticeWithCopyableDetailsAndTheConsoleKeepsRunning() throws Exception {
         Platform.runLater(() -> console.window.showError("It broke.", "the details"));
 
         await().until(() -> robot.lookup("Copy details").tryQuery().isPresent());

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.BusyServer;
 import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
@@ -20,43 +21,26 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.tls.ClientTls;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
 import javafx.stage.Window;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Tests the bars around the views, and the window's own dialogs, in the smallest window. */
-@ExtendWith(UiRobot.class)
-class WindowFrameUiTest {
-    @TempDir
-    private Path folder;
+class WindowFrameUiTest extends ConsoleTestBase {
 
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
-    }
-
-    @AfterEach
-    void stop(FxRobot robot) throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_024, 700);
     }
 
     @Test
-    void controlAndADigitFollowTheSidebar(FxRobot robot) {
+    void controlAndADigitFollowTheSidebar() {
         List<String> opened = new ArrayList<>();
         for (int digit = 1; digit <= 9; digit++) {
             robot.push(KeyCode.CONTROL, KeyCode.valueOf("DIGIT" + digit));
@@ -79,7 +63,7 @@ class WindowFrameUiTest {
     }
 
     @Test
-    void theTopBarCountsHeldKeysAsTheOverviewDoesWhateverTheKeyTableHas(FxRobot robot) {
+    void theTopBarCountsHeldKeysAsTheOverviewDoesWhateverTheKeyTableHas() {
         console.connectAndAwaitKeys();
         console.open("overview");
         console.network.snapshot(held("order:1", 1, System.nanoTime() + 60 * SECOND));
@@ -100,7 +84,7 @@ class WindowFrameUiTest {
     }
 
     @Test
-    void aNoticeNeitherCoversNorMovesAnyControl(FxRobot robot) {
+    void aNoticeNeitherCoversNorMovesAnyControl() {
         console.connectAndAwaitKeys();
         UiRobot.settle();
         Bounds view = onFx(() -> console.window.getCenter().getBoundsInParent());
@@ -118,7 +102,7 @@ class WindowFrameUiTest {
     }
 
     @Test
-    void theKeyboardReachesTheDetailsOfTheConnection(FxRobot robot) {
+    void theKeyboardReachesTheDetailsOfTheConnection() {
         console.connectAndAwaitKeys();
         console.network.sendStatistics(13, 0);
         await().until(() ->
@@ -139,7 +123,7 @@ class WindowFrameUiTest {
     }
 
     @Test
-    void aLongNameWithEveryChipAndBadgeFitsInGerman(FxRobot robot) throws IOException {
+    void aLongNameWithEveryChipAndBadgeFitsInGerman() throws IOException {
         Target target = ConsoleFixture.TARGET
                 .named("zahlungsverkehr-produktion.eu-central-1.sperren.intern.example.org:5225")
                 .with(new Safeguards(true, true))
@@ -167,9 +151,9 @@ class WindowFrameUiTest {
     }
 
     @Test
-    void theWindowsDialogsFitInGermanAndEscapeClosesThem(FxRobot robot) throws IOException {
+    void theWindowsDialogsFitInGermanAndEscapeClosesThem() throws IOException {
         console.connectAndAwaitKeys();
-        robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
+        switchLanguage(Language.GERMAN);
         for (String button : List.of("help", "rail-shortcuts", "rail-preferences", "export")) {
             robot.clickOn("#" + button);
             Node dialog = robot.lookup(".dialog-pane").query();

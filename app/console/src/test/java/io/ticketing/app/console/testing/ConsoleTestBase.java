@@ -2,16 +2,20 @@ package io.ticketing.app.console.testing;
 
 import static io.ticketing.app.console.testing.UiRobot.onFx;
 
+import io.ticketing.app.console.ConsoleApp;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import java.nio.file.Path;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javafx.application.Application;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
+import org.testfx.api.FxToolkit;
 
-/** The set-up of window tests in which each test chooses the console's theme, size and language. */
+/** The base of every test of the whole console. A test opens one console, and this class closes it. */
 @ExtendWith(UiRobot.class)
 public abstract class ConsoleTestBase {
     public final UiRobot robot = new UiRobot();
@@ -20,19 +24,14 @@ public abstract class ConsoleTestBase {
     public Path folder;
 
     public ConsoleFixture console;
-    private Stage stage;
+    private AutoCloseable services = () -> {};
 
-    @Start
-    final void keepStage(Stage shown) {
-        stage = shown;
-    }
-
-    /** Resets the language too, because all tests in the JVM share it. */
+    /** Closes all windows and stops the console. A test may call it early, for example before it stops its server. */
     @AfterEach
-    final void closeConsole() throws Exception {
-        if (console != null) {
-            switchLanguage(Language.SYSTEM);
-            console.close();
+    public final void closeConsole() throws Exception {
+        try (AutoCloseable _ = services) {
+            services = () -> {};
+            UiRobot.closeWindows();
         }
     }
 
@@ -41,7 +40,25 @@ public abstract class ConsoleTestBase {
     }
 
     public final void openConsole(Theme theme, double width, double height) {
-        console = onFx(() -> new ConsoleFixture(stage, settings(), theme, width, height));
+        console = onFx(() -> new ConsoleFixture(settings(), theme, width, height));
+        services = console::close;
+        UiRobot.settle();
+    }
+
+    /** Starts the whole application with nothing replaced, and returns its first stage. It does not set {@link #console}. */
+    public final Stage launchApplication(String... parameters) throws TimeoutException {
+        Stage stage = FxToolkit.registerStage(Stage::new);
+        Thread.UncaughtExceptionHandler failsTheTest = Thread.getDefaultUncaughtExceptionHandler();
+        Application application = FxToolkit.setupApplication(
+                ConsoleApp.class,
+                Stream.concat(Stream.of("--settings=" + settings()), Stream.of(parameters))
+                        .toArray(String[]::new));
+        services = () -> {
+            // The application's own handler would hide the errors of all later tests.
+            Thread.setDefaultUncaughtExceptionHandler(failsTheTest);
+            FxToolkit.cleanupApplication(application);
+        };
+        return stage;
     }
 
     public final void switchLanguage(Language language) {

@@ -1,7 +1,9 @@
 package io.ticketing.app.console.testing;
 
+import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Network;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.support.doctor.PortPairing;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ConnectionState;
@@ -24,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,7 +35,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake server or cluster. It sends the signals (notifications such as changed keys or a lost connection) that a test
+ * A fake server or cluster. It sends the signals that a test
  * scripts, and records the requests that it receives.
  */
 public final class FakeNetwork implements Network {
@@ -46,6 +49,9 @@ public final class FakeNetwork implements Network {
     public volatile List<HostPort> clientAddresses = List.of();
     public volatile Function<HostPort, Welcome> welcomes = _ ->
             Welcome.newBuilder().setServerId("fake").setServerVersion("0.1.0").build();
+
+    /** Whether the fake server's client port and observer port belong together. */
+    public volatile PortPairing.Verdict ports = PortPairing.Verdict.SAME;
 
     /** If this field is set, all calls are delegated to the real network in it. */
     public volatile @Nullable Network real;
@@ -108,24 +114,30 @@ public final class FakeNetwork implements Network {
     }
 
     /**
-     * Returns the console's latest subscription at the node with the given observer (monitoring) address, or a
+     * Returns the console's latest subscription at the node with the given observer address, or a
      * subscription without keys and events if there has been none.
      */
     public ObserverSubscription asked(HostPort node) {
         return asked.getOrDefault(node, ObserverSubscription.figuresOnly(0));
     }
 
-    /** Sends a signal (a notification such as changed keys) from the only server to the console. */
+    /** Sends a signal from the only server to the console. */
     public void send(Signal signal) {
         sessions.values().forEach(session -> session.accept(signal));
     }
 
     /**
-     * Sends a signal (a notification such as changed keys) from the node at the given observer address. The signal is
+     * Sends a signal from the node at the given observer address. The signal is
      * dropped if the console is not connected to that node.
      */
     public void send(HostPort node, Signal signal) {
         sessions.getOrDefault(node, _ -> {}).accept(signal);
+    }
+
+    PortPairing.Verdict checkPorts(Target target, Endpoint endpoint) throws InterruptedException {
+        return real == null || targets.stream().anyMatch(target::isSameServerAs)
+                ? ports
+                : PortPairing.of(target, Optional.empty()).check(endpoint);
     }
 
     public void snapshot(ReportedKey... keys) {

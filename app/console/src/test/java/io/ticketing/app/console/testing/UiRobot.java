@@ -2,7 +2,9 @@ package io.ticketing.app.console.testing;
 
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.console.kit.Languages;
 import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.operations.settings.Settings.Language;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +100,21 @@ public final class UiRobot extends ApplicationExtension {
 
     @Override
     public void afterEach(ExtensionContext context) throws Exception {
-        FxToolkit.cleanupStages();
+        closeWindows();
+    }
+
+    /** Closes all windows, and resets the language, which all tests in the JVM share. */
+    static void closeWindows() {
+        // Unlike onFx, this runs even if another thread has reported an exception. The last line throws that exception.
+        CompletableFuture.runAsync(
+                        () -> {
+                            List.copyOf(Window.getWindows()).forEach(Window::hide);
+                            Languages.choose(Language.SYSTEM);
+                        },
+                        Platform::runLater)
+                .orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+        onFx(() -> null);
     }
 
     @Override

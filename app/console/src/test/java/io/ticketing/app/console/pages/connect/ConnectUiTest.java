@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.shell.preferences.PreferencesDialog;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
@@ -28,7 +28,6 @@ import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,33 +35,16 @@ import javafx.scene.Node;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
 /** Drives the Connect view, the start page and the settings dialog in the smallest window, in German. */
-@ExtendWith(UiRobot.class)
-class ConnectUiTest {
-    private final UiRobot robot = new UiRobot();
+class ConnectUiTest extends ConsoleTestBase {
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
-        console.window.switchLanguage(Language.GERMAN);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_024, 700);
+        switchLanguage(Language.GERMAN);
     }
 
     private void saveServers() {

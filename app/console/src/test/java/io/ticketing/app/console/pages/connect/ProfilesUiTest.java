@@ -3,7 +3,7 @@ package io.ticketing.app.console.pages.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Target;
@@ -14,40 +14,23 @@ import io.ticketing.app.operations.settings.ProfileMarks;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.protocol.HostPort;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
-@ExtendWith(UiRobot.class)
-class ProfilesUiTest {
+class ProfilesUiTest extends ConsoleTestBase {
     private static final Tokens CLIENT = Tokens.of("client-secret", "");
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
-        console.window.open("connect");
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_240, 760);
+        console.open("connect");
     }
 
     private static void onFx(Runnable work) throws Exception {
@@ -68,14 +51,14 @@ class ProfilesUiTest {
     }
 
     @Test
-    void aServerIsSavedWithItsTokensAndOpenedFromTheList(FxRobot robot) throws Exception {
+    void aServerIsSavedWithItsTokensAndOpenedFromTheList() throws Exception {
         save("orders", "prod/eu", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
         save("stock", "prod/us", new ProfileMarks(ProfileMarks.Colour.ORANGE, false, true));
-        write(robot, "#connect-address", "db7:6000");
+        write("#connect-address", "db7:6000");
         robot.clickOn("#connect-advanced");
-        write(robot, "#connect-name", "mine");
+        write("#connect-name", "mine");
         robot.clickOn("#connect-security");
-        write(robot, "#connect-client-token", "client-secret");
+        write("#connect-client-token", "client-secret");
         onFx(() -> robot.lookup("#connect-token-place")
                 .<ChoiceBox<TokenStorage>>query()
                 .setValue(TokenStorage.KEY_RING));
@@ -96,10 +79,10 @@ class ProfilesUiTest {
     }
 
     @Test
-    void aSavedServerIsOpenedByItsAddressAndForgottenOnlyAfterConfirmation(FxRobot robot) throws Exception {
+    void aSavedServerIsOpenedByItsAddressAndForgottenOnlyAfterConfirmation() throws Exception {
         save("orders", "prod/eu", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
         save("stock", "prod/us", ProfileMarks.NONE);
-        write(robot, "#connect-address", "orders.example");
+        write("#connect-address", "orders.example");
         robot.type(KeyCode.ENTER);
         connectedTo(1);
         assertThat(console.network.targets.getFirst().name()).isEqualTo("orders");
@@ -123,7 +106,7 @@ class ProfilesUiTest {
     }
 
     @Test
-    void aSilentKeyringIsReportedAndTheConsoleStaysUsable(FxRobot robot) throws Exception {
+    void aSilentKeyringIsReportedAndTheConsoleStaysUsable() throws Exception {
         console.keyring.problem = Optional.of(AppProblem.of("keyring.silent"));
         HostPort client = new HostPort("db7", 5225);
         Target target = new Target("mine", client, client.observerByConvention());
@@ -140,28 +123,28 @@ class ProfilesUiTest {
     }
 
     @Test
-    void eachServersLayoutIsRestored(FxRobot robot) throws Exception {
+    void eachServersLayoutIsRestored() throws Exception {
         save("orders", "", ProfileMarks.NONE);
         save("stock", "", ProfileMarks.NONE);
-        open(robot, "orders", 1);
-        write(robot, "#key-filter", "customer:7");
-        open(robot, "stock", 2);
-        await().untilAsserted(() -> assertThat(filter(robot)).isEmpty());
-        open(robot, "orders", 3);
-        await().untilAsserted(() -> assertThat(filter(robot)).isEqualTo("customer:7"));
+        open("orders", 1);
+        write("#key-filter", "customer:7");
+        open("stock", 2);
+        await().untilAsserted(() -> assertThat(filter()).isEmpty());
+        open("orders", 3);
+        await().untilAsserted(() -> assertThat(filter()).isEqualTo("customer:7"));
     }
 
-    private void open(FxRobot robot, String name, int count) {
+    private void open(String name, int count) {
         robot.clickOn("#server-menu").clickOn("#server-connect").clickOn(name).type(KeyCode.ENTER);
         connectedTo(count);
         robot.clickOn("#rail-keys");
     }
 
-    private static String filter(FxRobot robot) {
+    private String filter() {
         return robot.lookup("#key-filter").<TextField>query().getText();
     }
 
-    private static void write(FxRobot robot, String field, String text) {
+    private void write(String field, String text) {
         robot.clickOn(field).push(KeyCode.CONTROL, KeyCode.A).write(text);
     }
 }

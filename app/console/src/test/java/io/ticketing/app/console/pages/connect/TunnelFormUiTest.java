@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.fx.FxBridge;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
@@ -20,7 +20,6 @@ import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -30,36 +29,19 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
 /** Drives the tunnel's fields, its confirmation and its dialogs in the smallest window. No tunnel is started. */
-@ExtendWith(UiRobot.class)
-class TunnelFormUiTest {
+class TunnelFormUiTest extends ConsoleTestBase {
     private static final String COMMAND = "kubectl --context prod-eu -n locks port-forward pod/{name} {local}:{port}";
 
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
     private TunnelDialogs dialogs;
 
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
-        dialogs = new TunnelDialogs(() -> stage, FxBridge::later);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_024, 700);
+        dialogs = new TunnelDialogs(() -> console.stage, FxBridge::later);
     }
 
     private void fill(String field, String text) {
@@ -137,7 +119,7 @@ class TunnelFormUiTest {
 
     @Test
     void anInvalidTunnelOrFingerprintCannotBeSaved() throws IOException {
-        robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
+        switchLanguage(Language.GERMAN);
         saveBehind("-p 22 db7");
         assertThat(saved()).isEmpty();
         assertThat(textOf("#connect-tunnel-problem")).isNotEmpty();

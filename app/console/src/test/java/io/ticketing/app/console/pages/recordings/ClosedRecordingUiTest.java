@@ -3,11 +3,9 @@ package io.ticketing.app.console.pages.recordings;
 import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.recording.Recorder;
-import io.ticketing.app.operations.recording.Recording;
-import io.ticketing.app.operations.recording.replay.Replay;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.Signal;
@@ -18,29 +16,15 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import javafx.scene.Parent;
-import javafx.stage.Stage;
 import javafx.stage.Window;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
-@ExtendWith(UiRobot.class)
-class ClosedRecordingUiTest {
-    @TempDir
-    private Path folder;
+class ClosedRecordingUiTest extends ConsoleTestBase {
 
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1_240, 760);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Theme.LIGHT, 1_240, 760);
     }
 
     /** A leaked window would keep the whole recording alive, so a user who opens many would run out of memory. */
@@ -63,10 +47,8 @@ class ClosedRecordingUiTest {
     }
 
     private WeakReference<Parent> openAndClose(Path file) throws Exception {
-        onFx(() -> {
-            console.recordings.open(new Replay(Recording.open(file), System::nanoTime));
-            return true;
-        });
+        robot.interact(() -> console.recordings.open(file));
+        await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
         UiRobot.settle();
         return onFx(() -> {
             Window window = Window.getWindows().getLast();

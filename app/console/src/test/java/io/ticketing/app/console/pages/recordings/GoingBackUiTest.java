@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.kit.Theming;
 import io.ticketing.app.console.shell.ConsoleWindow;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.TestHistoryDirectory;
@@ -36,39 +36,21 @@ import javafx.scene.control.Slider;
 import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /**
  * Tests going back in time against a real server that was restarted, so that everything from its first run can only
  * come from its stored history.
  */
-@ExtendWith(UiRobot.class)
-class GoingBackUiTest {
+class GoingBackUiTest extends ConsoleTestBase {
     private static final Key KEY = Key.of("payment:settle");
 
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-    private ConsoleFixture console;
     private TicketingServer server;
     private Target target;
     private Instant whileHeld;
-
-    @Start
-    void start(Stage unused) {
-        // Use a new stage, because a stage keeps a size that was once set on it.
-        stage = new Stage();
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
-    }
 
     /**
      * Runs the server and restarts it. The first run starts 100 s ago, and its clock jumps forward so that the test
@@ -76,6 +58,8 @@ class GoingBackUiTest {
      */
     @BeforeEach
     void liveAndRestart() {
+
+        openConsole(Settings.Theme.LIGHT, 1_024, 700);
         TestHistoryDirectory history = new TestHistoryDirectory(folder.resolve("history"));
         AtomicLong skipped = new AtomicLong();
         Clocks real = Clocks.system();
@@ -103,12 +87,12 @@ class GoingBackUiTest {
 
     @AfterEach
     void stop() throws Exception {
-        console.close();
+        closeConsole();
         server.close();
     }
 
     private ConsoleWindow shown() {
-        return (ConsoleWindow) stage.getScene().getRoot();
+        return (ConsoleWindow) console.stage.getScene().getRoot();
     }
 
     private void awaitKey(Key key) {
@@ -116,7 +100,7 @@ class GoingBackUiTest {
     }
 
     @Test
-    void twoClicksAndATimeShowTheHistoryAndOneClickReturnsToLive(FxRobot robot) throws Exception {
+    void twoClicksAndATimeShowTheHistoryAndOneClickReturnsToLive() throws Exception {
         console.connect(target);
         awaitKey(Key.of("today"));
 
@@ -129,7 +113,7 @@ class GoingBackUiTest {
     }
 
     @Test
-    void aNoticeAboutThePresentAlsoAppearsWhileAnEarlierMomentIsShown(FxRobot robot) {
+    void aNoticeAboutThePresentAlsoAppearsWhileAnEarlierMomentIsShown() {
         console.connect(target);
         awaitKey(Key.of("today"));
         robot.interact(() -> console.history.goTo(whileHeld, Optional.empty()));
@@ -141,7 +125,7 @@ class GoingBackUiTest {
     }
 
     @Test
-    void aLinkOpensItsKeyAtItsMomentAndIsCopiedFromThere(FxRobot robot) throws Exception {
+    void aLinkOpensItsKeyAtItsMomentAndIsCopiedFromThere() throws Exception {
         String link = ProfileLink.write(target, Optional.of(KEY), whileHeld);
         robot.interact(
                 () -> console.history.follow(target, ((ProfileLink.Parsed.Link) ProfileLink.parse(link)).link()));
@@ -157,7 +141,7 @@ class GoingBackUiTest {
     }
 
     @Test
-    void aMinuteAgoIsTwoClicksAwayAndShowsThatTheServerWasNotRunning(FxRobot robot) {
+    void aMinuteAgoIsTwoClicksAwayAndShowsThatTheServerWasNotRunning() {
         console.connect(target);
         // The menu offers only the times that a connected node can provide, and a node's statistics arrive before the
         // console counts the node as connected.
@@ -171,18 +155,18 @@ class GoingBackUiTest {
 
     @Test
     @Tag("pictures")
-    void historyIsDrawnInBothThemesAndTheWindowKeepsItsNewSizeOnReturn(FxRobot robot) throws Exception {
+    void historyIsDrawnInBothThemesAndTheWindowKeepsItsNewSizeOnReturn() throws Exception {
         console.connect(target);
         awaitKey(Key.of("today"));
         robot.interact(() -> console.history.goTo(whileHeld, Optional.of(KEY)));
         awaitKey(KEY);
         Screenshots.take("going-back-light", shown());
         robot.interact(() -> {
-            Theming.apply(stage.getScene(), Settings.Theme.DARK, 100);
-            stage.setX(0);
-            stage.setY(0);
-            stage.setWidth(1_280);
-            stage.setHeight(800);
+            Theming.apply(console.stage.getScene(), Settings.Theme.DARK, 100);
+            console.stage.setX(0);
+            console.stage.setY(0);
+            console.stage.setWidth(1_280);
+            console.stage.setHeight(800);
         });
         await().until(() -> UiRobot.onFx(() -> shown().getWidth() > 1_200));
         Screenshots.take("going-back-dark", shown());

@@ -2,7 +2,7 @@ package io.ticketing.app.console.pages.recordings;
 
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.TestHistoryDirectory;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Target;
@@ -26,39 +26,20 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Tests against a real server that has more keys than its stored history can keep. */
-@ExtendWith(UiRobot.class)
-class PartialHistoryUiTest {
+class PartialHistoryUiTest extends ConsoleTestBase {
     private static final int KEYS = 2_000;
 
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage unused) {
-        // Use a new stage, because a stage keeps a size that was once set on it.
-        stage = new Stage();
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_024, 700);
     }
 
     @Test
-    void historyShowsHowManyKeysItLacksAndWhichSettingKeepsThem(FxRobot robot) {
+    void historyShowsHowManyKeysItLacksAndWhichSettingKeepsThem() {
         TestHistoryDirectory history = new TestHistoryDirectory(folder.resolve("history"));
         try (TicketingServer server =
                         history.serve(Clocks.system(), ServerFlags.NONE.with(ServerSettings.HISTORY_MEMORY, "1"));

@@ -4,7 +4,7 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
@@ -21,7 +21,6 @@ import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -31,14 +30,9 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
-@ExtendWith(UiRobot.class)
-class StartUiTest {
+class StartUiTest extends ConsoleTestBase {
     private static final List<ServerStatus> STATUSES = List.of(
             answered(3, 3),
             answered(1, 1),
@@ -46,13 +40,6 @@ class StartUiTest {
             new ServerStatus.Unreachable(Problem.of("nobody.listens", "db3.eu-west-1.internal.example:5325")),
             new ServerStatus.NotChecked(Obstacle.PASSPHRASE),
             new ServerStatus.NotChecked(Obstacle.UNCONFIRMED_TUNNEL));
-
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
 
     private static ServerStatus answered(int nodes, int answering) {
         return new ServerStatus.Answered(
@@ -73,18 +60,12 @@ class StartUiTest {
     }
 
     private void show(int servers, Settings.Theme theme, double width, double height) {
+        openConsole(theme, width, height);
         robot.interact(() -> {
-            console = new ConsoleFixture(new Stage(), folder.resolve("s.json"), theme, width, height);
             console.statuses = server -> STATUSES.get(Integer.parseInt(server.name(), 7, 10, 10) % STATUSES.size());
             IntStream.range(0, servers).forEach(number -> console.servers.save(server(number), Tokens.NONE));
         });
         await().until(() -> UiRobot.isShown(robot, "3 nodes, leader n1"));
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-        console.close();
     }
 
     private void assertThatItFits(String picture) throws IOException {
@@ -109,7 +90,7 @@ class StartUiTest {
     @Test
     void everyKindOfStatusFitsIntoASmallGermanWindow() throws IOException {
         show(6, Settings.Theme.LIGHT, 1_024, 640);
-        robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
+        switchLanguage(Language.GERMAN);
 
         await().until(() -> UiRobot.isShown(robot, "4 von 6 geprüft, 2 sind auffällig"));
         assertThat(UiRobot.isShown(robot, "Passphrase nötig")).isTrue();

@@ -6,7 +6,7 @@ import static io.ticketing.app.operations.testing.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
@@ -14,7 +14,6 @@ import io.ticketing.app.console.views.keys.KeyFilter;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,30 +22,15 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Tests the command palette. */
-@ExtendWith(UiRobot.class)
-class PaletteUiTest {
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
-    }
+class PaletteUiTest extends ConsoleTestBase {
 
     @BeforeEach
     void connect() {
+        openConsole(Settings.Theme.LIGHT, 1_240, 760);
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
         long later = System.nanoTime() + 60 * SECOND;
@@ -54,14 +38,9 @@ class PaletteUiTest {
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
     }
 
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
-    }
-
     @Test
-    void aViewIsOpenedByItsName(FxRobot robot) {
-        open(robot);
+    void aViewIsOpenedByItsName() {
+        open();
         robot.write("ev").type(KeyCode.ENTER);
 
         await().until(() -> robot.lookup("#event-filter").tryQuery().isPresent());
@@ -69,8 +48,8 @@ class PaletteUiTest {
     }
 
     @Test
-    void aKeyIsSelectedByAPartOfItsName(FxRobot robot) throws Exception {
-        open(robot);
+    void aKeyIsSelectedByAPartOfItsName() throws Exception {
+        open();
         robot.write("ock:A").type(KeyCode.ENTER);
 
         await().until(() -> Key.of("stock:A")
@@ -78,15 +57,15 @@ class PaletteUiTest {
     }
 
     @Test
-    void enterDuringTheKeySearchOpensTheFirstResult(FxRobot robot) {
-        open(robot);
+    void enterDuringTheKeySearchOpensTheFirstResult() {
+        open();
         TextField typed = robot.lookup("#palette-typed").query();
         List<PaletteCommand> atOnce = new ArrayList<>();
 
         robot.interact(() -> {
             typed.setText("der:1");
             typed.setText("ock:A");
-            atOnce.addAll(found(robot).getItems());
+            atOnce.addAll(found().getItems());
             typed.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
         });
 
@@ -96,40 +75,39 @@ class PaletteUiTest {
     }
 
     @Test
-    void aDisabledCommandShowsWhyAndDoesNothing(FxRobot robot) {
-        open(robot);
+    void aDisabledCommandShowsWhyAndDoesNothing() {
+        open();
         robot.write("force release").type(KeyCode.ENTER);
         UiRobot.settle();
 
-        assertThat(chosen(robot).disabledReason()).isEqualTo("Select a key first.");
+        assertThat(chosen().disabledReason()).isEqualTo("Select a key first.");
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
         assertThat(robot.lookup("#palette-typed").tryQuery()).isPresent();
     }
 
     @Test
-    void arrowsChooseWhileTheFieldKeepsTheFocus(FxRobot robot) {
-        open(robot);
+    void arrowsChooseWhileTheFieldKeepsTheFocus() {
+        open();
         robot.write("show").type(KeyCode.DOWN);
 
-        assertThat(chosen(robot)).isEqualTo(found(robot).getItems().get(1));
+        assertThat(chosen()).isEqualTo(found().getItems().get(1));
         robot.write(" n").type(KeyCode.ENTER);
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isEmpty());
     }
 
     @Test
-    void theResultsFitBelowTheField(FxRobot robot) throws Exception {
-        open(robot);
+    void theResultsFitBelowTheField() throws Exception {
+        open();
         UiRobot.settle();
 
-        double bottom = onFx(
-                () -> found(robot).localToScene(0, found(robot).getHeight()).getY());
-        assertThat(onFx(() -> found(robot).getHeight())).isGreaterThan(200);
-        assertThat(onFx(() -> found(robot).getScene().getHeight())).isGreaterThanOrEqualTo(bottom);
+        double bottom = onFx(() -> found().localToScene(0, found().getHeight()).getY());
+        assertThat(onFx(() -> found().getHeight())).isGreaterThan(200);
+        assertThat(onFx(() -> found().getScene().getHeight())).isGreaterThanOrEqualTo(bottom);
     }
 
     @Test
-    void escapeLeavesWithoutDoingAnything(FxRobot robot) {
-        open(robot);
+    void escapeLeavesWithoutDoingAnything() {
+        open();
         robot.write("disconnect").type(KeyCode.ESCAPE);
 
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isEmpty());
@@ -137,12 +115,12 @@ class PaletteUiTest {
     }
 
     @Test
-    void aKeyThatTheFilterHidesIsFoundAndRevealed(FxRobot robot) {
+    void aKeyThatTheFilterHidesIsFoundAndRevealed() {
         robot.interact(() -> console.window.keys().filterProperty().set(new KeyFilter("order", false, false, false)));
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
         console.open("learn");
 
-        open(robot);
+        open();
         robot.write("STOCK:a").type(KeyCode.ENTER);
 
         await().until(() -> onFx(() ->
@@ -154,20 +132,20 @@ class PaletteUiTest {
     }
 
     @Test
-    void thePaletteIsInsideTheWindowAndGivesTheFocusBack(FxRobot robot) {
+    void thePaletteIsInsideTheWindowAndGivesTheFocusBack() {
         robot.clickOn("#key-filter");
-        open(robot);
+        open();
         robot.type(KeyCode.TAB).push(KeyCode.CONTROL, KeyCode.DIGIT1);
 
-        assertThat(found(robot).getScene()).isSameAs(console.scene);
+        assertThat(found().getScene()).isSameAs(console.scene);
         assertThat(onFx(() -> console.scene.getFocusOwner().getId())).isEqualTo("palette-typed");
         robot.type(KeyCode.ESCAPE);
         assertThat(onFx(() -> console.scene.getFocusOwner().getId())).isEqualTo("key-filter");
     }
 
     @Test
-    void aClickBesideThePaletteOnlyClosesIt(FxRobot robot) {
-        open(robot);
+    void aClickBesideThePaletteOnlyClosesIt() {
+        open();
         robot.clickOn("#rail-learn");
 
         assertThat(robot.lookup("#palette-typed").tryQuery()).isEmpty();
@@ -176,33 +154,33 @@ class PaletteUiTest {
     }
 
     @Test
-    void manyLongKeysAreCutInTheMiddleAndTheRestIsCounted(FxRobot robot) throws Exception {
+    void manyLongKeysAreCutInTheMiddleAndTheRestIsCounted() throws Exception {
         console.network.snapshot(IntStream.range(0, 25)
                 .mapToObj(i ->
                         held("tenant:" + "0123456789".repeat(11) + ":" + i, i + 1, System.nanoTime() + 60 * SECOND))
                 .toArray(ReportedKey[]::new));
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 25);
-        open(robot);
+        open();
         robot.write("tenant");
 
-        await().until(() -> onFx(() -> found(robot).getItems().size()) == 21);
-        assertThat(found(robot).getItems().getLast().title()).isEqualTo("5 more keys match");
+        await().until(() -> onFx(() -> found().getItems().size()) == 21);
+        assertThat(found().getItems().getLast().title()).isEqualTo("5 more keys match");
         UiRobot.settle();
         Screenshots.save("palette-long-keys", console.window);
         assertThat(onFx(() -> LayoutFaults.in(console.window.lookup(".palette"))))
                 .isEmpty();
     }
 
-    private static void open(FxRobot robot) {
+    private void open() {
         robot.push(KeyCode.CONTROL, KeyCode.K);
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
     }
 
-    private static PaletteCommand chosen(FxRobot robot) {
-        return found(robot).getSelectionModel().getSelectedItem();
+    private PaletteCommand chosen() {
+        return found().getSelectionModel().getSelectedItem();
     }
 
-    private static ListView<PaletteCommand> found(FxRobot robot) {
+    private ListView<PaletteCommand> found() {
         return robot.lookup("#palette-found").query();
     }
 }

@@ -6,7 +6,7 @@ import static io.ticketing.app.operations.testing.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.UiRobot;
@@ -15,7 +15,6 @@ import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,41 +22,21 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Tests a new user's first minutes: what an empty console offers, and the guided tour by keyboard. */
-@ExtendWith(UiRobot.class)
-class TourUiTest {
+class TourUiTest extends ConsoleTestBase {
     private static final int STEPS = 13;
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_280, 800);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        onFx(() -> {
-            console.window.switchLanguage(Language.SYSTEM);
-            return null;
-        });
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
     }
 
     @Test
-    void anEmptyConsoleOffersDemoConnectionAndTourBelowALabelledPicture(FxRobot robot) {
+    void anEmptyConsoleOffersDemoConnectionAndTourBelowALabelledPicture() {
         assertThat(onFx(() -> ShownTexts.of(console.window)))
                 .containsSubsequence(
                         "Queue", "Key", "Holder", "Lease", "Fencing token", "See a demo", "Connect", "Take the tour");
@@ -67,7 +46,7 @@ class TourUiTest {
     }
 
     @Test
-    void everyViewExplainsItsOwnTerms(FxRobot robot) {
+    void everyViewExplainsItsOwnTerms() {
         Set<List<String>> explained = new HashSet<>();
         for (String view : console.viewIds()) {
             explained.add(onFx(() -> {
@@ -82,18 +61,18 @@ class TourUiTest {
     }
 
     @Test
-    void aLocalClusterIsOneClickAway(FxRobot robot) {
+    void aLocalClusterIsOneClickAway() {
         console.network.welcomes = node -> ClusterObservations.welcome(ClusterObservations.slotOf(node));
         robot.clickOn("#server-menu").clickOn("#server-cluster");
         await().until(() -> console.network.subscriptions.size() >= 1);
-        await().until(() -> onFx(() -> view(robot, "overview").isSelected()));
+        await().until(() -> onFx(() -> view("overview").isSelected()));
     }
 
     @Test
     @Tag("pictures")
-    void theTourVisitsTheRealViewsAndEndsAtTheConnection(FxRobot robot) throws Exception {
+    void theTourVisitsTheRealViewsAndEndsAtTheConnection() throws Exception {
         robot.clickOn("#start-tour");
-        assertThat(title(robot)).startsWith("Tour, 1 of 13");
+        assertThat(title()).startsWith("Tour, 1 of 13");
         robot.type(KeyCode.SPACE);
         await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
@@ -103,7 +82,7 @@ class TourUiTest {
         await().until(() -> onFx(() -> console.window.keys().busiest().isPresent()));
         for (int step = 3; step <= STEPS; step++) {
             robot.type(KeyCode.SPACE);
-            assertThat(title(robot)).startsWith("Tour, " + step + " of 13");
+            assertThat(title()).startsWith("Tour, " + step + " of 13");
             await().until(() -> robot.lookup(".tour-frame").query().isVisible());
             Screenshots.take("tour-" + step, console.window);
         }
@@ -117,9 +96,9 @@ class TourUiTest {
     }
 
     @Test
-    void theTourCanGoBackBeLeftAndBeReopenedFromThePalette(FxRobot robot) throws Exception {
+    void theTourCanGoBackBeLeftAndBeReopenedFromThePalette() throws Exception {
         robot.clickOn("#start-tour").clickOn("#tour-next").clickOn("#tour-back");
-        assertThat(title(robot)).startsWith("Tour, 1 of 13");
+        assertThat(title()).startsWith("Tour, 1 of 13");
         robot.type(KeyCode.ESCAPE);
         await().until(() -> !robot.lookup("#tour").query().isVisible());
 
@@ -130,21 +109,21 @@ class TourUiTest {
     }
 
     @Test
-    void theTourSwitchesToGermanWhileItRuns(FxRobot robot) throws Exception {
+    void theTourSwitchesToGermanWhileItRuns() throws Exception {
         robot.clickOn("#start-tour");
         onFx(() -> {
             console.window.switchLanguage(Language.GERMAN);
             return null;
         });
-        assertThat(title(robot)).isEqualTo("Rundgang, 1 von 13: Die Konsole in drei Minuten");
+        assertThat(title()).isEqualTo("Rundgang, 1 von 13: Die Konsole in drei Minuten");
     }
 
-    private static String title(FxRobot robot) throws Exception {
+    private String title() throws Exception {
         UiRobot.settle();
         return onFx(() -> robot.lookup("#tour-title").queryAs(Label.class).getText());
     }
 
-    private static ToggleButton view(FxRobot robot, String id) {
+    private ToggleButton view(String id) {
         return robot.lookup("#rail-" + id).queryAs(ToggleButton.class);
     }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.settings.Settings;
@@ -17,37 +18,19 @@ import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import java.nio.file.Path;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Tests the operator's manual actions, and that an accidental key press releases nothing. */
-@ExtendWith(UiRobot.class)
-class OperatorActionsTest {
-    private final UiRobot robot = new UiRobot();
+class OperatorActionsTest extends ConsoleTestBase {
 
     private static final ReleaseRequest FORCED = new ReleaseRequest(KeySet.of(Key.of("order:1")), 12);
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
+    @BeforeEach
+    void start() {
+        openConsole(Settings.Theme.LIGHT, 1_240, 760);
     }
 
     @Test
@@ -57,7 +40,7 @@ class OperatorActionsTest {
         robot.clickOn("#rail-actions").clickOn("#acquire-key").write("order:1").type(KeyCode.ENTER);
         await().until(() -> isShown(robot, "granted with token 12"));
         robot.clickOn("#rail-keys");
-        select(robot);
+        select();
         await().until(() -> !robot.lookup("#action-release").queryButton().isDisabled());
 
         robot.type(KeyCode.R);
@@ -68,7 +51,7 @@ class OperatorActionsTest {
     @Test
     void aForeignLockIsNotReleasedWithR() throws Exception {
         connect();
-        select(robot);
+        select();
         robot.type(KeyCode.R);
         UiRobot.settle();
 
@@ -79,7 +62,7 @@ class OperatorActionsTest {
     @Test
     void pressingAPutsTheSelectedKeyIntoTheAcquireForm() throws Exception {
         connect();
-        select(robot);
+        select();
         robot.type(KeyCode.A);
 
         await().until(() -> robot.lookup("#acquire-key").tryQuery().isPresent());
@@ -89,7 +72,7 @@ class OperatorActionsTest {
     @Test
     void lettersTypedIntoTheFilterActOnNothing() throws Exception {
         connect();
-        select(robot);
+        select();
         robot.clickOn("#key-filter").write("far");
         UiRobot.settle();
 
@@ -101,7 +84,7 @@ class OperatorActionsTest {
     @Test
     void enterInTheReasonFieldCancels() throws Exception {
         connect();
-        openForceRelease(robot);
+        openForceRelease();
         robot.clickOn("#force-reason").write("the holder hangs").type(KeyCode.ENTER);
 
         await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
@@ -111,7 +94,7 @@ class OperatorActionsTest {
     @Test
     void theRedButtonReleasesFromTheKeyboardOnlyWithTheFocusOnIt() throws Exception {
         connect();
-        openForceRelease(robot);
+        openForceRelease();
         onFx(() -> {
             robot.lookup("#force-release").query().requestFocus();
             return null;
@@ -124,7 +107,7 @@ class OperatorActionsTest {
     @Test
     void theReasonIsShownWithTheRequest() throws Exception {
         connect();
-        openForceRelease(robot);
+        openForceRelease();
         robot.clickOn("#force-reason").write("holder hangs").clickOn("#force-release");
         await().until(() -> !console.network.releases.isEmpty());
         robot.clickOn("#rail-actions");
@@ -135,7 +118,7 @@ class OperatorActionsTest {
     @Test
     void aKeyThatVanishesWhileTheDialogIsOpenCannotBeReleased() throws Exception {
         connect();
-        openForceRelease(robot);
+        openForceRelease();
         console.network.drop("order:1");
 
         await().until(() -> robot.lookup("#force-release").queryButton().isDisabled());
@@ -148,7 +131,7 @@ class OperatorActionsTest {
     void productionAsksForTheNameOfTheKey() throws Exception {
         connect(new Safeguards(true, false));
         assertThat(robot.lookup("#safeguards-production").query().isVisible()).isTrue();
-        openForceRelease(robot);
+        openForceRelease();
         assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
         robot.clickOn("#force-typed-key").write("order:");
         assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
@@ -160,7 +143,7 @@ class OperatorActionsTest {
     @Test
     void pressingFInAReadOnlyProfileOpensNothing() throws Exception {
         connect(new Safeguards(false, true));
-        select(robot);
+        select();
         robot.type(KeyCode.F);
         UiRobot.settle();
 
@@ -171,7 +154,7 @@ class OperatorActionsTest {
     @Test
     void aSecondFWhileTheDialogIsOpenOpensNoSecondOne() throws Exception {
         connect();
-        openForceRelease(robot);
+        openForceRelease();
         robot.type(KeyCode.F).type(KeyCode.F);
         UiRobot.settle();
 
@@ -226,14 +209,14 @@ class OperatorActionsTest {
         UiRobot.settle();
     }
 
-    private void select(FxRobot robot) {
+    private void select() {
         robot.clickOn("order:1");
         await().until(() -> Key.of("order:1")
                 .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
     }
 
-    private void openForceRelease(FxRobot robot) {
-        select(robot);
+    private void openForceRelease() {
+        select();
         robot.type(KeyCode.F);
         await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
     }

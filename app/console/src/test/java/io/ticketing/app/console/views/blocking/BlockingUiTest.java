@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.BlockedServer;
 import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.client.ReleaseRequest;
@@ -14,44 +15,22 @@ import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import java.nio.file.Path;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
 /** Tests that each pane of the Blocking view navigates to its details. */
-@ExtendWith(UiRobot.class)
-class BlockingUiTest {
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_280, 800);
-    }
+class BlockingUiTest extends ConsoleTestBase {
 
     @BeforeEach
     void connect() {
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
         console.connectAndAwaitKeys();
         BlockedServer.play(console);
         open("blocking");
         BlockedServer.awaitInBlocking(robot);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
     }
 
     @Test

@@ -13,49 +13,32 @@ import static io.ticketing.app.operations.testing.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.FakeNetwork;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.state.Observations;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
 /** Tests a cluster of three nodes in which the leader dies, the nodes disagree, or one node's state differs. */
-@ExtendWith(UiRobot.class)
-class ClusterUiTest {
-    private final UiRobot robot = new UiRobot();
+class ClusterUiTest extends ConsoleTestBase {
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
     private FakeNetwork network;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
-        network = console.network;
-    }
 
     @BeforeEach
     void connect() {
+        openConsole(Settings.Theme.LIGHT, 1_240, 760);
+        network = console.network;
         console.connectCluster();
         await().until(() -> network.asked.size() == 3);
         send(1, follows(0, 5, 10));
@@ -64,11 +47,6 @@ class ClusterUiTest {
         await().until(() -> network.asked(observer(0)).keys());
         network.send(observer(0), snapshot(held("order:1", 12, later()), held("order:2", 13, later())));
         await().until(() -> shownKeys() == 2);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
     }
 
     @Test

@@ -5,7 +5,7 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
@@ -19,36 +19,20 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
-import java.nio.file.Path;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
 /** Tests the Cluster view against a real single server. */
-@ExtendWith(UiRobot.class)
-class SingleServerUiTest {
-    private final UiRobot robot = new UiRobot();
+class SingleServerUiTest extends ConsoleTestBase {
     private final TicketingServer server =
             Servers.start(ServerConfig.sandbox().withLimits(new LockLimits(10, 500, 2_000, 40, 64)));
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
-    }
-
     @BeforeEach
     void connect() {
+        openConsole(Settings.Theme.LIGHT, 1_024, 700);
         console.connect(new Target(
                 "staging",
                 server.addresses().getFirst().address(),
@@ -61,7 +45,7 @@ class SingleServerUiTest {
 
     @AfterEach
     void stop() throws Exception {
-        console.close();
+        closeConsole();
         server.close();
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.BusyServer;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
@@ -24,58 +24,43 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Tests searching events in memory and on disk, and exporting them to a file. */
-@ExtendWith(UiRobot.class)
-class EventsUiTest {
-    @TempDir
-    private Path folder;
+class EventsUiTest extends ConsoleTestBase {
 
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1240, 760);
+    @BeforeEach
+    void start() {
+        openConsole(Theme.LIGHT, 1240, 760);
     }
 
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
-    }
-
-    private static int rows(FxRobot robot, String table) {
+    private int rows(String table) {
         return robot.lookup(table).<TableView<?>>query().getItems().size();
     }
 
-    private static <T> void choose(FxRobot robot, String box, int place) throws Exception {
+    private <T> void choose(String box, int place) throws Exception {
         ComboBox<T> chosen = robot.lookup(box).query();
         WaitForAsyncUtils.asyncFx(() -> chosen.getSelectionModel().select(place))
                 .get();
     }
 
     @Test
-    void eventsAreFoundInMemoryAndOnDiskAndExportedByKeys(FxRobot robot) throws Exception {
+    void eventsAreFoundInMemoryAndOnDiskAndExportedByKeys() throws Exception {
         console.connectAndAwaitKeys();
         robot.clickOn("#rail-events");
-        choose(robot, "#events-kept-disk", 1);
+        choose("#events-kept-disk", 1);
         for (long i = 1; i <= 40; i++) {
             console.network.script(granted(i, i % 2 == 0 ? "order" : "stock", i));
         }
-        await().until(() -> rows(robot, ".event-search .events-table") == 40);
+        await().until(() -> rows(".event-search .events-table") == 40);
         robot.clickOn("#events-fields");
         UiRobot.settle();
         robot.clickOn("#event-key").write("stock");
-        await().until(() -> rows(robot, ".event-search .events-table") == 20);
+        await().until(() -> rows(".event-search .events-table") == 20);
         robot.clickOn("#event-token").write("7");
-        await().until(() -> rows(robot, ".event-search .events-table") == 1);
+        await().until(() -> rows(".event-search .events-table") == 1);
         Screenshots.take("history-light-1240", console.window);
 
         Path file = folder.resolve("found.csv");
@@ -94,21 +79,21 @@ class EventsUiTest {
         robot.clickOn("#events-disk");
         await().until(() -> {
             robot.clickOn("#archive-again");
-            return rows(robot, "#archive-table") == 1 + 1;
+            return rows("#archive-table") == 1 + 1;
         });
         robot.clickOn("#event-search-clear");
-        await().until(() -> rows(robot, "#archive-table") == 40 + 1);
+        await().until(() -> rows("#archive-table") == 40 + 1);
         Screenshots.take("history-disk-light-1240", console.window);
         Bounds kept = onScreen(robot.lookup("#events-kept-disk").query());
         assertThat(kept.getMaxY()).isLessThanOrEqualTo(onScreen(console.window).getMaxY());
     }
 
     @Test
-    void aKeyInACopiedEventCannotActAsASpreadsheetFormula(FxRobot robot) throws Exception {
+    void aKeyInACopiedEventCannotActAsASpreadsheetFormula() throws Exception {
         console.connectAndAwaitKeys();
         robot.clickOn("#rail-events");
         console.network.script(granted(1, "=1;=2", 1));
-        await().until(() -> rows(robot, ".event-search .events-table") == 1);
+        await().until(() -> rows(".event-search .events-table") == 1);
         TableView<?> table = robot.lookup(".event-search .events-table").query();
         robot.interact(() -> {
             table.requestFocus();
@@ -123,19 +108,19 @@ class EventsUiTest {
     }
 
     @Test
-    void aRequestIsOneLineWhoseRawEventsAreInTheDetailsAndBehindAToggle(FxRobot robot) throws Exception {
+    void aRequestIsOneLineWhoseRawEventsAreInTheDetailsAndBehindAToggle() throws Exception {
         console.connectAndAwaitKeys();
         robot.clickOn("#rail-events");
         EventScript script = new EventScript(System.nanoTime());
         console.network.send(new Signal.Events(script.queued(7, "order:1").take(), 0));
-        await().until(() -> isInTable(robot, "waiting"));
+        await().until(() -> isInTable("waiting"));
 
         script.after(1_200_000_000L)
                 .handed(MatrixRow.R1, 7, 17_982_345_600_001L, 17_982_345_600_000L, 1_200, "order:1");
         console.network.send(new Signal.Events(script.take(), 0));
-        await().until(() -> isInTable(robot, "granted") && isInTable(robot, "1.2 s"));
-        assertThat(rows(robot, ".event-search .events-table")).isOne();
-        assertThat(isInTable(robot, "A4")).isFalse();
+        await().until(() -> isInTable("granted") && isInTable("1.2 s"));
+        assertThat(rows(".event-search .events-table")).isOne();
+        assertThat(isInTable("A4")).isFalse();
 
         script.busy(8, "order:1")
                 .timedOut(9, 0, "order:1")
@@ -143,18 +128,18 @@ class EventsUiTest {
                 .queued(6, "order:1", "stock");
         console.network.send(new Signal.Events(
                 script.expired(7, 17_982_345_600_001L, 30_000, "order:1").take(), 17));
-        await().until(() -> isInTable(robot, "17 events were missed here."));
+        await().until(() -> isInTable("17 events were missed here."));
         robot.clickOn("#events-fields").clickOn("granted");
         await().until(() -> robot.lookup("#event-details .rule").queryAll().size() == 2);
         assertFits("event-details-light-1240");
 
         robot.clickOn("#events-raw");
-        await().until(() -> rows(robot, ".event-search .events-table") == 8 && isInTable(robot, "A4"));
+        await().until(() -> rows(".event-search .events-table") == 8 && isInTable("A4"));
         assertFits("raw-events-light-1240");
     }
 
     @Test
-    void aRequestAndItsAuditEntryFitWithTheirDetailsOpen(FxRobot robot) throws Exception {
+    void aRequestAndItsAuditEntryFitWithTheirDetailsOpen() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(17_982_345_600_001L);
         console.connectAndAwaitKeys();
         robot.clickOn("#rail-actions");
@@ -167,7 +152,7 @@ class EventsUiTest {
         assertFits("request-light-1240");
 
         robot.clickOn("#actions-audit");
-        await().until(() -> rows(robot, "#audit-table") == 1);
+        await().until(() -> rows("#audit-table") == 1);
         TableView<?> audit = robot.lookup("#audit-table").query();
         robot.interact(() -> audit.getSelectionModel().selectFirst());
         assertThat(robot.lookup("#audit-details").query().isVisible()).isTrue();
@@ -182,7 +167,7 @@ class EventsUiTest {
                 .isEmpty();
     }
 
-    private static boolean isInTable(FxRobot robot, String text) {
+    private boolean isInTable(String text) {
         return UiRobot.onFx(() -> LayoutFaults.visibleNodes(
                         robot.lookup(".event-search .events-table").query())
                 .anyMatch(node -> node instanceof Labeled label && text.equals(label.getText())));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.kit.Theming;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.learn.lessons.Scenario;
@@ -15,7 +15,6 @@ import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Motion;
 import io.ticketing.app.operations.settings.Settings.Theme;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,50 +25,34 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Tests the Learn view, and takes its screenshots for the manual. */
-@ExtendWith(UiRobot.class)
-class LearnUiTest {
-    @TempDir
-    private Path folder;
+class LearnUiTest extends ConsoleTestBase {
 
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1280, 800);
-        setMotion(Motion.REDUCED);
+    @BeforeEach
+    void start() {
+        openConsole(Theme.LIGHT, 1280, 800);
+        robot.interact(() -> setMotion(Motion.REDUCED));
     }
 
     private void setMotion(Motion motion) {
         console.keeper.change(was -> was.withComfort(was.comfort().with(motion)));
     }
 
-    @AfterEach
-    void stop(FxRobot robot) throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-        console.close();
-    }
-
-    private static boolean isLit(FxRobot robot, String row) {
+    private boolean isLit(String row) {
         return robot.lookup(row).query().getPseudoClassStates().contains(PseudoClass.getPseudoClass("lit"));
     }
 
-    private static String text(FxRobot robot, String query) {
+    private String text(String query) {
         return robot.lookup(query).<Labeled>query().getText();
     }
 
-    private static int shownEvents(FxRobot robot) {
+    private int shownEvents() {
         return robot.lookup(".learn-view .events-table")
                 .<TableView<?>>query()
                 .getItems()
@@ -77,7 +60,7 @@ class LearnUiTest {
     }
 
     @Test
-    void aRowLightsUpWhenItFiresAndAClickShowsItsEventsAlone(FxRobot robot) {
+    void aRowLightsUpWhenItFiresAndAClickShowsItsEventsAlone() {
         console.connectAndAwaitKeys();
         robot.interact(() -> console.window.open("rows"));
         UiRobot.settle();
@@ -89,18 +72,18 @@ class LearnUiTest {
                         change -> change.getSet().forEach(state -> states.add(state.getPseudoClassName()))));
         console.network.script(granted(1, "order:1", 12));
         await().until(() -> states.contains("lit"));
-        assertThat(isLit(robot, "#row-A2")).isFalse();
-        await().until(() -> shownEvents(robot) == 1);
+        assertThat(isLit("#row-A2")).isFalse();
+        await().until(() -> shownEvents() == 1);
 
         robot.clickOn("#row-R1");
-        await().until(() -> shownEvents(robot) == 0);
+        await().until(() -> shownEvents() == 0);
         robot.clickOn(".learn-view #event-row");
-        await().until(() -> shownEvents(robot) == 1);
-        await().until(() -> !isLit(robot, "#row-A1"));
+        await().until(() -> shownEvents() == 1);
+        await().until(() -> !isLit("#row-A1"));
     }
 
     @Test
-    void aScenarioIsPredictedRequestByRequestAndCountsCorrectGuesses(FxRobot robot) {
+    void aScenarioIsPredictedRequestByRequestAndCountsCorrectGuesses() {
         robot.clickOn("#rail-learn")
                 .clickOn("#learn-scenarios")
                 .clickOn("#story-rows")
@@ -108,26 +91,26 @@ class LearnUiTest {
         assertThat(robot.lookup("#story-step").query().isDisabled()).isTrue();
 
         robot.clickOn(".tab-pane #row-A1");
-        assertThat(text(robot, "#story-answer")).startsWith("Right: A1.");
-        assertThat(isLit(robot, ".tab-pane #row-A1")).isTrue();
+        assertThat(text("#story-answer")).startsWith("Right: A1.");
+        assertThat(isLit(".tab-pane #row-A1")).isTrue();
         robot.clickOn("#story-step").clickOn(".tab-pane #row-A2");
-        assertThat(text(robot, "#story-answer")).startsWith("It was A1, not A2.");
-        assertThat(text(robot, "#story-score")).isEqualTo("The end: 1 of 2 answers right.");
+        assertThat(text("#story-answer")).startsWith("It was A1, not A2.");
+        assertThat(text("#story-score")).isEqualTo("The end: 1 of 2 answers right.");
     }
 
     @Test
-    void customRequestsAppearOnTheStageAndStayWhenPredictingBegins(FxRobot robot) {
+    void customRequestsAppearOnTheStageAndStayWhenPredictingBegins() {
         robot.clickOn("#rail-learn")
                 .clickOn("#learn-own")
                 .clickOn("#own-ask")
                 .clickOn("#story-rows")
                 .clickOn("#story-predict");
-        awaitStage(robot, "ada holds printer with token 1 for another 30 s.");
+        awaitStage("ada holds printer with token 1 for another 30 s.");
 
         robot.clickOn("#own-ask");
         assertThat(robot.lookup("#own-ask").query().isDisabled()).isTrue();
         robot.clickOn(".tab-pane #row-A1");
-        assertThat(text(robot, "#story-answer")).startsWith("It was A3, not A1.");
+        assertThat(text("#story-answer")).startsWith("It was A3, not A1.");
     }
 
     @ParameterizedTest
@@ -136,36 +119,36 @@ class LearnUiTest {
         "GERMAN, Merke: Ein Schlüssel hat, ben hält printer mit Token 2, Niemand hält, Drei Programme"
     })
     void spacePlaysALessonToItsSummaryAndOnToTheNext(
-            Language language, String summary, String held, String free, String next, FxRobot robot) {
+            Language language, String summary, String held, String free, String next) {
         robot.clickOn("#rail-learn").interact(() -> console.window.switchLanguage(language));
         robot.interact(() -> robot.lookup("#scenario-choice")
                 .queryComboBox()
                 .getSelectionModel()
                 .select(1));
         for (int step = 0; step < 4; step++) {
-            assertThat(text(robot, "#story-question")).endsWith("?");
+            assertThat(text("#story-question")).endsWith("?");
             robot.type(KeyCode.SPACE);
         }
-        assertThat(text(robot, "#story-question")).startsWith(summary);
-        assertThat(text(robot, ".client-code")).endsWith("# ben: ticket.token == 2");
-        awaitStage(robot, held);
+        assertThat(text("#story-question")).startsWith(summary);
+        assertThat(text(".client-code")).endsWith("# ben: ticket.token == 2");
+        awaitStage(held);
 
         robot.push(KeyCode.SHIFT, KeyCode.SPACE);
-        awaitStage(robot, free);
+        awaitStage(free);
         robot.type(KeyCode.SPACE, KeyCode.PAGE_DOWN);
-        assertThat(text(robot, "#story-answer")).startsWith(next);
+        assertThat(text("#story-answer")).startsWith(next);
     }
 
     @Test
-    void noRowIsCutAtTwiceTheSize(FxRobot robot) {
+    void noRowIsCutAtTwiceTheSize() {
         robot.clickOn("#rail-learn").clickOn("#story-rows");
-        enlargeInGerman(robot);
-        awaitUntruncatedRows(robot, ".tab-pane .matrix-row");
+        enlargeInGerman();
+        awaitUntruncatedRows(".tab-pane .matrix-row");
         robot.clickOn("#learn-live");
-        awaitUntruncatedRows(robot, ".matrix-row");
+        awaitUntruncatedRows(".matrix-row");
     }
 
-    private static void awaitUntruncatedRows(FxRobot robot, String query) {
+    private void awaitUntruncatedRows(String query) {
         await().untilAsserted(() -> assertThat(robot.lookup(query).queryAllAs(Button.class))
                 .hasSize(11)
                 .allMatch(row -> onFx(() -> row.getGraphic().getLayoutBounds().getHeight() <= row.getHeight()
@@ -173,7 +156,7 @@ class LearnUiTest {
                         && row.lookupAll(".label").stream().noneMatch(label -> ((Labeled) label).isTextTruncated()))));
     }
 
-    private void enlargeInGerman(FxRobot robot) {
+    private void enlargeInGerman() {
         robot.interact(() -> {
             console.window.switchLanguage(Language.GERMAN);
             Theming.apply(console.scene, Theme.DARK, 200);
@@ -181,44 +164,44 @@ class LearnUiTest {
         UiRobot.settle();
     }
 
-    private static void awaitStage(FxRobot robot, String said) {
+    private void awaitStage(String said) {
         await().untilAsserted(() -> assertThat(
                         onFx(() -> robot.lookup("#stage").query().getAccessibleText()))
                 .startsWith(said));
     }
 
     @Test
-    void theAnswerAppearsOnlyWhenTheStageHasShownIt(FxRobot robot) {
+    void theAnswerAppearsOnlyWhenTheStageHasShownIt() {
         Scenario lesson = ScenarioFiles.lessons().getFirst();
         Step.Note first = lesson.steps().getFirst().note();
         robot.clickOn("#rail-learn").interact(() -> setMotion(Motion.FULL));
         // No tick can advance the animation within one task on the JavaFX thread.
         robot.interact(() -> {
             robot.lookup("#story-step").queryButton().fire();
-            assertThat(text(robot, "#story-question")).isEqualTo(first.ask());
-            assertThat(text(robot, "#story-answer")).isNotEqualTo(first.say());
+            assertThat(text("#story-question")).isEqualTo(first.ask());
+            assertThat(text("#story-answer")).isNotEqualTo(first.say());
             assertThat(robot.lookup(".client-code").queryAll()).isEmpty();
         });
-        await().untilAsserted(() -> assertThat(text(robot, "#story-answer")).isEqualTo(first.say()));
+        await().untilAsserted(() -> assertThat(text("#story-answer")).isEqualTo(first.say()));
     }
 
     @Test
-    void aLearnerDelaysARequestAndDeliversItLater(FxRobot robot) {
+    void aLearnerDelaysARequestAndDeliversItLater() {
         robot.clickOn("#rail-learn")
                 .clickOn("#learn-own")
                 .clickOn("#own-delivery")
                 .clickOn("request is delayed")
                 .clickOn("#own-ask");
-        awaitStage(robot, "Nobody holds printer.");
+        awaitStage("Nobody holds printer.");
 
         robot.clickOn("#own-delayed").clickOn("Deliver “acquire printer” from ada to server");
-        assertThat(text(robot, "#story-answer")).endsWith("arrives. The server gives printer to ada with token 1.");
+        assertThat(text("#story-answer")).endsWith("arrives. The server gives printer to ada with token 1.");
     }
 
     @ParameterizedTest
     @CsvSource({"ENGLISH, LIGHT, Remember:", "GERMAN, DARK, Merke:"})
     @Tag("pictures")
-    void everyStepOfEveryLessonIsDrawnWithItsWholeCaption(Language language, Theme theme, String summary, FxRobot robot)
+    void everyStepOfEveryLessonIsDrawnWithItsWholeCaption(Language language, Theme theme, String summary)
             throws Exception {
         robot.clickOn("#rail-learn").interact(() -> {
             console.window.switchLanguage(language);
@@ -234,7 +217,7 @@ class LearnUiTest {
                         .as(name)
                         .isLessThanOrEqualTo(
                                 onFx(() -> caption.getViewportBounds().getHeight()));
-                assertThat(text(robot, "#story-question").startsWith(summary))
+                assertThat(text("#story-question").startsWith(summary))
                         .as(name)
                         .isEqualTo(step == lesson.steps().size());
                 robot.interact(() -> robot.lookup("#story-step").queryButton().fire());
@@ -244,10 +227,10 @@ class LearnUiTest {
 
     @Test
     @Tag("pictures")
-    void theOtherPartsAreDrawnAtBothTextSizes(FxRobot robot) throws Exception {
+    void theOtherPartsAreDrawnAtBothTextSizes() throws Exception {
         robot.clickOn("#rail-learn").clickOn("#learn-own").clickOn("#own-ask").clickOn("#story-rows");
         Screenshots.take("learn-own", console.window);
-        enlargeInGerman(robot);
+        enlargeInGerman();
         for (String part : List.of("own", "lessons", "live")) {
             robot.clickOn("#learn-" + part);
             Screenshots.take("learn-" + part + "-200", console.window);

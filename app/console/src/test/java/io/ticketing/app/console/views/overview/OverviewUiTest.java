@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.shell.ConsoleWindow;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.HeadlessBrowser;
 import io.ticketing.app.console.testing.PaymentsServer;
 import io.ticketing.app.console.testing.Screenshots;
@@ -39,47 +39,30 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.robot.Robot;
 import javafx.scene.text.Text;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.framework.junit5.Start;
 
 /** Tests a console that is opened 100 seconds into the demo's simulated incident in a payment service. */
-@ExtendWith(UiRobot.class)
-class OverviewUiTest {
-    private final UiRobot robot = new UiRobot();
+class OverviewUiTest extends ConsoleTestBase {
     private final PaymentsServer server;
-
-    @TempDir
-    private Path folder;
-
-    private Stage stage;
-
-    private ConsoleFixture console;
 
     OverviewUiTest(@TempDir Path history) {
         server = new PaymentsServer(new TestHistoryDirectory(history));
     }
 
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
-
     @AfterEach
     void stop() throws Exception {
         try (server) {
-            console.close();
+            closeConsole();
         }
     }
 
     private void open(Settings.Theme theme, int width, int height) {
-        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        openConsole(theme, width, height);
         console.connect(server.target());
         await().untilAsserted(() ->
                 assertThat(findings(console.window)).anyMatch(sentence -> sentence.contains("wait for each other")));
@@ -195,22 +178,18 @@ class OverviewUiTest {
 
     @Test
     void nothingInTheBarsIsCutInGermanAtTwiceTheSizeInASmallWindow() throws Exception {
-        Files.writeString(folder.resolve("s.json"), "{version: 3, comfort: {percent: 200}}");
+        Files.writeString(settings(), "{version: 3, comfort: {percent: 200}}");
         open(Settings.Theme.DARK, 1_024, 700);
         await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
-        try {
-            robot.interact(() -> console.window.switchLanguage(Settings.Language.GERMAN));
-            for (String view : List.of("blocking", "overview")) {
-                console.open(view);
-                UiRobot.settle();
-                Screenshots.take(view + "-small-200", console.window);
-            }
-
-            await().untilAsserted(() -> assertThat(onFx(this::cutInBars)).isEmpty());
-            assertThat(robot.lookup("#status-summary").queryLabeled().getText()).startsWith("Datenalter");
-        } finally {
-            robot.interact(() -> console.window.switchLanguage(Settings.Language.SYSTEM));
+        switchLanguage(Settings.Language.GERMAN);
+        for (String view : List.of("blocking", "overview")) {
+            console.open(view);
+            UiRobot.settle();
+            Screenshots.take(view + "-small-200", console.window);
         }
+
+        await().untilAsserted(() -> assertThat(onFx(this::cutInBars)).isEmpty());
+        assertThat(robot.lookup("#status-summary").queryLabeled().getText()).startsWith("Datenalter");
     }
 
     private List<Node> cutInBars() {

@@ -5,47 +5,24 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LeasedServer;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
-import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.ScrollBar;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.Start;
 
-@ExtendWith(UiRobot.class)
-class PatternsUiTest {
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
-    }
+class PatternsUiTest extends ConsoleTestBase {
 
     @BeforeEach
     void connect() {
+        openConsole(Settings.Theme.LIGHT, 1_024, 700);
         console.connectAndAwaitKeys();
         LeasedServer.play(console);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        console.close();
     }
 
     @Test

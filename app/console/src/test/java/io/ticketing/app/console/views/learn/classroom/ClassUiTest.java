@@ -4,58 +4,40 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.kit.Theming;
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.learn.classroom.FakeBrowser;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.layout.Region;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /** Lets a class join a real console on loopback, and takes the screenshots for the manual. */
 @Tag("pictures")
-@ExtendWith(UiRobot.class)
-class ClassUiTest {
+class ClassUiTest extends ConsoleTestBase {
     private static final List<String> NAMES =
             List.of(("Ada Ben Cem Ada Emilia Farid Greta Hana Ivan Jürgen Kofi Lena Maximilian Noor Olga "
                             + "Pablo Quinn Rosa Sven Tariq Uma Vera Wei Xenia Yusuf Zoë Anna-Lena Bo Chiara Dmitri")
                     .split(" ", -1));
 
-    @TempDir
-    private Path folder;
-
-    private ConsoleFixture console;
-
-    @Start
-    void start(Stage stage) {
-        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1280, 800);
+    @BeforeEach
+    void start() {
+        openConsole(Theme.LIGHT, 1280, 800);
     }
 
-    @AfterEach
-    void stop(FxRobot robot) throws Exception {
-        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
-        console.close();
-    }
-
-    private static String address(FxRobot robot) {
+    private String address() {
         return onFx(() -> robot.lookup("#class-address").queryLabeled().getText());
     }
 
-    private static URI startClass(FxRobot robot) {
+    private URI startClass() {
         robot.clickOn("#rail-learn").clickOn("#learn-class").clickOn("#class-start");
-        await().until(() -> address(robot).startsWith("http://127.0.0.1:"));
-        return URI.create(address(robot));
+        await().until(() -> address().startsWith("http://127.0.0.1:"));
+        return URI.create(address());
     }
 
     private static void join(URI page, int learners, int acquiring) throws Exception {
@@ -69,8 +51,8 @@ class ClassUiTest {
     }
 
     @Test
-    void aClassJoinsOnLoopbackAndIsDrawn(FxRobot robot) throws Exception {
-        URI page = startClass(robot);
+    void aClassJoinsOnLoopbackAndIsDrawn() throws Exception {
+        URI page = startClass();
         Region picture = robot.lookup("#class-picture").query();
         join(page, 30, 18);
         await().until(() -> onFx(picture::getAccessibleText).endsWith("token 1; 17 waiting"));
@@ -96,6 +78,6 @@ class ClassUiTest {
         UiRobot.settle();
         Screenshots.take("learn-class-200", console.window);
         robot.clickOn("#class-stop");
-        await().until(() -> address(robot).isEmpty());
+        await().until(() -> address().isEmpty());
     }
 }

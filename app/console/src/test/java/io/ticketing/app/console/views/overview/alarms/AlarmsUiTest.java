@@ -7,14 +7,12 @@ import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.protocol.Key;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
@@ -22,85 +20,58 @@ import java.util.concurrent.LinkedBlockingQueue;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.Start;
 
 /**
  * Follows an alarm from typing its threshold to opening the key that exceeded it, using the badge, the mouse and the
  * keyboard.
  */
-@ExtendWith(UiRobot.class)
-class AlarmsUiTest {
-    private final UiRobot robot = new UiRobot();
-
-    @TempDir
-    private Path folder;
+class AlarmsUiTest extends ConsoleTestBase {
 
     private final BlockingQueue<String> onDesktop = new LinkedBlockingQueue<>();
-    private Stage stage;
-
-    @Start
-    void start(Stage shown) {
-        stage = shown;
-    }
 
     @ParameterizedTest
     @CsvSource("LIGHT, 900, 600, GERMAN")
     void anExceededThresholdLeadsToItsKey(Theme theme, double width, double height, Language language)
             throws Exception {
-        ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        openConsole(theme, width, height);
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
-        try {
-            onFx(() -> {
-                console.window.switchLanguage(language);
-                console.window.enableDesktopNotices((title, text, _) -> onDesktop.add(title + ": " + text));
-                return null;
-            });
-            robot.push(KeyCode.CONTROL, KeyCode.DIGIT1);
-            robot.clickOn("#overview-thresholds");
-            Screenshots.take("alarms-empty-" + suffix, console.window);
-            robot.clickOn("#threshold-field").write("waiters>1x");
-            assertThat(robot.lookup("#threshold-add").queryButton().isDisabled())
-                    .isTrue();
-            Screenshots.take(
-                    "alarms-problem-" + suffix, robot.lookup(".dialog-pane").query());
-            robot.type(KeyCode.BACK_SPACE).type(KeyCode.ENTER).clickOn("#thresholds-close");
-            crowd(console);
-            await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
-            Screenshots.take("alarms-badge-" + suffix, console.window);
+        onFx(() -> {
+            console.window.switchLanguage(language);
+            console.window.enableDesktopNotices((title, text, _) -> onDesktop.add(title + ": " + text));
+            return null;
+        });
+        robot.push(KeyCode.CONTROL, KeyCode.DIGIT1);
+        robot.clickOn("#overview-thresholds");
+        Screenshots.take("alarms-empty-" + suffix, console.window);
+        robot.clickOn("#threshold-field").write("waiters>1x");
+        assertThat(robot.lookup("#threshold-add").queryButton().isDisabled()).isTrue();
+        Screenshots.take(
+                "alarms-problem-" + suffix, robot.lookup(".dialog-pane").query());
+        robot.type(KeyCode.BACK_SPACE).type(KeyCode.ENTER).clickOn("#thresholds-close");
+        crowd();
+        await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
+        Screenshots.take("alarms-badge-" + suffix, console.window);
 
-            robot.clickOn("#alarm-badge");
-            robot.interact(() ->
-                    robot.lookup("#overview-alarms").queryAs(Hyperlink.class).fire());
-            TableView<?> alarms = alarms(robot);
-            await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(alarms)))
-                    .as("an active alarm has a state and no end")
-                    .contains("order:1", "Aktiv", "–"));
-            Screenshots.take("alarms-" + suffix, console.window);
-            await().until(() -> robot.lookup("#finding-thresholds").query().isVisible());
-            robot.interact(
-                    () -> robot.lookup("#finding-thresholds").queryButton().fire());
-            robot.clickOn("#thresholds-close");
-            robot.interact(() -> robot.lookup("#finding-keys").query().requestFocus());
-            robot.type(KeyCode.SPACE);
-            await().until(() -> Key.of("order:1")
-                    .equals(onFx(
-                            () -> console.window.keys().selectedKeyProperty().get())));
-        } finally {
-            onFx(() -> {
-                console.window.switchLanguage(Language.SYSTEM);
-                return null;
-            });
-            console.close();
-        }
+        robot.clickOn("#alarm-badge");
+        robot.interact(
+                () -> robot.lookup("#overview-alarms").queryAs(Hyperlink.class).fire());
+        TableView<?> alarms = alarms();
+        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(alarms)))
+                .as("an active alarm has a state and no end")
+                .contains("order:1", "Aktiv", "–"));
+        Screenshots.take("alarms-" + suffix, console.window);
+        await().until(() -> robot.lookup("#finding-thresholds").query().isVisible());
+        robot.interact(() -> robot.lookup("#finding-thresholds").queryButton().fire());
+        robot.clickOn("#thresholds-close");
+        robot.interact(() -> robot.lookup("#finding-keys").query().requestFocus());
+        robot.type(KeyCode.SPACE);
+        await().until(() -> Key.of("order:1")
+                .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
     }
 
-    private static void crowd(ConsoleFixture console) {
+    private void crowd() {
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
@@ -109,7 +80,7 @@ class AlarmsUiTest {
                 held("stock:A", 13, now + 60 * SECOND, List.of(waiter(11, now), waiter(12, now))));
     }
 
-    private static TableView<?> alarms(FxRobot robot) {
+    private TableView<?> alarms() {
         return robot.lookup("#alarms-table").queryTableView();
     }
 }
