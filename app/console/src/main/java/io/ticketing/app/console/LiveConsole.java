@@ -19,8 +19,7 @@ import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.IntentRunner;
 import io.ticketing.app.operations.action.RequestGuard;
 import io.ticketing.app.operations.action.audit.AuditTrail;
-import io.ticketing.app.operations.analysis.InsightFeed;
-import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
+import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.BackgroundRecorder;
@@ -56,10 +55,9 @@ public final class LiveConsole implements AutoCloseable {
 
     private final LongSupplier nanoTime = System::nanoTime;
     private final Store store = new Store(nanoTime);
-    private final InsightFeed insights = new InsightFeed(store, nanoTime);
     private final DiskArchive archive;
-    private final AlarmFeed alarms = new AlarmFeed(store, nanoTime, InstantSource.system());
-    private final Backfill backfill = new Backfill(store, insights, alarms, this::showProblemLater);
+    private final LiveAnalysis analysis = new LiveAnalysis(store, nanoTime, InstantSource.system());
+    private final Backfill backfill = Backfill.into(analysis, store, this::showProblemLater);
     private final BackgroundRecorder recorder = new BackgroundRecorder(nanoTime, InstantSource.system());
     private final ConsoleEnvironment environment;
     private final SharedServices shared;
@@ -160,8 +158,8 @@ public final class LiveConsole implements AutoCloseable {
                 FxBridge::later,
                 environment.owners(),
                 new DrillViewModel(drills, shared.secrets().identity(), shared.worker(), FxBridge::later),
-                insights,
-                alarms,
+                analysis.insights(),
+                analysis.alarms(),
                 shared.audit(),
                 archive,
                 new WindowMode.LiveMode(
@@ -227,9 +225,8 @@ public final class LiveConsole implements AutoCloseable {
         runner.close();
         recorder.close();
         backfill.close();
-        insights.close();
         archive.close();
-        alarms.close();
+        analysis.close();
         store.close();
     }
 }

@@ -3,10 +3,9 @@ package io.ticketing.app.cli.inspect;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.connection.LinkProblem;
 import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
-import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
-import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.Optional;
 final class FailIfEvaluator {
     private static final long UNOBSERVED_TIMEOUT_NANOS = 10_000_000_000L;
 
-    private final ThresholdMonitor monitor;
+    private final Analysis analysis;
     private final AlarmPrinter out;
     private final Printer err;
     private final LinkNotices notices;
@@ -26,39 +25,37 @@ final class FailIfEvaluator {
     private int started;
 
     /**
-     * Starts to watch the thresholds.
+     * Follows the alarms of an analysis that watches these thresholds.
      *
      * @param seconds how long to watch, or 0 to exit at the first alarm
      */
     FailIfEvaluator(
-            List<Threshold> thresholds,
-            ThresholdMonitor monitor,
-            AlarmPrinter out,
-            Printer err,
-            ClockReading now,
-            long seconds) {
-        this.monitor = monitor;
+            List<Threshold> thresholds, Analysis analysis, AlarmPrinter out, Printer err, long nowNanos, long seconds) {
+        this.analysis = analysis;
         this.out = out;
         this.err = err;
         this.notices = new LinkNotices(err);
         this.watchesNodes = thresholds.contains(new Threshold.NodeDown());
-        this.timer = new WatchTimer(seconds, now.nanos());
-        this.seenNanos = now.nanos();
-        monitor.watch(thresholds, now);
+        this.timer = new WatchTimer(seconds, nowNanos);
+        this.seenNanos = nowNanos;
+        analysis.onAlarm(this::report);
+    }
+
+    private void report(Alarm alarm) {
+        out.print(alarm);
+        started += alarm.isActive() ? 1 : 0;
     }
 
     /** Evaluates the thresholds once and prints new alarms. Returns the exit code if the command should exit now. */
-    Optional<ExitCode> step(ConsoleState state, ClockReading now) {
-        List<Alarm> news = monitor.evaluate(now);
-        news.forEach(out::print);
-        started += (int) news.stream().filter(Alarm::isActive).count();
-        seenNanos = state.link().isLive() || state.nodes().awaitsLogin() ? now.nanos() : seenNanos;
+    Optional<ExitCode> step(ConsoleState state, long nowNanos) {
+        analysis.refresh(nowNanos);
+        seenNanos = state.link().isLive() || state.nodes().awaitsLogin() ? nowNanos : seenNanos;
         notices.report(state.nodes());
-        if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, now)) {
+        if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, nowNanos)) {
             return Optional.of(reportUnobservable(state));
         }
         boolean firstIsEnough = !timer.isLimited() && started > 0;
-        boolean timeIsOver = timer.isOver(state.nodes(), now.nanos());
+        boolean timeIsOver = timer.isOver(state.nodes(), nowNanos);
         return firstIsEnough || timeIsOver || out.isClosed()
                 ? Optional.of(exitCodeAtTimeLimit(state))
                 : Optional.empty();
@@ -68,8 +65,8 @@ final class FailIfEvaluator {
      * Returns whether the server has been unobservable for too long. The result is always false if the threshold
      * {@code node-down} is watched, because an unreachable server then raises an alarm.
      */
-    private boolean isUnseen(ConsoleState state, ClockReading now) {
-        long unseenNanos = now.nanos() - seenNanos;
+    private boolean isUnseen(ConsoleState state, long nowNanos) {
+        long unseenNanos = nowNanos - seenNanos;
         return !watchesNodes
                 && unseenNanos
                         >= (state.link().isReading() ? WatchTimer.SNAPSHOT_TIMEOUT_NANOS : UNOBSERVED_TIMEOUT_NANOS);
@@ -88,7 +85,7 @@ final class FailIfEvaluator {
     }
 
     private ExitCode ended(ExitCode withoutAlarm) {
-        long missed = monitor.snapshot().missedEvents();
+        long missed = analysis.alarms().missedEvents();
         if (missed > 0) {
             err.line("ticketing: warning: " + Formats.counted(missed, "event")
                     + " not seen. The thresholds do not count missed events.");

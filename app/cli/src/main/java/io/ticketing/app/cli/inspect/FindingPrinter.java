@@ -2,13 +2,13 @@ package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.base.terminal.TerminalText;
+import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
-import io.ticketing.app.operations.recording.replay.Assessment;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.observer.ClientAddress;

@@ -8,6 +8,7 @@ import io.ticketing.app.cli.base.connection.ObservedTable;
 import io.ticketing.app.cli.base.connection.RelayNotice;
 import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.cli.base.terminal.CsvPrinter;
+import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.KeyColumns;
@@ -15,14 +16,12 @@ import io.ticketing.app.operations.columns.PatternColumns;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.history.ServerAssessor;
-import io.ticketing.app.operations.recording.replay.Assessment;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -67,8 +66,7 @@ public final class KeysCommand extends BaseCommand {
         }
         ObserverSubscription subscription = filter.subscription(false);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
-            Optional<List<ReportedKey>> keys = observed.snapshot(TIMEOUT_SECONDS);
-            if (keys.isEmpty()) {
+            if (observed.snapshot(TIMEOUT_SECONDS).isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
             if (observed.isFromFollower() && subscription.contendedOnly()) {
@@ -78,7 +76,10 @@ public final class KeysCommand extends BaseCommand {
                 warn(observed.problem());
             }
             RelayNotice.print(observed.nodes(), errors());
-            print(filter.apply(keys.get()));
+            observed.awaitDatedWaits(TIMEOUT_SECONDS);
+            List<ReportedKey> shown = filter.apply(observed.keys());
+            UndatedWaitsNotice.of(observed.state(), shown).ifPresent(this::warn);
+            print(shown);
             return ExitCode.OK;
         }
     }

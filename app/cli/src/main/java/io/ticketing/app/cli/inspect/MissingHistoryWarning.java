@@ -1,6 +1,6 @@
 package io.ticketing.app.cli.inspect;
 
-import io.ticketing.app.operations.recording.history.ServerAssessor.HistoryOutcome;
+import io.ticketing.app.operations.recording.history.HistoryOutcome;
 import java.util.Optional;
 
 /** Formats the warning that a command could not use the history of past keys and events that the server stores. */
@@ -16,6 +16,8 @@ final class MissingHistoryWarning {
     static Optional<String> of(HistoryOutcome history) {
         return switch (history) {
             case HistoryOutcome.Read _, HistoryOutcome.NotReached _ -> Optional.empty();
+            case HistoryOutcome.Reading _, HistoryOutcome.Abandoned _ ->
+                Optional.of("The connection was interrupted before the server's history was read, so " + INSTEAD);
             case HistoryOutcome.NotKept _ ->
                 Optional.of("The server keeps no history (it runs the first release, or was started with"
                         + " --history-memory 0), so "

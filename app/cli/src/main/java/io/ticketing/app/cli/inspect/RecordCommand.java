@@ -10,20 +10,15 @@ import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.Recorder;
-import io.ticketing.app.operations.state.Store;
-import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.session.Observation;
+import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
-import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,7 +36,6 @@ import picocli.CommandLine.Parameters;
             "  ticketing record --server a:5225,b:5225,c:5225 --limit 500 --seconds 3600 monday.rec"
         })
 public final class RecordCommand extends BaseCommand {
-    private static final int MAX_PENDING = 64;
     private static final long POLL_MILLIS = 200;
     private static final long BYTES_PER_MEBIBYTE = 1024L * 1024;
     private static final int MAX_LIMIT_MEBIBYTES = 100_000;
@@ -66,9 +60,6 @@ public final class RecordCommand extends BaseCommand {
 
     private volatile boolean isStopped;
     private boolean hasConnected;
-
-    /** An update, such as changed keys or a lost connection, and the node that it concerns. */
-    private record Reported(HostPort node, Signal signal) {}
 
     @Override
     protected ExitCode run() throws InterruptedException {
@@ -131,47 +122,25 @@ public final class RecordCommand extends BaseCommand {
      * for shutdown.
      */
     private ExitCode record(Recorder recorder, Target target) throws InterruptedException, IOException {
-        BlockingQueue<Reported> reports = new ArrayBlockingQueue<>(MAX_PENDING);
-        try (Store store = new Store(System::nanoTime);
-                ObserveOnlyConnections _ =
-                        new ObserveOnlyConnections(store, target, reporting(ObservedTable.overTcp(target), reports));
+        try (Observation observation = new Observation(
+                        target,
+                        ObserverSubscription.EVERYTHING,
+                        ObservedTable.overTcp(target),
+                        System::nanoTime,
+                        (_, _) -> {});
                 recorder) {
-            return record(recorder, reports, store);
+            return record(recorder, observation);
         }
     }
 
-    private static ObserveOnlyConnections.SessionOpener reporting(
-            ObserveOnlyConnections.SessionOpener network, BlockingQueue<Reported> reports) {
-        return (node, subscription, signals) -> network.observe(node, subscription, signal -> {
-            put(reports, new Reported(node, signal));
-            signals.accept(signal);
-        });
-    }
-
-    /**
-     * Queues an update, and blocks while the queue is full. A slow disk therefore slows down the server's sending; the
-     * server then coalesces updates and counts the events that it drops.
-     */
-    private static void put(BlockingQueue<Reported> reports, Reported report) {
-        try {
-            reports.put(report);
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private ExitCode record(Recorder recorder, BlockingQueue<Reported> reports, Store store)
-            throws InterruptedException, IOException {
+    private ExitCode record(Recorder recorder, Observation observation) throws InterruptedException, IOException {
         LinkNotices notices = new LinkNotices(errors());
         WatchTimer timer = new WatchTimer(endAfter.seconds(), System.nanoTime());
-        while (!isStopped && !timer.isOver(store.state().nodes(), System.nanoTime())) {
-            Reported report = reports.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
-            if (report != null) {
-                take(report, recorder);
-            }
-            notices.report(store.state().nodes());
-            if (LinkProblem.isFinal(store.state().nodes())) {
-                takeRest(reports, recorder);
+        while (!isStopped && !timer.isOver(observation.nodes(), System.nanoTime())) {
+            takeNext(observation, recorder);
+            notices.report(observation.nodes());
+            if (LinkProblem.isFinal(observation.nodes())) {
+                takeRest(observation, recorder);
                 return ExitCode.NO_CONNECTION;
             }
             recorder.tick();
@@ -179,7 +148,7 @@ public final class RecordCommand extends BaseCommand {
                 return endFor(recorder.neededBytes().getAsLong());
             }
         }
-        takeRest(reports, recorder);
+        takeRest(observation, recorder);
         return hasConnected || isStopped
                 ? ExitCode.OK
                 : fail(
@@ -198,15 +167,17 @@ public final class RecordCommand extends BaseCommand {
     }
 
     /** Records only the updates that are queued now, because more keep arriving while the connections are open. */
-    private void takeRest(BlockingQueue<Reported> reports, Recorder recorder) throws IOException {
-        List<Reported> rest = new ArrayList<>();
-        reports.drainTo(rest);
-        for (Reported report : rest) {
-            take(report, recorder);
+    private void takeRest(Observation observation, Recorder recorder) throws InterruptedException, IOException {
+        for (int left = observation.backlog(); left > 0; left--) {
+            takeNext(observation, recorder);
         }
     }
 
-    private void take(Reported report, Recorder recorder) throws IOException {
+    private void takeNext(Observation observation, Recorder recorder) throws InterruptedException, IOException {
+        Action.Observed report = observation.advance(POLL_MILLIS).orElse(null);
+        if (report == null) {
+            return;
+        }
         recorder.accept(report.node(), report.signal());
         hasConnected |= report.signal() instanceof Signal.Connected;
         reportConnection(report.signal());

@@ -199,6 +199,7 @@ public final class ReplayCommand extends BaseCommand {
         List<ReportedKey> keys = filter.apply(seeker.keysAt(atNanos).values().stream()
                 .filter(filter.subscribedAt(atNanos))
                 .toList());
+        UndatedWaitsNotice.of(seeker.store().state(), keys).ifPresent(this::warn);
         ClockMapping then = new ClockMapping(atNanos, recording.wallMillis(atNanos));
         if (csv) {
             new CsvPrinter(out(), lookup).keys(keys, then);

@@ -78,6 +78,7 @@ final class TerminalWatch {
         while (!quit && !screen.isRestored() && !timer.isOver(observed.nodes(), System.nanoTime())) {
             screen.show(() -> lines(screen.height(), screen.width()));
             waitForFrame(screen);
+            observed.dateWaitsInBackground();
         }
     }
 
@@ -129,7 +130,7 @@ final class TerminalWatch {
      */
     private void resubscribe() {
         if (filter.isLimited() && filter.problem().isEmpty()) {
-            observed.subscribe(filter.subscription(false));
+            observed.subscribe(filter.subscription(true));
         }
     }
 
@@ -142,7 +143,10 @@ final class TerminalWatch {
                                 + ". LEFT is an estimate.",
                         AttributedStyle.DEFAULT,
                         width)));
-        FilterOption.Page page = filter.page(observed.keys(), Math.max(0, height - 3 - lines.size()));
+        List<ReportedKey> keys = observed.keys();
+        UndatedWaitsNotice.of(observed.state(), keys)
+                .ifPresent(notice -> lines.add(styled(notice, AttributedStyle.DEFAULT, width)));
+        FilterOption.Page page = filter.page(keys, Math.max(0, height - 3 - lines.size()));
 
         lines.add(styled(title(page.total()), AttributedStyle.BOLD, width));
         List<ReportedKey> shown = page.keys();

@@ -8,18 +8,20 @@ import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.cli.base.terminal.CsvPrinter;
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.base.terminal.StandardStreams;
-import io.ticketing.app.operations.analysis.alarms.ClockReading;
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
-import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.connection.tunnel.LoginWatch;
+import io.ticketing.app.operations.recording.history.HistoryOnDemand;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.Store;
-import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.observer.ObserverSubscription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -81,9 +83,10 @@ public final class WatchCommand extends BaseCommand {
         }
         boolean asLines = events || json || csv || !StandardStreams.isTerminal();
         // Printing events needs no keys, but the server counts as connected only once a snapshot of keys has arrived.
-        // Asking only for keys with waiters makes that snapshot smallest.
+        // Asking only for keys with waiters makes that snapshot smallest. The table needs the events to
+        // follow waits across a failover.
         ObserverSubscription wanted =
-                asLines ? filter.subscription(true).withContendedOnly() : filter.subscription(false);
+                asLines ? filter.subscription(true).withContendedOnly() : filter.subscription(true);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted)) {
             return asLines
                     ? eventPrinter().follow(observed, endAfter.seconds(), errors())
@@ -104,37 +107,40 @@ public final class WatchCommand extends BaseCommand {
                     "--fail-if prints alarms, so it cannot be combined with --events or --csv, which print events.");
         }
         filter.warnWithoutTable("alarms");
-        ThresholdMonitor monitor = new ThresholdMonitor(filter.validatedKeyMatcher());
-        FailIfEvaluator judge = new FailIfEvaluator(
-                thresholds,
-                monitor,
-                new AlarmPrinter(new Printer(out(), json), server.names()),
-                errors(),
-                now(),
-                endAfter.seconds());
-        try (Store store = new Store(System::nanoTime)) {
-            var _ = store.listen((state, changes) -> monitor.accept(state, changes, System.nanoTime()));
-            return watch(store, judge);
+        Analysis analysis = Analysis.ofAlarms(
+                new AnalysisRequest(InsightQuery.DEFAULT, thresholds),
+                Analysis::systemWallMillis,
+                filter.validatedKeyMatcher());
+        AlarmPrinter printer = new AlarmPrinter(new Printer(out(), json), server.names());
+        Target target = server.observedTarget();
+        FailIfEvaluator judge =
+                new FailIfEvaluator(thresholds, analysis, printer, errors(), System.nanoTime(), endAfter.seconds());
+        // Subscribe only to keys with waiters, because no threshold depends on the state of other keys.
+        try (Observation observation = new Observation(
+                target,
+                ObserverSubscription.EVERYTHING.withContendedOnly(),
+                ObservedTable.overTcp(target),
+                System::nanoTime,
+                (state, changes) -> analysis.accept(state, changes, System.nanoTime()))) {
+            return watch(observation, judge);
         }
     }
 
-    private ExitCode watch(Store store, FailIfEvaluator judge) throws InterruptedException {
-        Target target = server.observedTarget();
-        // Subscribe only to keys with waiters, because no alarm threshold depends on the state of other keys.
-        ObserverSubscription wanted = ObserverSubscription.EVERYTHING.withContendedOnly();
-        try (ObserveOnlyConnections _ =
-                        new ObserveOnlyConnections(store, target, wanted, ObservedTable.overTcp(target));
-                LoginWatch _ = store.followLogins(target)) {
+    private ExitCode watch(Observation observation, FailIfEvaluator judge) throws InterruptedException {
+        Store store = observation.store();
+        try (HistoryOnDemand history = new HistoryOnDemand(store)) {
             Optional<ExitCode> ended = Optional.empty();
             while (ended.isEmpty()) {
-                Thread.sleep(EVALUATE_EVERY_MILLIS);
-                ended = judge.step(store.state(), now());
+                long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(EVALUATE_EVERY_MILLIS);
+                while (System.nanoTime() - dueNanos < 0) {
+                    var _ = observation.advance(EVALUATE_EVERY_MILLIS);
+                }
+                if (thresholds.stream().anyMatch(Threshold.WaitTime.class::isInstance)) {
+                    history.readIf(store.state().undated()::includes);
+                }
+                ended = judge.step(store.state(), System.nanoTime());
             }
             return ended.get();
         }
-    }
-
-    private static ClockReading now() {
-        return new ClockReading(System.nanoTime(), System.currentTimeMillis());
     }
 }

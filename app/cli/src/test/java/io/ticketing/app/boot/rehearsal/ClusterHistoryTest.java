@@ -7,8 +7,7 @@ import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeadershipTransfers;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.NodeEvents;
-import io.ticketing.app.operations.analysis.InsightFeed;
-import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
+import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.statistics.activity.Marker;
 import io.ticketing.app.operations.connection.Target;
@@ -42,9 +41,8 @@ class ClusterHistoryTest {
     void aConsoleThatConnectsAfterALeaderChangeSeesTheEventsOfBothLeadersOnce() throws Exception {
         try (InProcessNodes nodes = InProcessNodes.start();
                 Store store = new Store(System::nanoTime);
-                InsightFeed insights = new InsightFeed(store, System::nanoTime);
-                AlarmFeed alarms = new AlarmFeed(store, System::nanoTime, InstantSource.system());
-                Backfill _ = new Backfill(store, insights, alarms, _ -> {})) {
+                LiveAnalysis analysis = new LiveAnalysis(store, System::nanoTime, InstantSource.system());
+                Backfill _ = Backfill.into(analysis, store, _ -> {})) {
             ClusterPlan plan = nodes.plan();
             new LocalCluster(plan, new NodeEvents() {}).awaitCaughtUp(ObserverToken.NONE, PATIENCE);
             acquire(plan, 0);
@@ -53,22 +51,25 @@ class ClusterHistoryTest {
             long timedOutNanos = System.nanoTime();
             int former = handOver(plan);
             acquire(plan, 2);
-            alarms.watch(List.of(new Threshold.Waiters(0)));
+            analysis.alarms().watch(List.of(new Threshold.Waiters(0)));
 
             try (ObserveOnlyConnections _ = watch(store, plan)) {
                 await().atMost(PATIENCE).until(() -> !store.state().earlier().equals(HistoryEvents.NONE));
                 acquire(plan, 0);
 
                 await().untilAsserted(() -> {
-                    assertThat(insights.newest().events())
+                    assertThat(analysis.insights().newest().events())
                             .as("a grant, two waits and a refusal")
                             .isEqualTo(2 + 3 + 3 + 2);
-                    assertThat(Stream.concat(alarms.newest().current().stream(), alarms.newest().ended().stream()))
+                    assertThat(Stream.concat(
+                                    analysis.alarms().newest().current().stream(),
+                                    analysis.alarms().newest().ended().stream()))
                             .anySatisfy(
                                     alarm -> assertThat(alarm.start().nanos()).isBetween(queuedNanos, timedOutNanos));
                 });
-                assertThat(insights.newest().missed()).isZero();
-                assertThat(insights.newest().activity().markers()).hasAtLeastOneElementOfType(Marker.NewLeader.class);
+                assertThat(analysis.insights().newest().missed()).isZero();
+                assertThat(analysis.insights().newest().activity().markers())
+                        .hasAtLeastOneElementOfType(Marker.NewLeader.class);
                 assertThat(store.state().nodes().leadership().changes())
                         .extracting(LeaderChange::from)
                         .contains(former);

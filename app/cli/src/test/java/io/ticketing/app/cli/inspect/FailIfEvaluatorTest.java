@@ -19,22 +19,23 @@ class FailIfEvaluatorTest {
     private final StringWriter err = new StringWriter();
 
     private FailIfEvaluator newEvaluator(int seconds, boolean json, String... thresholds) {
+        server.watch(thresholds);
         return new FailIfEvaluator(
                 Thresholds.of(thresholds),
-                server.monitor,
+                server.analysis,
                 new AlarmPrinter(new Printer(new PrintWriter(out), json), NameTable.EMPTY),
                 new Printer(new PrintWriter(err), false),
-                server.moment(),
+                server.now,
                 seconds);
     }
 
     /** Calls the evaluator repeatedly until it returns an exit code, or until this much virtual time has passed. */
     private Optional<ExitCode> steps(FailIfEvaluator judge, double seconds) {
         long end = server.now + Math.round(seconds * SECOND);
-        Optional<ExitCode> ended = judge.step(server.state(), server.moment());
+        Optional<ExitCode> ended = judge.step(server.state(), server.now);
         while (ended.isEmpty() && server.now < end) {
             server.pass(0.25);
-            ended = judge.step(server.state(), server.moment());
+            ended = judge.step(server.state(), server.now);
         }
         return ended;
     }

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.operations.action.Sandbox;
-import io.ticketing.app.operations.analysis.InsightFeed;
-import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
+import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.analysis.alarms.ThresholdParser;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
@@ -102,17 +101,20 @@ class DemoStoriesTest {
         assertThat(start).isInstanceOf(Sandbox.Start.Running.class);
         Target target = ((Sandbox.Start.Running) start).target();
         Store store = keep(new Store(System::nanoTime));
-        InsightFeed insights = keep(new InsightFeed(store, System::nanoTime));
-        AlarmFeed alarms = keep(new AlarmFeed(store, System::nanoTime, InstantSource.system()));
-        alarms.watch(AlarmSettings.DEFAULT.everywhere().stream()
-                .map(text -> ((ThresholdParser.Reading.Valid) ThresholdParser.read(text)).threshold())
-                .toList());
+        LiveAnalysis analysis = keep(new LiveAnalysis(store, System::nanoTime, InstantSource.system()));
+        analysis.alarms()
+                .watch(AlarmSettings.DEFAULT.everywhere().stream()
+                        .map(text -> ((ThresholdParser.Reading.Valid) ThresholdParser.read(text)).threshold())
+                        .toList());
         keep(new ObserveOnlyConnections(
                 store,
                 target,
                 (node, wanted, signals) ->
                         ObserverClient.start(target.observerOptions(node, "test"), wanted, signals)));
-        return () -> insights.newest().diagnosisWith(alarms.newest()).active();
+        return () -> analysis.insights()
+                .newest()
+                .diagnosisWith(analysis.alarms().newest())
+                .active();
     }
 
     private <T extends AutoCloseable> T keep(T part) {

@@ -3,7 +3,6 @@ package io.ticketing.app.console.fx;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Outage;
-import io.ticketing.app.operations.state.WaitContinuity;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -31,20 +30,18 @@ final class FrameCollector {
     private Optional<Frame.NewSource> newSource = Optional.empty();
 
     private List<Frame.PositionedOutage> outages = new ArrayList<>();
-    private WaitContinuity waits = new WaitContinuity();
 
     /** Creates a collector that keeps at most the given number of events per frame. */
     FrameCollector(int maxEvents) {
         this.maxEvents = maxEvents;
     }
 
-    synchronized void add(ConsoleState next, Changes step) {
-        if (step.newServer() && step.replaceAll()) {
+    synchronized void add(ConsoleState next, Changes changes) {
+        if (changes.newServer() && changes.replaceAll()) {
             reset();
         }
         next.outages().since(state.outages()).forEach(this::addOutage);
         state = next;
-        Changes changes = waits.correct(next, step);
         if (changes.replaceAll()) {
             replaceAll = true;
             snapshot = changes.keys();
@@ -66,7 +63,6 @@ final class FrameCollector {
         events.clear();
         outages.clear();
         missedEvents = 0;
-        waits = new WaitContinuity();
     }
 
     private void addOutage(Outage outage) {

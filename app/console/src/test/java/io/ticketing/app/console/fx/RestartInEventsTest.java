@@ -65,7 +65,7 @@ class RestartInEventsTest {
                         new HistoryEvents.Batch("db7:5225", List.of(Observed.granted(40, "a", 40))),
                         new HistoryEvents.Batch("db7:5225", List.of(Observed.granted(1, "a", 1)), List.of(restart))),
                 Map.of("first", 40L, "second", 1L));
-        store.dispatch(new Action.HistoryRead(() -> true, history, List.of()));
+        store.dispatch(new Action.HistoryRead(() -> true, history, Store.onCallingThread(() -> 0)));
         events.accept(collector.take());
 
         assertThat(names(events.inMemory())).containsExactly("40", "RESTART", "1", "2");

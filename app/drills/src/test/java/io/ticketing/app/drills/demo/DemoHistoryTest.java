@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.operations.action.Sandbox;
-import io.ticketing.app.operations.analysis.InsightFeed;
-import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
+import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.analysis.alarms.ThresholdParser;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -35,8 +34,7 @@ import org.junit.jupiter.api.Test;
 class DemoHistoryTest {
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
     private final Store store = keep(new Store(System::nanoTime));
-    private final InsightFeed insights = keep(new InsightFeed(store, System::nanoTime));
-    private final AlarmFeed alarms = keep(new AlarmFeed(store, System::nanoTime, InstantSource.system()));
+    private final LiveAnalysis analysis = keep(new LiveAnalysis(store, System::nanoTime, InstantSource.system()));
     private final List<Problem> problems = new CopyOnWriteArrayList<>();
 
     @AfterEach
@@ -69,7 +67,7 @@ class DemoHistoryTest {
                 .as("the waiting that the hanging holder caused is still counted in its last moment")
                 .anyMatch(summary -> summary.matches("billing .* have waited \\d min .*"));
         assertThat(diagnosis.scope().unobservedNanos()).isZero();
-        Activity activity = insights.newest().activity();
+        Activity activity = analysis.insights().newest().activity();
         assertThat(activity.markers()).isEmpty();
         assertThat(activity.grants().values()).hasSizeGreaterThan(715).allMatch(rate -> rate > 0);
         assertThat(problems).isEmpty();
@@ -104,10 +102,11 @@ class DemoHistoryTest {
 
     private void observe(Sandbox.Start start) {
         Target target = ((Sandbox.Start.Running) start).target();
-        alarms.watch(AlarmSettings.DEFAULT.everywhere().stream()
-                .map(text -> ((ThresholdParser.Reading.Valid) ThresholdParser.read(text)).threshold())
-                .toList());
-        keep(new Backfill(store, insights, alarms, problems::add));
+        analysis.alarms()
+                .watch(AlarmSettings.DEFAULT.everywhere().stream()
+                        .map(text -> ((ThresholdParser.Reading.Valid) ThresholdParser.read(text)).threshold())
+                        .toList());
+        keep(Backfill.into(analysis, store, problems::add));
         keep(new ObserveOnlyConnections(
                 store,
                 target,
@@ -124,7 +123,7 @@ class DemoHistoryTest {
     }
 
     private Diagnosis diagnosis() {
-        return insights.newest().diagnosisWith(alarms.newest());
+        return analysis.insights().newest().diagnosisWith(analysis.alarms().newest());
     }
 
     private <T extends AutoCloseable> T keep(T part) {

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -24,6 +25,7 @@ final class BacklogPart {
     private List<ReportedKey> snapshot = List.of();
     private final Map<Key, Optional<ReportedKey>> keys = new LinkedHashMap<>();
     private final List<ReportedEvent> events = new ArrayList<>();
+    private final List<WaitStart> resumed = new ArrayList<>();
 
     /**
      * Takes only the "new server" flag and the count of missed events from the first update. The caller must still add
@@ -46,6 +48,7 @@ final class BacklogPart {
         }
         changes.gone().forEach(key -> keys.put(key, Optional.empty()));
         events.addAll(changes.events());
+        resumed.addAll(changes.resumed());
     }
 
     /** Merges later updates into this object. */
@@ -61,6 +64,7 @@ final class BacklogPart {
     void dropEvents() {
         missed += events.size();
         events.clear();
+        resumed.clear();
     }
 
     Changes changes() {
@@ -71,6 +75,7 @@ final class BacklogPart {
                 .filter(entry -> entry.getValue().isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
-        return new Changes(replaceAll, isOtherServer, there, gone, List.copyOf(events), missed, "");
+        return new Changes(
+                replaceAll, isOtherServer, there, gone, List.copyOf(events), missed, "", List.copyOf(resumed));
     }
 }

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.KeyMirror;
@@ -18,13 +19,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes statistics and detects problems from the successive updates of the console's state. Live data, a server's
- * history and a recording all pass through this class, so they give the same results. The statistics survive a restart
- * or a change of leader, and are reset only when another server is selected.
+ * The stage of an {@link Analysis} that computes statistics and findings. They survive a restart or a change of leader,
+ * and are reset only when another server is selected.
  *
  * <p>This class has no clock or thread of its own and is not thread-safe. Times are from the local monotonic clock.
  */
-public final class Insight {
+final class Insight {
     /**
      * A server always keeps more keys than this in its history. If it reports fewer keys in total, the history has
      * omitted none, and a mismatch only means that the total is newer than the list of keys.
@@ -32,6 +32,7 @@ public final class Insight {
     private static final int ALWAYS_KEPT_KEYS = 1_000;
 
     private final InsightLimits limits;
+    private final NodeAbsences absences;
     private InsightStatistics statistics;
     private List<String> prefixes = List.of();
     private ConsoleState state = ConsoleState.EMPTY;
@@ -46,21 +47,17 @@ public final class Insight {
     /** The number of keys that had a holder according to the server's statistics. */
     private record Reported(long held, long atNanos) {}
 
-    /** Creates empty statistics with the default size limits. */
-    public Insight() {
-        this(InsightLimits.DEFAULT);
-    }
-
-    Insight(InsightLimits limits) {
+    Insight(InsightLimits limits, NodeAbsences absences) {
+        this.absences = absences;
         this.limits = limits;
-        this.statistics = new InsightStatistics(limits);
+        this.statistics = new InsightStatistics(limits, absences);
     }
 
     /**
      * Applies one update of the console's state, given as the new state and the changes to keys and events. Time
      * advances only through this method, {@link #diagnosis} and {@link #snapshot}.
      */
-    public void accept(ConsoleState next, Changes changes, long nowNanos) {
+    void accept(ConsoleState next, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
             reset(nowNanos);
         }
@@ -84,7 +81,7 @@ public final class Insight {
     }
 
     private void reset(long nowNanos) {
-        statistics = new InsightStatistics(limits);
+        statistics = new InsightStatistics(limits, absences);
         statistics.patterns.usePrefixes(prefixes);
         state = ConsoleState.EMPTY;
         begunNanos = nowNanos;
@@ -159,7 +156,7 @@ public final class Insight {
      * Sets the key prefixes that the user has given service names, which help to group keys into patterns.
      * {@link #snapshot} overwrites them with those of its query.
      */
-    public void usePrefixes(List<String> next) {
+    void usePrefixes(List<String> next) {
         if (!next.equals(prefixes)) {
             prefixes = next;
             statistics.patterns.usePrefixes(next);
@@ -174,7 +171,7 @@ public final class Insight {
     }
 
     /** Returns the waiters for this key in queue order, as far as they are known from events. */
-    public List<ObservedWaiter> queueOf(Key key) {
+    List<ObservedWaiter> queueOf(Key key) {
         return statistics.tracker.queues().of(new Subject.OfKey(key)).stream()
                 .map(Wait::asObserved)
                 .toList();
@@ -184,19 +181,17 @@ public final class Insight {
      * Returns the detected problems, without the alarms of the user's thresholds. This is much cheaper than
      * {@link #snapshot}.
      */
-    public Diagnosis diagnosis(long nowNanos) {
+    Diagnosis diagnosis(long nowNanos) {
         advance(nowNanos);
         return statistics.engine.diagnosis();
     }
 
-    /** Like {@link #diagnosis}, but runs the checks at once instead of when they are next due. */
-    public Diagnosis diagnoseNow(long nowNanos) {
+    void makeChecksDue() {
         statistics.engine.makeDue();
-        return diagnosis(nowNanos);
     }
 
     /** Returns the detected problems and the current statistics that this query selects. */
-    public InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
+    InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
         usePrefixes(query.prefixes());
         advance(nowNanos);
         return statistics.snapshot(query, nowNanos);

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.OpenWaits;
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
@@ -55,7 +56,7 @@ final class InsightStatistics {
             Series queue,
             List<PatternSummary> patterns) {}
 
-    InsightStatistics(InsightLimits limits) {
+    InsightStatistics(InsightLimits limits, NodeAbsences absences) {
         tracker = new LockTracker(limits);
         activity = tracker.listen(new ActivityCounter(tracker.coverage()));
         patterns = tracker.listen(new PatternTracker(tracker));
@@ -67,8 +68,10 @@ final class InsightStatistics {
         for (TimeWindow window : TimeWindow.values()) {
             heat.put(window, tracker.listen(new HeatCounter(window, limits.keys(), tracker.coverage())));
         }
-        engine = new DiagnosisEngine(new Observations(
-                tracker, client, blockages, contention, heat(TimeWindow.FIVE_MINUTES), patterns, activity));
+        engine = new DiagnosisEngine(
+                new Observations(
+                        tracker, client, blockages, contention, heat(TimeWindow.FIVE_MINUTES), patterns, activity),
+                absences);
     }
 
     /**

@@ -6,7 +6,6 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -46,10 +45,16 @@ public sealed interface Action {
      *
      * @param isWanted called on the thread that updates the state; returns false if the console has since connected to
      *     another server
-     * @param leaderChanges the leader changes in the history, newest first
+     * @param past the store into which the history was played, and which is not used any more
      */
-    record HistoryRead(BooleanSupplier isWanted, HistoryEvents events, List<LeaderChange> leaderChanges)
-            implements Action {}
+    record HistoryRead(BooleanSupplier isWanted, HistoryEvents events, Store past) implements Action {}
+
+    /**
+     * A replay has read further back in its recording.
+     *
+     * @param past the store into which that part was played, and which is not used any more
+     */
+    record EarlierPartRead(Store past) implements Action {}
 
     /** The configured monitoring (observer) port and client port turned out to belong to different servers. */
     record PortsDiffer(Target target, Problem problem) implements Action {}

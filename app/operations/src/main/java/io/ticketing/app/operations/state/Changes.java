@@ -14,6 +14,7 @@ import java.util.List;
  * @param missedEvents the number of events that are missing before the first of {@code events}
  * @param newSource the name of the cluster node that supplies keys and events from now on, or empty if that node has
  *     not changed
+ * @param resumed the waits that were found to have begun before the event that queued them, in this update or earlier
  */
 public record Changes(
         boolean replaceAll,
@@ -22,8 +23,21 @@ public record Changes(
         List<Key> gone,
         List<ReportedEvent> events,
         long missedEvents,
-        String newSource) {
+        String newSource,
+        List<WaitStart> resumed) {
     public static final Changes NONE = new Changes(false, false, List.of(), List.of(), List.of(), 0, "");
+
+    /** Creates changes in which no wait is resumed. */
+    public Changes(
+            boolean replaceAll,
+            boolean newServer,
+            List<ReportedKey> keys,
+            List<Key> gone,
+            List<ReportedEvent> events,
+            long missedEvents,
+            String newSource) {
+        this(replaceAll, newServer, keys, gone, events, missedEvents, newSource, List.of());
+    }
 
     /**
      * Returns the changes that discard all keys and events, as when the console disconnects or connects to another
@@ -56,10 +70,14 @@ public record Changes(
     }
 
     public Changes withEvents(List<ReportedEvent> others, long missed) {
-        return new Changes(replaceAll, newServer, keys, gone, others, missed, newSource);
+        return new Changes(replaceAll, newServer, keys, gone, others, missed, newSource, resumed);
     }
 
     Changes from(String source) {
-        return new Changes(replaceAll, newServer, keys, gone, events, missedEvents, source);
+        return new Changes(replaceAll, newServer, keys, gone, events, missedEvents, source, resumed);
+    }
+
+    Changes withWaits(List<ReportedKey> dated, List<WaitStart> starts) {
+        return new Changes(replaceAll, newServer, dated, gone, events, missedEvents, newSource, starts);
     }
 }

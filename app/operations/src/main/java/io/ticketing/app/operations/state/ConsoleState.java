@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param outages the lost connections, restarts and leader changes since the target was chosen
  * @param inherited the last known addresses of holders from before a failover or restart; this object keeps changing
  *     after the state is created
+ * @param undated the keys whose longest wait may be older than is known
  */
 public record ConsoleState(
         Optional<Target> target,
@@ -38,7 +39,8 @@ public record ConsoleState(
         List<RequestEntry> requests,
         HistoryEvents earlier,
         OutageLog outages,
-        InheritedHolders inherited) {
+        InheritedHolders inherited,
+        UndatedWaits undated) {
     /** The state before any server is chosen. */
     public static final ConsoleState EMPTY = new ConsoleState(
             Optional.empty(),
@@ -51,7 +53,8 @@ public record ConsoleState(
             List.of(),
             HistoryEvents.NONE,
             OutageLog.NONE,
-            InheritedHolders.NONE);
+            InheritedHolders.NONE,
+            UndatedWaits.NONE);
 
     /** Returns the state of the monitoring connection that supplies the keys and events. */
     public Link link() {
@@ -78,7 +81,8 @@ public record ConsoleState(
                 requests,
                 earlier,
                 outages,
-                inherited);
+                inherited,
+                undated);
     }
 
     /** Returns what the node that supplies the keys and events has reported about itself. */
@@ -109,7 +113,8 @@ public record ConsoleState(
                 requests,
                 earlier,
                 outages,
-                inherited);
+                inherited,
+                undated);
     }
 
     /**
@@ -118,7 +123,18 @@ public record ConsoleState(
      */
     public ConsoleState withTarget(Optional<Target> next) {
         return new ConsoleState(
-                next, sandbox, problem, nodes, replica, client, clientAddresses, requests, earlier, outages, inherited);
+                next,
+                sandbox,
+                problem,
+                nodes,
+                replica,
+                client,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                inherited,
+                undated);
     }
 
     ConsoleState withNodes(Nodes next) {
@@ -133,12 +149,42 @@ public record ConsoleState(
                 requests,
                 earlier,
                 outages,
-                inherited);
+                inherited,
+                undated);
     }
 
     ConsoleState withEarlier(HistoryEvents next) {
         return new ConsoleState(
-                target, sandbox, problem, nodes, replica, client, clientAddresses, requests, next, outages, inherited);
+                target,
+                sandbox,
+                problem,
+                nodes,
+                replica,
+                client,
+                clientAddresses,
+                requests,
+                next,
+                outages,
+                inherited,
+                undated);
+    }
+
+    ConsoleState withUndated(UndatedWaits next) {
+        return next.equals(undated)
+                ? this
+                : new ConsoleState(
+                        target,
+                        sandbox,
+                        problem,
+                        nodes,
+                        replica,
+                        client,
+                        clientAddresses,
+                        requests,
+                        earlier,
+                        outages,
+                        inherited,
+                        next);
     }
 
     ConsoleState withOutages(List<Outage> more) {
@@ -155,22 +201,56 @@ public record ConsoleState(
                         requests,
                         earlier,
                         outages.with(more),
-                        inherited);
+                        inherited,
+                        undated);
     }
 
     ConsoleState withReplica(Optional<ReplicaState> next) {
         return new ConsoleState(
-                target, sandbox, problem, nodes, next, client, clientAddresses, requests, earlier, outages, inherited);
+                target,
+                sandbox,
+                problem,
+                nodes,
+                next,
+                client,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                inherited,
+                undated);
     }
 
     ConsoleState withClient(ConnectionState next) {
         return new ConsoleState(
-                target, sandbox, problem, nodes, replica, next, clientAddresses, requests, earlier, outages, inherited);
+                target,
+                sandbox,
+                problem,
+                nodes,
+                replica,
+                next,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                inherited,
+                undated);
     }
 
     ConsoleState withRequests(List<RequestEntry> next) {
         return new ConsoleState(
-                target, sandbox, problem, nodes, replica, client, clientAddresses, next, earlier, outages, inherited);
+                target,
+                sandbox,
+                problem,
+                nodes,
+                replica,
+                client,
+                clientAddresses,
+                next,
+                earlier,
+                outages,
+                inherited,
+                undated);
     }
 
     /**
@@ -190,6 +270,7 @@ public record ConsoleState(
         return next.equals(clientAddresses)
                 ? this
                 : new ConsoleState(
-                        target, sandbox, problem, nodes, replica, client, next, requests, earlier, outages, inherited);
+                        target, sandbox, problem, nodes, replica, client, next, requests, earlier, outages, inherited,
+                        undated);
     }
 }

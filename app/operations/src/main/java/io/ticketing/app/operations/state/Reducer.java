@@ -19,6 +19,7 @@ final class Reducer {
     private NodeReducer nodeReducer = new NodeReducer();
     private OutageDetector outages = new OutageDetector();
     private InheritedHolders inherited = new InheritedHolders();
+    private WaitContinuity waits = new WaitContinuity();
     private final LongSupplier nanoTime;
     private String serverId = "";
     private boolean serverKeepsLocks;
@@ -39,7 +40,7 @@ final class Reducer {
     }
 
     Step reduce(ConsoleState state, Action action) {
-        Step step =
+        Step reported =
                 switch (action) {
                     case Action.TargetChosen chosen -> chosen(state, chosen);
                     case Action.TargetLeft _ -> left(state);
@@ -49,6 +50,10 @@ final class Reducer {
                     case Action.KeysArriving arriving -> unchanged(withProgress(state, arriving));
                     case Action.HistoryRead read ->
                         unchanged(read.isWanted().getAsBoolean() ? withHistory(state, read) : state);
+                    case Action.EarlierPartRead(Store past) -> {
+                        learnFrom(past);
+                        yield unchanged(state);
+                    }
                     case Action.PortsDiffer differ -> portsDiffer(state, differ);
                     case Action.LoginChanged login ->
                         nodesOf(login.target(), state, nodes -> nodes.withLoginOpen(login.isOpen()));
@@ -69,8 +74,21 @@ final class Reducer {
                         unchanged(state.withNodes(state.nodes()
                                 .withDivergences(state.nodes().divergences().acknowledge())));
                 };
+        Step step = withDatedWaits(reported);
         apply(step.changes());
         return action instanceof Action.Observed observed ? reconciled(comparedWithReplica(step, observed)) : step;
+    }
+
+    private Step withDatedWaits(Step step) {
+        if (step.changes().newServer() && step.changes().replaceAll()) {
+            waits = new WaitContinuity();
+        }
+        Changes dated = waits.correct(step.state(), step.changes());
+        return new Step(step.state().withUndated(waits.undated()), dated);
+    }
+
+    private void learnFrom(Store past) {
+        waits.learn(past.reducer().waits);
     }
 
     private void apply(Changes changes) {
@@ -93,7 +111,10 @@ final class Reducer {
 
     private ConsoleState withHistory(ConsoleState state, Action.HistoryRead read) {
         read.events().batches().forEach(batch -> inherited.learn(batch.events(), keys));
-        return state.withEarlier(read.events()).withNodes(state.nodes().withEarlier(read.leaderChanges()));
+        learnFrom(read.past());
+        List<LeaderChange> leaderChanges =
+                read.past().state().nodes().leadership().changes();
+        return state.withEarlier(read.events()).withNodes(state.nodes().withEarlier(leaderChanges));
     }
 
     /**
@@ -163,7 +184,8 @@ final class Reducer {
                         RequestReducer.left(ended),
                         HistoryEvents.NONE,
                         OutageLog.NONE,
-                        inherited),
+                        inherited,
+                        UndatedWaits.NONE),
                 Changes.allGone());
     }
 

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.state;
 
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What an observed server has reported about itself. Instants use the local monotonic clock.
@@ -33,6 +34,11 @@ public record ServerFacts(
     /** Returns the rate of acquires and releases over about the last second. */
     public double operationsPerSecond() {
         return rates.operationsPerSecond();
+    }
+
+    /** Returns when the process that sent the statistics was started. */
+    public long startNanos() {
+        return statisticsNanos - TimeUnit.MILLISECONDS.toNanos(figures.getUptimeMillis());
     }
 
     /** Returns whether the server has ever sent a welcome message. */

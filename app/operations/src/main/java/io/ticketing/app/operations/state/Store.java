@@ -40,7 +40,12 @@ public final class Store implements AutoCloseable {
      * be called from one thread only.
      */
     public static Store onCallingThread(LongSupplier nanoTime) {
-        return new Store(nanoTime, Runnable::run, () -> {});
+        return on(Runnable::run, nanoTime);
+    }
+
+    /** Creates an empty store whose state thread is the one on which this executor runs its tasks, in order. */
+    public static Store on(Executor thread, LongSupplier nanoTime) {
+        return new Store(nanoTime, thread, () -> {});
     }
 
     /** Is notified after each action has been applied to the state. */
@@ -79,7 +84,16 @@ public final class Store implements AutoCloseable {
         return reducer.keys();
     }
 
-    /** Keeps the state informed of the logins of the current target's tunnel. The store must have its own thread. */
+    /** Returns whether earlier events could show that a wait is older than is known. Use it only on the state thread. */
+    public boolean hasUndatedWaits() {
+        return keys().contended().values().stream().anyMatch(state.undated()::includes);
+    }
+
+    Reducer reducer() {
+        return reducer;
+    }
+
+    /** Keeps the state informed of the logins of the current target's tunnel. */
     public LoginWatch followLogins(Target target) {
         return LoginWatch.start(target.tunnel(), isOpen -> dispatch(new Action.LoginChanged(target, isOpen)));
     }

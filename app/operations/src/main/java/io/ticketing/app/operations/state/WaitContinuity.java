@@ -1,196 +1,163 @@
 package io.ticketing.app.operations.state;
 
-import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects the reported wait queues for restarts and failovers. A server loses its queues when its term or its process
- * ends, but its clients keep waiting and retry. So a key keeps its last queue while there is no leader, and afterwards
- * a wait is dated from the client's first request. This class must receive every state update of one server or cluster,
- * and is not thread-safe.
+ * Defines what a wait is, for everything that follows a {@link Store}. A server loses its queues when its term or its
+ * process ends, but its clients keep waiting and ask again. So a key keeps its last queue while there is no leader, and
+ * a wait counts from its client's first request. Only the store's thread uses this class.
  */
-public final class WaitContinuity {
-    /** A leader that steps down may report its emptied queues up to this long before it reports its new role. */
-    private static final long STEP_DOWN_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
-
-    /** Waiters that queue within this time after an outage may be the same clients that waited before the outage. */
-    private static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(10);
-
+final class WaitContinuity {
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final ResumedWaits waits = new ResumedWaits();
+    private final SeenWaits waits = new SeenWaits();
+    private final ReportedQueues queues = new ReportedQueues();
+    private UndatedWaits undated = UndatedWaits.NONE;
+    private @Nullable Tenure tenure;
 
-    /** The keys with waiters, as the server reports them. */
-    private final Map<Key, ReportedKey> contended = new HashMap<>();
-
-    /** The keys whose queue has just vanished although their holder stayed, oldest first. */
-    private final Map<Key, Emptied> emptied = new LinkedHashMap<>();
-
-    /**
-     * The keys whose longest wait at the last outage had begun before the first observed event, so that its client is
-     * unknown.
-     */
+    /** The keys whose longest waiter was not known when the observation of the tenure last broke off. */
     private Set<Key> unidentified = Set.of();
 
-    private boolean isLive;
-    private boolean hasBeenRead;
+    private boolean isObserved;
     private boolean keepsQueues;
-    private long term;
-    private long lastLiveNanos;
-    private long liveSinceNanos;
+    private long observedNanos = Long.MIN_VALUE;
     private long sweptNanos;
+    private String serverId = "";
+    private long staleStatisticsNanos;
 
-    private record Emptied(ReportedKey before, ReportedKey now, long atNanos) {}
-
-    /**
-     * Returns the changes with queues and waiting times that continue across restarts and failovers. Keys whose
-     * correction has changed are added, even if the server did not report them.
-     */
-    public Changes correct(ConsoleState state, Changes changes) {
-        Set<Key> corrected = new HashSet<>();
+    /** Returns the changes with dated waits. Keys whose waits were dated anew are added to them. */
+    Changes correct(ConsoleState state, Changes changes) {
         long nowNanos = state.facts().asOfNanos();
-        follow(state, nowNanos);
-        boolean keeps = !isLive && state.nodes().isCluster();
-        if (keeps != keepsQueues) {
-            keepsQueues = keeps;
-            corrected.addAll(emptied.keySet());
+        follow(state);
+        changes.events().forEach(event -> waits.accept(event, serverId));
+        queues.apply(changes, nowNanos);
+        if (isObserved && nowNanos - sweptNanos > SWEEP_NANOS) {
+            sweptNanos = nowNanos;
+            forgetEndedWaits();
+            waits.sweep(nowNanos);
         }
-        corrected.addAll(waits.accept(changes));
-        apply(changes, nowNanos, corrected);
-        Changes result = corrected.isEmpty() ? changes : withCorrections(changes, corrected);
+        SeenWaits.News news = waits.takeNews();
+        boolean isLive = state.link().isLive();
+        if (keepsQueues != (!isLive && state.nodes().isCluster())) {
+            keepsQueues = !keepsQueues;
+            news.keys().addAll(queues.emptiedKeys());
+        }
+        Changes corrected = changes.withWaits(shown(changes.keys(), news.keys()), news.starts());
         if (isLive) {
-            forget(nowNanos);
+            queues.forgetEmptied(nowNanos);
         }
-        return result;
+        return corrected;
     }
 
-    private void follow(ConsoleState state, long nowNanos) {
-        Link link = state.link();
-        if (!hasBeenRead && (link.isLive() || link.isReading())) {
-            // The first events may reach back to an earlier term of the same leader, so treat the start of this term as
-            // an outage.
-            hasBeenRead = true;
-            state.nodes().leader().ifPresent(leader -> waits.interrupt(leader.claimedSinceNanos()));
+    private void follow(ConsoleState state) {
+        Optional<Tenure> now = tenureIn(state);
+        boolean isLive = now.isPresent() && state.link().isLive();
+        if (!isLive) {
+            loseSight();
         }
-        long termNow = state.facts().figures().getTerm();
-        boolean isInterrupted = isLive && (!link.isLive() || termNow != term);
-        if (isInterrupted) {
-            unidentified = unidentifiedKeys();
-            waits.interrupt(lastLiveNanos);
+        now.ifPresent(this::enter);
+        if (isLive) {
+            observedNanos = state.facts().asOfNanos();
+            sweptNanos = isObserved ? sweptNanos : observedNanos;
+            isObserved = true;
         }
-        if (link.isLive() && (!isLive || isInterrupted)) {
-            liveSinceNanos = nowNanos;
-            waits.serveFrom(nowNanos);
-        }
-        isLive = link.isLive();
-        term = termNow;
-        lastLiveNanos = isLive ? nowNanos : lastLiveNanos;
     }
 
-    private Set<Key> unidentifiedKeys() {
-        Map<Key, Long> known = waits.oldestKnown();
-        return Stream.concat(
-                        contended.values().stream(), emptied.values().stream().map(Emptied::before))
-                .filter(key -> mayWaitLonger(key.key())
-                        || known.getOrDefault(key.key(), Long.MAX_VALUE)
-                                > key.oldestWaiterSinceNanos() + ResumedWaits.TOLERANCE_NANOS)
-                .map(ReportedKey::key)
-                .collect(Collectors.toSet());
+    private Optional<Tenure> tenureIn(ConsoleState state) {
+        ServerFacts facts = state.facts();
+        if (!serverId.equals(facts.welcome().getServerId())) {
+            // A restarted server keeps the statistics of the old process until it has sent its own.
+            serverId = facts.welcome().getServerId();
+            staleStatisticsNanos = facts.statisticsNanos();
+        }
+        if (state.nodes().isCluster()) {
+            return state.nodes()
+                    .leader()
+                    .map(leader -> new Tenure(serverId, leader.term(), leader.claimedSinceNanos()));
+        }
+        return facts.statisticsNanos() == staleStatisticsNanos
+                ? Optional.empty()
+                : Optional.of(new Tenure(serverId, 0, facts.startNanos()));
     }
 
-    private void apply(Changes changes, long nowNanos, Set<Key> corrected) {
-        for (ReportedKey key : changes.keys()) {
-            ReportedKey before = key.waiters() > 0 ? contended.put(key.key(), key) : contended.remove(key.key());
-            Emptied earlier = emptied.remove(key.key());
-            if (key.waiters() == 0 && before != null && hasSameHolder(before, key)) {
-                emptied.put(key.key(), new Emptied(before, key, nowNanos));
-            } else if (key.waiters() == 0 && earlier != null && hasSameHolder(earlier.before(), key)) {
-                emptied.put(key.key(), new Emptied(earlier.before(), key, earlier.atNanos()));
-            }
-            if (!shown(key).equals(key)) {
-                corrected.add(key.key());
-            }
+    private void enter(Tenure reported) {
+        Tenure before = tenure;
+        if (before != null && before.isSameAs(reported)) {
+            return;
         }
-        changes.gone().forEach(contended::remove);
-        changes.gone().forEach(emptied::remove);
-        if (changes.replaceAll()) {
-            Set<Key> there = changes.keys().stream()
+        loseSight();
+        // A leader that was elected again at once may report the start of its earlier term.
+        Tenure next = before != null && before.serverId().equals(reported.serverId())
+                ? new Tenure(reported.serverId(), reported.term(), Math.max(reported.sinceNanos(), observedNanos))
+                : reported;
+        tenure = next;
+        waits.begin(next, observedNanos);
+        undated = observedNanos + Tenure.RETURN_NANOS >= next.sinceNanos()
+                ? UndatedWaits.of(next, unidentified)
+                : UndatedWaits.ofAllKeys(next, before != null);
+    }
+
+    private void loseSight() {
+        if (isObserved) {
+            isObserved = false;
+            forgetEndedWaits();
+            Map<Key, Long> known = waits.oldestQueued();
+            unidentified = queues.lastQueues()
+                    .filter(key -> undated.isLowerBound(waits.dated(key))
+                            || known.getOrDefault(key.key(), Long.MAX_VALUE)
+                                    > key.oldestWaiterSinceNanos() + SeenWaits.TOLERANCE_NANOS)
                     .map(ReportedKey::key)
-                    .filter(key -> contended.containsKey(key) || emptied.containsKey(key))
-                    .collect(Collectors.toSet());
-            contended.keySet().retainAll(there);
-            emptied.keySet().retainAll(there);
+                    .collect(Collectors.toUnmodifiableSet());
         }
     }
 
-    private static boolean hasSameHolder(ReportedKey one, ReportedKey other) {
-        ObservedHolder first = one.holder();
-        ObservedHolder second = other.holder();
-        return first != null && second != null && first.fencingToken() == second.fencingToken();
+    /** Forgets the waits whose outcome was missed. The keys may lag behind the events, so the newest waits stay. */
+    private void forgetEndedWaits() {
+        var _ = waits.removeIf(wait -> wait.queuedNanos() + SWEEP_NANOS < observedNanos && !mayBeQueued(wait));
+    }
+
+    private boolean mayBeQueued(SeenWait wait) {
+        return wait.deadlineNanos() + SWEEP_NANOS > observedNanos
+                && wait.queued().keys().stream()
+                        .flatMap(key -> queues.get(key).stream())
+                        .anyMatch(key -> SeenWaits.mayBeQueuedAt(queues.withLastQueue(key), wait));
+    }
+
+    private List<ReportedKey> shown(List<ReportedKey> reported, Set<Key> redated) {
+        List<ReportedKey> keys = new ArrayList<>(reported.size() + redated.size());
+        for (ReportedKey key : reported) {
+            redated.remove(key.key());
+            keys.add(shown(key));
+        }
+        redated.forEach(key -> queues.get(key).map(this::shown).ifPresent(keys::add));
+        return keys;
     }
 
     private ReportedKey shown(ReportedKey key) {
-        Emptied lost = keepsQueues ? emptied.get(key.key()) : null;
-        return waits.fromFirstRequests(
-                lost == null
-                        ? key
-                        : key.withWaiters(
-                                lost.before().waiters(),
-                                lost.before().oldestWaiterSinceNanos(),
-                                lost.before().queue()));
+        return waits.dated(keepsQueues ? queues.withLastQueue(key) : key);
     }
 
-    private Changes withCorrections(Changes changes, Set<Key> corrected) {
-        List<ReportedKey> keys = new ArrayList<>(changes.keys().size() + corrected.size());
-        changes.keys().forEach(key -> keys.add(corrected.remove(key.key()) ? shown(key) : key));
-        for (Key key : corrected) {
-            Emptied lost = emptied.get(key);
-            ReportedKey state = lost == null ? contended.get(key) : lost.now();
-            if (state != null) {
-                keys.add(shown(state));
+    /** Takes over what an observation that began earlier knows. The next call of {@link #correct} reports it. */
+    void learn(WaitContinuity past) {
+        if (tenure != null && past.tenure != null) {
+            past.enter(tenure);
+            waits.learn(past.waits);
+            if (undated.isOfAllKeys() || !past.undated.isOfAllKeys()) {
+                undated = past.undated;
             }
         }
-        return new Changes(
-                changes.replaceAll(),
-                changes.newServer(),
-                keys,
-                changes.gone(),
-                changes.events(),
-                changes.missedEvents(),
-                changes.newSource());
     }
 
-    private void forget(long nowNanos) {
-        Iterator<Emptied> oldestFirst = emptied.values().iterator();
-        while (oldestFirst.hasNext() && nowNanos - oldestFirst.next().atNanos() > STEP_DOWN_NANOS) {
-            oldestFirst.remove();
-        }
-        if (Math.abs(nowNanos - sweptNanos) > SWEEP_NANOS) {
-            sweptNanos = nowNanos;
-            waits.sweep(nowNanos);
-        }
-    }
-
-    /**
-     * Returns whether the key's longest wait may be longer than shown. This is the case if its waiters queued right
-     * after an outage, and the events do not show who was waiting before.
-     */
-    public boolean mayWaitLonger(Key key) {
-        ReportedKey state = contended.get(key);
-        return state != null
-                && unidentified.contains(key)
-                && state.oldestWaiterSinceNanos() <= liveSinceNanos + RETURN_NANOS;
+    UndatedWaits undated() {
+        return undated;
     }
 }

@@ -12,6 +12,7 @@ import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Computes statistics from keys and events that a test passes in directly. The simulated server is connected unless the
@@ -20,7 +21,8 @@ import java.util.List;
 final class FedInsight {
     private static final Target SINGLE = Target.at(HostPort.DEFAULT);
 
-    private final Insight insight;
+    private final AnalysisRequest request = new AnalysisRequest();
+    private final Analysis analysis;
     private final Store store = Store.onCallingThread(this::nowNanos);
     private long nowNanos;
 
@@ -29,7 +31,7 @@ final class FedInsight {
     }
 
     FedInsight(InsightLimits limits) {
-        insight = new Insight(limits);
+        analysis = new Analysis(request, _ -> 0, Optional.of(limits), _ -> true);
         store.dispatch(new Action.TargetChosen(SINGLE, false));
         store.dispatch(new Action.Observed(SINGLE, new Signal.Snapshot(List.of(), 0, 0)));
     }
@@ -40,7 +42,7 @@ final class FedInsight {
 
     void accept(Changes changes, long atNanos) {
         nowNanos = atNanos;
-        insight.accept(store.state(), changes, atNanos);
+        analysis.accept(store.state(), changes, atNanos);
     }
 
     void link(boolean isHeard, long atNanos) {
@@ -74,10 +76,12 @@ final class FedInsight {
         if (store.state().link().isLive() && atNanos > nowNanos) {
             accept(Changes.NONE, atNanos);
         }
-        return insight.snapshot(query, atNanos);
+        request.query(_ -> query);
+        analysis.refresh(atNanos);
+        return analysis.insight();
     }
 
     List<ObservedWaiter> queueOf(Key key) {
-        return insight.queueOf(key);
+        return analysis.queueOf(key);
     }
 }

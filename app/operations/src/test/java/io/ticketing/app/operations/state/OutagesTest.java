@@ -131,7 +131,8 @@ class OutagesTest {
         ledByTheFirstNode();
         node(0, Observations.snapshot(heldFrom(5, "")));
         HistoryEvents.Batch grant = new HistoryEvents.Batch("n1", List.of(Observations.granted(KEY, 5, 0, 77, 0)));
-        store.dispatch(new Action.HistoryRead(() -> true, new HistoryEvents(List.of(grant), Map.of()), List.of()));
+        store.dispatch(new Action.HistoryRead(
+                () -> true, new HistoryEvents(List.of(grant), Map.of()), Store.onCallingThread(() -> 0)));
 
         assertThat(lastAddress()).contains("10.0.3.8:40000");
     }

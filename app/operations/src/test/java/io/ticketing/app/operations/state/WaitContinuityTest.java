@@ -9,6 +9,10 @@ import static io.ticketing.app.operations.state.ClusterObservations.statisticsSi
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ObservedWaiter;
@@ -16,123 +20,256 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WaitContinuityTest {
-    private static final long FIRST_ASKED = 110 * SECOND;
+    private static final long FIRST_ASKED = 150 * SECOND;
     private static final String KEY = "invoice:7";
-
-    /** The address that {@link Observed#waiter} uses. */
     private static final String ADDRESS = "10.0.5.2:5000";
 
     private long now = 100 * SECOND;
-    private final Store store = Store.onCallingThread(() -> now);
-    private final WaitContinuity continuity = new WaitContinuity();
-    private final KeyMirror shown = new KeyMirror();
     private final EventScript script = new EventScript(now);
+    private final List<ObservedWaiter> queue = new ArrayList<>();
+    private final Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+    private Store store = Store.onCallingThread(() -> now);
+    private long term = 5;
+    private long electedNanos = now;
 
-    @BeforeEach
-    void aClientHasWaitedForAMinute() {
-        var _ = store.listen((state, changes) -> shown.apply(continuity.correct(state, changes)));
-        store.dispatch(new Action.TargetChosen(cluster(), false));
-        deliver(connected(0));
-        lead(5);
-        deliver(new Signal.Snapshot(List.of(), 0, now));
+    private void aClientWaitsForAMinute(WireVersion wire) {
+        script.wire = wire;
+        var _ = store.listen((state, changes) -> analysis.accept(state, changes, now));
+        connect();
         now = FIRST_ASKED;
         queue(7, ADDRESS);
-        now += 60 * SECOND;
-        lead(5);
+        pass(60);
     }
 
     @Test
     void theQueueStaysAsItWasWhileThereIsNoLeader() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
         stepDown();
 
-        assertThat(key().waiters()).isEqualTo(1);
-        assertThat(key().oldestWaiterSinceNanos()).isEqualTo(FIRST_ASKED);
+        assertThat(starts()).containsExactly(FIRST_ASKED);
 
-        lead(6);
+        elect();
         assertThat(key().waiters()).as("the new leader knows better").isZero();
     }
 
     @Test
     void aQueueThatEmptiedLongBeforeTheOutageIsNotBroughtBack() {
-        show();
-        now += 5 * SECOND;
-        lead(5);
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        emptyQueue();
+        pass(5);
         stepDown();
 
         assertThat(key().waiters()).isZero();
     }
 
-    @Test
-    void aClientThatAsksAgainHasWaitedSinceItsFirstRequestOverSeveralFailovers() {
-        for (long term = 6; term < 9; term++) {
-            stepDown();
-            lead(term);
-            queue(7, ADDRESS);
+    @ParameterizedTest
+    @EnumSource
+    void aClientThatAsksAgainHasWaitedSinceItsFirstRequestOverSeveralFailovers(WireVersion wire) {
+        aClientWaitsForAMinute(wire);
+        for (int failover = 1; failover <= 3; failover++) {
+            failOver();
+            queue(wire == WireVersion.V0_3 ? 7 : failover, ADDRESS);
+            pass(2);
 
-            assertThat(key().oldestWaiterSinceNanos()).isEqualTo(FIRST_ASKED);
-            assertThat(key().queue().getFirst().queuedNanos()).isEqualTo(FIRST_ASKED);
+            assertThat(starts()).containsExactly(FIRST_ASKED);
+            assertThat(store.hasUndatedWaits()).isFalse();
         }
     }
 
     @Test
-    void anotherOwnerOrAnotherHostBeginsAWaitOfItsOwn() {
-        stepDown();
-        lead(6);
+    void theAnalysisGivesAResumedWaitTheSameAgeAndCountsItOnce() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        failOver();
+        queue(7, ADDRESS);
+        pass(10);
+        analysis.refresh(now);
 
-        queue(8, ADDRESS);
-        assertThat(key().oldestWaiterSinceNanos()).isEqualTo(now);
-        queue(7, "10.0.5.3:5000");
-        assertThat(key().oldestWaiterSinceNanos()).isEqualTo(now);
-        assertThat(continuity.mayWaitLonger(Key.of(KEY))).isFalse();
+        InsightSnapshot seen = analysis.insight();
+        assertThat(seen.graph().links())
+                .extracting(link -> link.request().sinceNanos())
+                .containsExactly(FIRST_ASKED);
+        assertThat(seen.blockers().worst()).extracting(Blocker::causedNanos).containsExactly(now - FIRST_ASKED);
+        assertThat(seen.activity().waitSeconds().values().getLast()).isEqualTo(77);
+        assertThat(seen.activity().waiting().values()).contains(1.0).noneMatch(waiters -> waiters > 1);
     }
 
     @Test
-    void aClientThatAsksLongAfterTheOutageBeginsANewWait() {
+    void aRequestThatIsSeenBeforeTheNewTermIsKnownContinuesItsWait() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
         stepDown();
-        lead(6);
-        now += 45 * SECOND;
+        queue(7, ADDRESS);
+        elect();
+
+        assertThat(starts()).containsExactly(FIRST_ASKED);
+    }
+
+    @Test
+    void anotherOwnerOrAnotherHostBeginsAWaitOfItsOwn() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        failOver();
+        queue(8, ADDRESS);
+        queue(7, "10.0.5.3:5000");
+
+        assertThat(starts()).containsExactly(now, now);
+        assertThat(store.hasUndatedWaits()).isFalse();
+    }
+
+    @Test
+    void withoutOwnersAWaitIsContinuedOnceAndOnlyFromItsHost() {
+        aClientWaitsForAMinute(WireVersion.V0_4);
+        failOver();
+        queue(1, "10.0.5.3:5000");
+        queue(2, ADDRESS);
+        queue(3, ADDRESS);
+
+        assertThat(starts()).containsExactly(now, FIRST_ASKED, now);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, true", "31, false"})
+    void aClientMustAskAgainWithinHalfAMinute(int seconds, boolean isResumed) {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        failOver();
+        pass(seconds);
         queue(7, ADDRESS);
 
-        assertThat(key().oldestWaiterSinceNanos()).isEqualTo(now);
+        assertThat(starts()).containsExactly(isResumed ? FIRST_ASKED : now);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, true", "6, false"})
+    void onlyAConnectionThatClosedJustBeforeTheOutageWasClosedByIt(int seconds, boolean isResumed) {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        report(events().dropped(7, 60_000, KEY));
+        emptyQueue();
+        pass(seconds);
+        failOver();
+        queue(7, ADDRESS);
+
+        assertThat(starts()).containsExactly(isResumed ? FIRST_ASKED : now);
+    }
+
+    @Test
+    void missedEventsDoNotEndAWaitThatTheKeyStillShows() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        deliver(new Signal.Events(events().granted(1, 1, "other").take(), 500));
+        failOver();
+        queue(7, ADDRESS);
+
+        assertThat(starts()).containsExactly(FIRST_ASKED);
     }
 
     @Test
     void whenTheResumedWaitEndsTheNextOneIsTheLongest() {
-        stepDown();
-        lead(6);
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        failOver();
         queue(7, ADDRESS);
-        script.now = now;
-        deliver(new Signal.Events(script.from(ADDRESS).timedOut(7, 1, KEY).take(), 0));
-        show(Observed.waiter(8, now));
+        report(events().timedOut(7, 1, KEY));
+        queue.clear();
+        queue(8, ADDRESS);
 
-        assertThat(key().oldestWaiterSinceNanos()).isEqualTo(now);
+        assertThat(starts()).containsExactly(now);
+    }
+
+    @ParameterizedTest(name = "the history has the second request: {0}")
+    @ValueSource(booleans = {true, false})
+    void aLateObserverKnowsOnlyALowerBoundUntilItHasReadTheHistory(boolean isInHistory) {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        failOver();
+        if (isInHistory) {
+            queue(7, ADDRESS);
+        }
+        Store past = store;
+        store = Store.onCallingThread(() -> now);
+        connect();
+        if (!isInHistory) {
+            queue(7, ADDRESS);
+        }
+        assertThat(starts()).containsExactly(now);
+        assertThat(store.state().undated().isLowerBound(key())).isTrue();
+
+        store.dispatch(new Action.HistoryRead(() -> true, HistoryEvents.NONE, past));
+
+        assertThat(starts()).containsExactly(FIRST_ASKED);
+        assertThat(store.hasUndatedWaits()).isFalse();
+    }
+
+    private void connect() {
+        store.dispatch(new Action.TargetChosen(cluster(), false));
+        deliver(connected(0));
+        pass(0);
+        deliver(new Signal.Snapshot(List.of(reported()), 1, now));
+    }
+
+    private void failOver() {
+        stepDown();
+        elect();
     }
 
     private void stepDown() {
-        show();
-        deliver(statisticsSignal(
-                figures(Role.ROLE_CANDIDATE, -1, store.state().facts().figures().getTerm(), 10), now));
+        emptyQueue();
+        deliver(statisticsSignal(figures(Role.ROLE_CANDIDATE, -1, term, 10), now));
         now += 7 * SECOND;
     }
 
-    private void lead(long term) {
-        deliver(statisticsSignal(leads(0, term, 10), now));
+    private void elect() {
+        term++;
+        electedNanos = now;
+        pass(0);
+    }
+
+    private void pass(int seconds) {
+        now += seconds * SECOND;
+        deliver(statisticsSignal(
+                leads(0, term, 10).setLeaderClaimMillis(TimeUnit.NANOSECONDS.toMillis(now - electedNanos)), now));
     }
 
     private void queue(long owner, String address) {
-        script.now = now;
-        show(Observed.waiter(owner, now));
-        deliver(new Signal.Events(script.from(address).queued(owner, KEY).take(), 0));
+        queue.add(new ObservedWaiter(
+                owner,
+                EventScript.connectionOf(owner),
+                address,
+                now,
+                now + 600 * SECOND,
+                30_000,
+                List.of(),
+                script.wire));
+        showKey();
+        report(events().from(address).queued(owner, KEY));
     }
 
-    private void show(ObservedWaiter... queue) {
-        deliver(new Signal.Delta(List.of(Observed.held(KEY, 5, 900 * SECOND, List.of(queue))), List.of(), 1, 1, now));
+    private void emptyQueue() {
+        queue.clear();
+        showKey();
+    }
+
+    private void showKey() {
+        deliver(new Signal.Delta(List.of(reported()), List.of(), 1, 1, now));
+    }
+
+    private ReportedKey reported() {
+        return Observed.held(KEY, 5, 140 * SECOND, List.copyOf(queue));
+    }
+
+    private EventScript events() {
+        script.now = now;
+        return script;
+    }
+
+    private void report(EventScript events) {
+        deliver(new Signal.Events(events.take(), 0));
     }
 
     private void deliver(Signal signal) {
@@ -140,6 +277,15 @@ class WaitContinuityTest {
     }
 
     private ReportedKey key() {
-        return Objects.requireNonNull(shown.all().get(Key.of(KEY)));
+        return store.keys().all().get(Key.of(KEY));
+    }
+
+    /** Returns when each waiter began, after checking that the key's summary agrees with them. */
+    private List<Long> starts() {
+        List<Long> starts =
+                key().queue().stream().map(ObservedWaiter::queuedNanos).toList();
+        assertThat(key().waiters()).isEqualTo(starts.size());
+        assertThat(key().oldestWaiterSinceNanos()).isEqualTo(Collections.min(starts));
+        return starts;
     }
 }

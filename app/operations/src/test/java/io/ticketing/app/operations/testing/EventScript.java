@@ -30,6 +30,8 @@ public final class EventScript {
     /** Gives the client address of a connection number. */
     public LongFunction<String> addresses = connection -> "10.0.3." + connection + ":4000";
 
+    public WireVersion wire = WireVersion.V0_3;
+
     public EventScript(long now) {
         this.now = now;
     }
@@ -136,7 +138,7 @@ public final class EventScript {
                 kind == Kind.QUEUED ? 1 : 0,
                 0,
                 0,
-                WireVersion.V0_3));
+                wire));
         nextAddress = Optional.empty();
         return this;
     }

@@ -3,15 +3,17 @@ package io.ticketing.app.cli.base.connection;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.TunnelledSession;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
-import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.recording.history.HistoryOnDemand;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.ReplicaState;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
@@ -19,18 +21,13 @@ import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Follows the keys and events of a server, or of a cluster's current leader, in the same way as the console. While no
@@ -41,7 +38,6 @@ public final class ObservedTable implements AutoCloseable {
     /** The name by which servers know the commands. */
     static final String PROGRAM = "ticketing command line";
 
-    private static final int MAX_PENDING = 8;
     private static final long POLL_MILLIS = 50;
     private static final long QUIET_MILLIS = 10;
     private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -52,21 +48,17 @@ public final class ObservedTable implements AutoCloseable {
     /** How long to wait for a leader before using a follower's keys. It is longer than an election takes. */
     private static final long LEADER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final BlockingQueue<Pending> pending = new LinkedBlockingQueue<>(MAX_PENDING);
-    private final Map<HostPort, KeyMirror> keysByNode = new HashMap<>();
+    /** The event that queued a wait of this age may no longer be among those that a new observer is sent. */
+    private static final long OLD_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final LongSupplier nanoTime;
-    private final Tunnel tunnel;
+    private final long beganNanos;
+    private final Observation observation;
     private final Store store;
-    private final ObserveOnlyConnections watching;
+    private final HistoryOnDemand history;
+    private KeyMirror followerKeys = new KeyMirror();
     private Map<Key, ReportedKey> keys = Map.of();
     private String problem = "";
-    private volatile boolean closed;
-
-    /**
-     * An update from a node that waits to be passed from the connection's thread to the command's thread, which applies
-     * it.
-     */
-    private record Pending(HostPort node, Signal signal, Consumer<Signal> store) {}
 
     /** A batch of events with the name of the node that sent it. The name is empty for a single server. */
     public record EventsOfNode(Signal.Events batch, String node) {}
@@ -78,14 +70,10 @@ public final class ObservedTable implements AutoCloseable {
             ObserveOnlyConnections.SessionOpener network,
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        tunnel = target.tunnel();
-        store = Store.onCallingThread(nanoTime);
-        watching = new ObserveOnlyConnections(
-                store,
-                target,
-                subscription,
-                (node, wanted, signals) ->
-                        network.observe(node, wanted, signal -> put(new Pending(node, signal, signals))));
+        beganNanos = nanoTime.getAsLong();
+        observation = new Observation(target, subscription, network, nanoTime, (_, _) -> {});
+        store = observation.store();
+        history = new HistoryOnDemand(store);
     }
 
     /** Starts to observe this server or cluster over TCP, with its tunnel, TLS settings and observer token. */
@@ -106,24 +94,9 @@ public final class ObservedTable implements AutoCloseable {
                 .orElse(network);
     }
 
-    /**
-     * Queues an update, and blocks while the queue is full. A slow reader therefore slows down the server's sending;
-     * the server then coalesces updates and counts the events that it drops.
-     */
-    private void put(Pending signal) {
-        try {
-            boolean taken = false;
-            while (!taken && !closed) {
-                taken = pending.offer(signal, POLL_MILLIS, TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** Changes which keys and events the server is asked to send. */
     public void subscribe(ObserverSubscription subscription) {
-        watching.subscribe(subscription);
+        observation.subscribe(subscription);
     }
 
     public Nodes nodes() {
@@ -177,6 +150,26 @@ public final class ObservedTable implements AutoCloseable {
         return currentKeys().map(_ -> keys());
     }
 
+    /** Waits until the server's history has dated the waits that may be older than the server or its leader. */
+    public void awaitDatedWaits(long seconds) throws InterruptedException {
+        await(
+                seconds,
+                () -> store.keys().contended().isEmpty() || nodes().facts().statisticsNanos() != 0);
+        history.readIf(store.state().undated()::includes);
+        await(seconds, () -> !history.isPending());
+    }
+
+    /** Starts to read the server's history if a wait needs it, now or to be recognised after a failover. */
+    public void dateWaitsInBackground() {
+        history.readIf(key ->
+                store.state().undated().includes(key) || beganNanos - key.oldestWaiterSinceNanos() > OLD_WAIT_NANOS);
+    }
+
+    /** Returns the state that belongs to {@link #keys}. */
+    public ConsoleState state() {
+        return store.state();
+    }
+
     /** Waits until the key meets the condition or the time is up, and returns its last known state. */
     public Optional<ReportedKey> key(Key key, long seconds, Predicate<Optional<ReportedKey>> condition)
             throws InterruptedException {
@@ -185,15 +178,10 @@ public final class ObservedTable implements AutoCloseable {
     }
 
     private void await(long seconds, BooleanSupplier condition) throws InterruptedException {
-        long end = timeoutClockNanos() + TimeUnit.SECONDS.toNanos(seconds);
-        while (!condition.getAsBoolean() && !isUnreachable() && timeoutClockNanos() - end < 0) {
+        long end = observation.elapsedNanos() + TimeUnit.SECONDS.toNanos(seconds);
+        while (!condition.getAsBoolean() && !isUnreachable() && observation.elapsedNanos() - end < 0) {
             var _ = next(POLL_MILLIS);
         }
-    }
-
-    /** Reads a clock that stands still while the tunnel waits for the user, as at the login to a discovered node. */
-    private long timeoutClockNanos() {
-        return nanoTime.getAsLong() - SharedTunnel.questionNanos(tunnel);
     }
 
     private boolean isUnreachable() {
@@ -202,8 +190,7 @@ public final class ObservedTable implements AutoCloseable {
 
     /** Processes the next update from the server if one arrives in time, and returns its events if it has any. */
     public Optional<EventsOfNode> next(long millis) throws InterruptedException {
-        Pending next = pending.poll(millis, TimeUnit.MILLISECONDS);
-        return next == null ? Optional.empty() : take(next);
+        return observation.advance(millis).flatMap(this::take);
     }
 
     /**
@@ -212,16 +199,15 @@ public final class ObservedTable implements AutoCloseable {
     public void catchUp() throws InterruptedException {
         long end = nanoTime.getAsLong() + CATCH_UP_NANOS;
         while (nanoTime.getAsLong() - end < 0) {
-            Pending next = pending.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS);
-            if (next == null) {
+            Optional<Action.Observed> next = observation.advance(QUIET_MILLIS);
+            if (next.isEmpty()) {
                 return;
             }
-            var _ = take(next);
+            var _ = take(next.get());
         }
     }
 
-    private Optional<EventsOfNode> take(Pending next) {
-        next.store().accept(next.signal());
+    private Optional<EventsOfNode> take(Action.Observed next) {
         problem = nodes().link().isLive() ? "" : LinkProblem.of(nodes()).orElse(problem);
         chooseFollower();
         noteKeys(next.node(), next.signal());
@@ -239,6 +225,7 @@ public final class ObservedTable implements AutoCloseable {
         Optional<NodeState> chosen =
                 isNeeded ? follower().filter(NodeState::isLive).or(this::furthestFollower) : Optional.empty();
         if (!chosen.equals(follower())) {
+            followerKeys = new KeyMirror();
             store.dispatch(new Action.ReplicaChosen(chosen.map(NodeState::id)));
         }
     }
@@ -254,21 +241,21 @@ public final class ObservedTable implements AutoCloseable {
     }
 
     private void noteKeys(HostPort node, Signal signal) {
-        keysByNode.computeIfAbsent(node, _ -> new KeyMirror()).apply(Changes.of(signal));
-        if (signal instanceof Signal.Lost) {
-            keysByNode.remove(node);
+        if (follower().filter(chosen -> chosen.id().equals(node)).isPresent()) {
+            followerKeys.apply(Changes.of(signal));
         }
-        keysByNode
-                .keySet()
-                .retainAll(Stream.concat(nodes().source().stream(), follower().map(NodeState::id).stream())
-                        .toList());
         keys = currentKeys().orElse(keys);
     }
 
     private Optional<Map<Key, ReportedKey>> currentKeys() {
-        Optional<HostPort> node =
-                nodes().link().isLive() ? nodes().source() : follower().map(NodeState::id);
-        return node.map(keysByNode::get).filter(KeyMirror::isRead).map(KeyMirror::all);
+        // A leader that has stepped down is still the store's source, and sends no new snapshot as a follower.
+        boolean isInStore = nodes().link().isLive()
+                || follower()
+                        .filter(node -> nodes().isSource(node.id()) && nodes().isRead())
+                        .isPresent();
+        return Optional.of(isInStore ? store.keys() : followerKeys)
+                .filter(KeyMirror::isRead)
+                .map(KeyMirror::all);
     }
 
     /** Returns the last known keys. */
@@ -278,8 +265,7 @@ public final class ObservedTable implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        watching.close();
-        store.close();
+        history.close();
+        observation.close();
     }
 }

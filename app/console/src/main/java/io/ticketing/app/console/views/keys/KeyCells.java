@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.keys;
 
+import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 import io.ticketing.app.console.kit.Clipboards;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LeaseBar;
@@ -58,6 +59,7 @@ final class KeyCells {
                 "WAITERS",
                 (cell, row) ->
                         cell.icon(row.state().waiters() > 0 ? MaterialDesignC.CLOCK_OUTLINE : null, "waiting-icon"));
+        table.decorate("LONGEST_WAIT", this::markLowerBound);
         table.draw("STATE", cell -> (row, nowNanos) -> showStatus(cell, row.status(nowNanos)));
         table.draw("REMAINING", this::lease);
     }
@@ -74,6 +76,12 @@ final class KeyCells {
             cell.icon(together > 1 ? MaterialDesignL.LINK_VARIANT : null, "set-icon");
             cell.hint(together, () -> together > 1 ? texts.text("set.hint", together) : "");
         }
+    }
+
+    private void markLowerBound(LiveCell<KeyRow> cell, KeyRow row) {
+        boolean mayBeLonger = state.get().undated().isLowerBound(row.state());
+        cell.icon(mayBeLonger ? MaterialDesignG.GREATER_THAN_OR_EQUAL : null, "set-icon");
+        cell.hint(mayBeLonger, () -> mayBeLonger ? texts.text("undated.hint") : "");
     }
 
     private void markHolder(LiveCell<KeyRow> cell, KeyRow row) {

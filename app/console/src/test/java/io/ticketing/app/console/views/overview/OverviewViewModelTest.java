@@ -10,8 +10,8 @@ import io.ticketing.app.console.testing.FakeInsights;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.overview.alarms.FakeAlarms;
 import io.ticketing.app.drills.faults.Fault;
-import io.ticketing.app.operations.analysis.Insight;
-import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
@@ -53,7 +53,7 @@ class OverviewViewModelTest {
 
     private final EventScript script = new EventScript(START);
     private final Store store = Store.onCallingThread(() -> script.now);
-    private final Insight insight = new Insight();
+    private final Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
     private final FakeInsights insights = new FakeInsights();
     private final FakeAlarms alarms = new FakeAlarms();
     private InjectedFaults faults = InjectedFaults.NONE;
@@ -66,7 +66,7 @@ class OverviewViewModelTest {
 
     @BeforeEach
     void connect() {
-        store.listen((state, changes) -> insight.accept(state, changes, script.now));
+        store.listen((state, changes) -> analysis.accept(state, changes, script.now));
         store.dispatch(new Action.TargetChosen(TARGET, false));
         send(new Signal.Connected(
                 TARGET.observer(), Welcome.newBuilder().setServerId("one").build()));
@@ -79,7 +79,8 @@ class OverviewViewModelTest {
 
     private Verdict verdictAt(int second) {
         script.now = START + second * SECOND;
-        insights.setSnapshot(insight.snapshot(InsightQuery.DEFAULT, script.now));
+        analysis.refresh(script.now);
+        insights.setSnapshot(analysis.insight());
         model.accept(Frame.unchanged(store.state()));
         return Verdict.of(model.situation());
     }
@@ -273,7 +274,8 @@ class OverviewViewModelTest {
 
     @Test
     void aMomentInHistoryGetsItsClockEvenIfTheClockArrivesAfterTheStatistics() {
-        insights.setSnapshot(insight.snapshot(InsightQuery.DEFAULT, START + 60 * SECOND));
+        analysis.refresh(START + 60 * SECOND);
+        insights.setSnapshot(analysis.insight());
         model.accept(Frame.unchanged(store.state()));
 
         script.now = START + 60 * SECOND;

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.alarms;
 
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+
 /** A measured quantity and its limit. {@link ThresholdParser} parses its text form. Instances are immutable. */
 public sealed interface Threshold {
     /** Returns the text form, such as {@code waiters>10}. */
@@ -93,7 +95,7 @@ public sealed interface Threshold {
          * How long a node may be unreachable without an alarm, so that a reconnect does not count as a node that is
          * down.
          */
-        public static final long GRACE_NANOS = 3_000_000_000L;
+        public static final long GRACE_NANOS = NodeAbsences.GRACE_NANOS;
 
         @Override
         public String text() {

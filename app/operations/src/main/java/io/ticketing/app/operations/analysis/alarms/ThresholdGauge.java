@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.series.SlidingWindow;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
-import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.List;
@@ -75,11 +74,9 @@ final class ThresholdGauge {
             case Threshold.Expiries expiries -> note(SERVER, count, expiries.limit());
             case Threshold.LeaderChanges changes -> note(SERVER, count, changes.limit());
             case Threshold.NodeDown _ ->
-                watched.unseen()
-                        .forEach((node, since) -> note(
-                                new AlarmSubject.OfNode(node),
-                                (double) (nowNanos - since),
-                                Threshold.NodeDown.GRACE_NANOS));
+                watched.absentNodes()
+                        .forEach((node, since) ->
+                                note(node, (double) (nowNanos - since), Threshold.NodeDown.GRACE_NANOS));
         }
         Map<AlarmSubject, Double> passed = peaks;
         peaks = new HashMap<>();
@@ -101,9 +98,9 @@ final class ThresholdGauge {
             case Threshold.WaitTime(long limit) ->
                 found.mapToLong(key -> key.oldestWaiterSinceNanos() + limit).findAny();
             case Threshold.NodeDown _ ->
-                about instanceof AlarmSubject.OfNode(HostPort client)
-                        ? OptionalLong.of(watched.unseen().sinceNanos(client) + Threshold.NodeDown.GRACE_NANOS)
-                        : OptionalLong.empty();
+                Stream.ofNullable(watched.absentNodes().get(about))
+                        .mapToLong(since -> since + Threshold.NodeDown.GRACE_NANOS)
+                        .findAny();
             case Threshold.Share _, Threshold.Rate _, Threshold.Expiries _, Threshold.LeaderChanges _ ->
                 OptionalLong.empty();
         };

@@ -1,9 +1,10 @@
 package io.ticketing.app.operations.analysis.alarms;
 
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.LeaderChange;
-import io.ticketing.app.operations.state.WaitContinuity;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
@@ -19,30 +20,23 @@ import java.util.function.Predicate;
 final class ThresholdInputs {
     private final Predicate<Key> keyFilter;
     private final Map<Key, ReportedKey> contended = new HashMap<>();
-    private final WaitContinuity waits = new WaitContinuity();
-    private final UnreachableNodes unseen = new UnreachableNodes();
+    private final NodeAbsences absences;
     private List<LeaderChange> leaderChanges = List.of();
 
-    private boolean isLive;
+    private ConsoleState state = ConsoleState.EMPTY;
 
-    ThresholdInputs(Predicate<Key> keyFilter) {
+    ThresholdInputs(Predicate<Key> keyFilter, NodeAbsences absences) {
+        this.absences = absences;
         this.keyFilter = keyFilter;
     }
 
-    /**
-     * Applies an update of the console's state, and returns its changes with waiting times that continue across
-     * restarts and failovers.
-     */
-    Changes apply(ConsoleState state, Changes step, long nowNanos) {
-        isLive = state.link().isLive();
-        unseen.accept(state.nodes(), nowNanos);
-        Changes changes = waits.correct(state, step);
+    void apply(ConsoleState next, Changes changes) {
+        state = next;
         if (changes.replaceAll()) {
             contended.clear();
         }
         changes.keys().forEach(this::put);
         changes.gone().forEach(contended::remove);
-        return changes;
     }
 
     private void put(ReportedKey key) {
@@ -58,7 +52,7 @@ final class ThresholdInputs {
     }
 
     /** Returns the times of the leader changes since the last call. */
-    List<Long> newLeaderChanges(ConsoleState state) {
+    List<Long> newLeaderChanges() {
         List<LeaderChange> now = state.nodes().leadership().changes();
         if (now.equals(leaderChanges)) {
             return List.of();
@@ -74,7 +68,7 @@ final class ThresholdInputs {
 
     /** Returns whether the state of the keys is up to date. */
     boolean isLive() {
-        return isLive;
+        return state.link().isLive();
     }
 
     void forEachContended(Consumer<ReportedKey> visitor) {
@@ -82,10 +76,23 @@ final class ThresholdInputs {
     }
 
     boolean mayWaitLonger(Key key) {
-        return waits.mayWaitLonger(key);
+        return contended(key).filter(state.undated()::includes).isPresent();
     }
 
-    UnreachableNodes unseen() {
-        return unseen;
+    /** Returns since when each unreachable node has been absent. */
+    Map<AlarmSubject, Long> absentNodes() {
+        Map<AlarmSubject, Long> absent = new HashMap<>();
+        state.nodes().all().forEach(node -> absences.absentSince(node)
+                .ifPresent(nanos -> absent.put(subjectOf(node), nanos)));
+        return absent;
+    }
+
+    boolean isHeardByPeers(AlarmSubject subject) {
+        return state.nodes().all().stream()
+                .anyMatch(node -> subjectOf(node).equals(subject) && absences.isHeardByPeers(node));
+    }
+
+    private static AlarmSubject subjectOf(NodeState node) {
+        return new AlarmSubject.OfNode(node.endpoint().client());
     }
 }

@@ -1,6 +1,6 @@
 package io.ticketing.app.operations.analysis.alarms;
 
-import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.observer.ReportedEvent;
@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -19,14 +18,14 @@ import java.util.function.Predicate;
 /**
  * Checks the console's state and the server's events against alarm thresholds. Events from before the server was
  * selected are ignored. While keys and events are not arriving, alarms that depend on them neither start nor end. This
- * class is thread-safe.
+ * class is not thread-safe.
  */
 public final class ThresholdMonitor {
     private final Predicate<Key> keyFilter;
+    private final NodeAbsences absences;
     private ThresholdInputs watched;
     private final AlarmTracker alarms = new AlarmTracker();
     private final Map<Threshold, ThresholdGauge> gauges = new LinkedHashMap<>();
-    private Optional<Target> target = Optional.empty();
     private long sinceNanos;
     private boolean hasSeenEvents;
     private long missedEvents;
@@ -36,26 +35,26 @@ public final class ThresholdMonitor {
      *
      * @param keyFilter selects the keys that are considered
      */
-    public ThresholdMonitor(Predicate<Key> keyFilter) {
+    public ThresholdMonitor(Predicate<Key> keyFilter, NodeAbsences absences) {
+        this.absences = absences;
         this.keyFilter = keyFilter;
-        this.watched = new ThresholdInputs(keyFilter);
+        this.watched = new ThresholdInputs(keyFilter, absences);
     }
 
     /** Replaces the watched thresholds. Those that were already watched keep their state. */
-    public synchronized void watch(List<Threshold> thresholds, ClockReading now) {
+    public void watch(List<Threshold> thresholds, ClockReading now) {
         gauges.keySet().retainAll(thresholds);
         thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, ThresholdGauge::new));
         alarms.retain(gauges::containsKey, now);
     }
 
     /** Applies one update of the console's state. */
-    public synchronized void accept(ConsoleState state, Changes step, long nowNanos) {
-        if (!state.target().equals(target)) {
-            target = state.target();
+    public void accept(ConsoleState state, Changes changes, long nowNanos) {
+        if (changes.newServer() && changes.replaceAll()) {
             reset(nowNanos);
         }
-        Changes changes = watched.apply(state, step, nowNanos);
-        List<Long> leaderChanges = watched.newLeaderChanges(state).stream()
+        watched.apply(state, changes);
+        List<Long> leaderChanges = watched.newLeaderChanges().stream()
                 .filter(atNanos -> atNanos - sinceNanos >= 0)
                 .toList();
         countMissed(changes);
@@ -71,7 +70,7 @@ public final class ThresholdMonitor {
         sinceNanos = nowNanos;
         hasSeenEvents = false;
         missedEvents = 0;
-        watched = new ThresholdInputs(keyFilter);
+        watched = new ThresholdInputs(keyFilter, absences);
         alarms.clear();
         gauges.replaceAll((threshold, _) -> new ThresholdGauge(threshold));
     }
@@ -90,14 +89,14 @@ public final class ThresholdMonitor {
      * Evaluates the thresholds, and returns the alarms that started or ended since the last call. Call this method
      * several times a second.
      */
-    public synchronized List<Alarm> evaluate(ClockReading now) {
+    public List<Alarm> evaluate(ClockReading now) {
         Map<AlarmTracker.Cause, AlarmTracker.Excess> passed = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
             if (canEvaluate(threshold)) {
                 gauge.measure(watched, now.nanos())
                         .forEach((about, figure) -> passed.put(
                                 new AlarmTracker.Cause(threshold, about),
-                                new AlarmTracker.Excess(figure, watched.unseen().isReachableByPeers(about))));
+                                new AlarmTracker.Excess(figure, watched.isHeardByPeers(about))));
             }
         });
         return alarms.evaluate(passed, this::canEnd, cause -> startOf(cause, now), now);
@@ -110,12 +109,9 @@ public final class ThresholdMonitor {
         return new ClockReading(now.nanos() - agoNanos, now.wallMillis() - TimeUnit.NANOSECONDS.toMillis(agoNanos));
     }
 
-    synchronized long lastNumber() {
-        return alarms.lastNumber();
-    }
-
-    synchronized void numberAfter(long taken) {
-        alarms.numberAfter(taken);
+    /** Numbers the alarms after those of the monitor that this one replaces. */
+    public void numberAfter(ThresholdMonitor replaced) {
+        alarms.numberAfter(replaced.alarms.lastNumber());
     }
 
     private boolean canEnd(AlarmTracker.Cause cause) {
@@ -130,7 +126,7 @@ public final class ThresholdMonitor {
     }
 
     /** Returns the current alarms. */
-    public synchronized AlarmsSnapshot snapshot() {
+    public AlarmsSnapshot snapshot() {
         return alarms.snapshot(missedEvents);
     }
 }

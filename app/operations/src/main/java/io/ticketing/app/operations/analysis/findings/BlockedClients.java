@@ -42,10 +42,7 @@ record BlockedClients(int clients, int requests, long sinceNanos, long lastWante
                     .mapToInt(WaiterGroup::count)
                     .sum();
             requests += grant.state().waiters();
-            for (WaiterGroup group : tracker.openWaits().of(key, now.nanos())) {
-                lostNanos += group.waitedNanos(grantedNanos, now.nanos());
-            }
-            lostNanos += grant.blockage() == null ? 0 : grant.blockage().givenUpNanos(grantedNanos);
+            lostNanos += waitedNanos(grant, tracker, now.nanos());
             for (FailedAttempts attempts : grant.failedAttempts().toList()) {
                 if (attempts.lastNanos() >= grant.lastWantedNanos() - RECENT_NANOS) {
                     clients.add(attempts.client().current());
@@ -58,6 +55,20 @@ record BlockedClients(int clients, int requests, long sinceNanos, long lastWante
             lastNanos = Math.max(lastNanos, grant.lastWantedNanos());
         }
         return new BlockedClients(Math.max(1, clients.size() + unseen), requests, sinceNanos, lastNanos, lostNanos);
+    }
+
+    /** Returns the time in the grant's queue, but at least the ages of the waits, which include outages. */
+    private static long waitedNanos(BlockedGrant grant, LockTracker tracker, long nowNanos) {
+        Subject key = new Subject.OfKey(grant.key());
+        long grantedNanos = grant.holder().grantedNanos();
+        long ended = grant.blockage() == null ? 0 : grant.blockage().givenUpNanos(grantedNanos);
+        long queued = tracker.openWaits().of(key, nowNanos).stream()
+                .mapToLong(group -> group.waitedNanos(grantedNanos, nowNanos))
+                .sum();
+        long ages = tracker.queues().of(key).stream()
+                .mapToLong(wait -> wait.waitedNanos(grantedNanos, nowNanos))
+                .sum();
+        return Math.max(ended + queued, ages);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -21,7 +22,7 @@ public final class DiagnosisEngine {
     private static final long MAX_INTERVAL_NANOS = 5 * Check.SECOND;
 
     private final Observations observations;
-    private final NodeAbsenceTracker nodes = new NodeAbsenceTracker();
+    private final AnsweringNodes nodes = new AnsweringNodes();
     private final EpisodeTracker tracker = new EpisodeTracker();
     private final List<Check> checks;
     private DiagnosisScope scope = DiagnosisScope.NONE;
@@ -29,13 +30,13 @@ public final class DiagnosisEngine {
     private @Nullable Diagnosis diagnosis;
 
     /** Creates the checks and subscribes them to the waits, grants and releases that are observed. */
-    public DiagnosisEngine(Observations observations) {
+    public DiagnosisEngine(Observations observations, NodeAbsences absences) {
         this.observations = observations;
         // The order matters: a check for a cause runs before the checks that would report its effects.
         this.checks = List.of(
-                new UnreachableCheck(nodes),
-                new NoLeaderCheck(nodes),
-                new NodeDownCheck(nodes),
+                new UnreachableCheck(absences, nodes),
+                new NoLeaderCheck(absences, nodes),
+                new NodeDownCheck(absences, nodes),
                 new ReplicasDifferCheck(),
                 new RestartCheck(observations),
                 new OrphanedGrantCheck(observations.tracker()),

@@ -154,7 +154,7 @@ final class HotKeyCheck implements Check {
                         .mapToLong(convoy -> convoy.blockage().episodeWaitedNanos())
                         .sum()
                 + waits.stream()
-                        .mapToLong(wait -> now.nanos() - wait.sinceNanos())
+                        .mapToLong(wait -> now.nanos() - wait.queuedNanos())
                         .sum();
         Object subject = now.subjectOf(keys);
         now.reportCause(new Symptom(

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
@@ -12,10 +13,12 @@ final class NoLeaderCheck implements Check {
     /** How long a cluster must lack a leader to be reported. An ordinary failover takes less time. */
     static final long ELECTION_NANOS = 5 * SECOND;
 
-    private final NodeAbsenceTracker tracker;
+    private final NodeAbsences absences;
+    private final AnsweringNodes counts;
 
-    NoLeaderCheck(NodeAbsenceTracker tracker) {
-        this.tracker = tracker;
+    NoLeaderCheck(NodeAbsences absences, AnsweringNodes counts) {
+        this.absences = absences;
+        this.counts = counts;
     }
 
     @Override
@@ -36,7 +39,7 @@ final class NoLeaderCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
-        OptionalLong sinceNanos = tracker.withoutLeaderSince(now.nanos());
+        OptionalLong sinceNanos = absences.withoutLeaderSince(now.nanos() - ELECTION_NANOS);
         if (sinceNanos.isEmpty()
                 || !(nodes.link() instanceof Link.NoLeader none)
                 || !none.claimed().isEmpty()) {
@@ -45,7 +48,7 @@ final class NoLeaderCheck implements Check {
         List<NodeState> away =
                 nodes.all().stream().filter(node -> !node.isLive()).toList();
         int answering = nodes.all().size() - away.size();
-        int missing = NodeAbsenceTracker.majority(nodes) - answering;
+        int missing = AnsweringNodes.majority(nodes) - answering;
         List<String> names = away.stream()
                 .map(node -> NodeDownCheck.nameWithAddress(node, nodes))
                 .toList();
@@ -54,15 +57,15 @@ final class NoLeaderCheck implements Check {
                 .withLostTime(now.nanos() - sinceNanos.getAsLong())
                 .count("nodes", nodes.all().size())
                 .count("answering", answering)
-                .count("majority", NodeAbsenceTracker.majority(nodes))
+                .count("majority", AnsweringNodes.majority(nodes))
                 .seconds("withoutLeaderSeconds", now.nanos() - sinceNanos.getAsLong())
-                .chart(() -> tracker.chart(nodes, now.nanos()));
+                .chart(() -> counts.chart(nodes, now.nanos()));
         if (missing <= 0) {
             symptom.addSentence("leaderless.election", answering, nodes.all().size())
                     .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.election");
         } else {
-            boolean areStopped = away.stream().allMatch(node -> tracker.absence(node)
-                    .filter(NodeAbsenceTracker.Absence::isRefused)
+            boolean areStopped = away.stream().allMatch(node -> absences.unseen(node)
+                    .filter(NodeAbsences.Unseen::isRefused)
                     .isPresent());
             symptom.addSentence(
                             areStopped ? "leaderless.stopped" : "leaderless.silent",

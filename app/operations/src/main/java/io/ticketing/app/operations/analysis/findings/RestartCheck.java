@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -93,8 +92,7 @@ final class RestartCheck implements Check {
                         || facts.statisticsNanos() == 0
                         || facts.welcome().getKeepsLocks()
                 ? OptionalLong.empty()
-                : OptionalLong.of(facts.statisticsNanos()
-                        - TimeUnit.MILLISECONDS.toNanos(facts.figures().getUptimeMillis()));
+                : OptionalLong.of(facts.startNanos());
     }
 
     @Override

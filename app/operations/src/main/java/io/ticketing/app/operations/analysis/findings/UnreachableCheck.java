@@ -1,5 +1,8 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import static io.ticketing.app.operations.analysis.nodes.NodeAbsences.GRACE_NANOS;
+
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.MissingObserverPort;
 import io.ticketing.app.operations.state.NodeState;
@@ -12,16 +15,15 @@ import java.util.OptionalLong;
  * machine.
  */
 final class UnreachableCheck implements Check {
-    /** How long a follower must be unreachable to be reported. A reconnect takes less time. */
-    private static final long GRACE_NANOS = 3 * SECOND;
-
     /** How long the server must be unreachable to be reported. A planned restart usually takes less time. */
     private static final long RESTART_NANOS = 5 * SECOND;
 
-    private final NodeAbsenceTracker tracker;
+    private final NodeAbsences absences;
+    private final AnsweringNodes counts;
 
-    UnreachableCheck(NodeAbsenceTracker tracker) {
-        this.tracker = tracker;
+    UnreachableCheck(NodeAbsences absences, AnsweringNodes counts) {
+        this.absences = absences;
+        this.counts = counts;
     }
 
     @Override
@@ -38,22 +40,22 @@ final class UnreachableCheck implements Check {
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
         if (nodes.link() instanceof Link.NoLeader none) {
-            tracker.withoutLeaderSince(now.nanos())
+            absences.withoutLeaderSince(now.nanos() - NoLeaderCheck.ELECTION_NANOS)
                     .ifPresent(sinceNanos -> examineLeader(none.claimed(), sinceNanos, now));
         } else if (nodes.leader().isPresent()) {
             nodes.all().forEach(node -> examineFollower(node, now));
         } else if (!nodes.all().isEmpty()
-                && nodes.all().stream().allMatch(node -> tracker.absence(node).isPresent())) {
+                && nodes.all().stream().allMatch(node -> absences.unseen(node).isPresent())) {
             examineServer(nodes, now);
         }
     }
 
     private void examineServer(Nodes nodes, CheckRound now) {
-        List<NodeAbsenceTracker.Absence> absences = nodes.all().stream()
-                .flatMap(node -> tracker.absence(node).stream())
+        List<NodeAbsences.Unseen> periods = nodes.all().stream()
+                .flatMap(node -> absences.unseen(node).stream())
                 .toList();
-        long sinceNanos = absences.stream()
-                .mapToLong(NodeAbsenceTracker.Absence::sinceNanos)
+        long sinceNanos = periods.stream()
+                .mapToLong(NodeAbsences.Unseen::sinceNanos)
                 .max()
                 .orElseThrow();
         if (now.nanos() - sinceNanos >= RESTART_NANOS || nodes.link() instanceof Link.Refused) {
@@ -65,7 +67,7 @@ final class UnreachableCheck implements Check {
                             () -> symptom.addSentence(
                                     nodes.isCluster() ? "unreachable.cluster" : "unreachable.server",
                                     FindingMessage.time(sinceNanos)));
-            absences.stream()
+            periods.stream()
                     .flatMap(absence -> absence.reason().stream())
                     .findFirst()
                     .ifPresent(reason -> symptom.addSentence("unreachable.reason", reason));
@@ -84,9 +86,8 @@ final class UnreachableCheck implements Check {
     }
 
     private void examineFollower(NodeState node, CheckRound now) {
-        OptionalLong contactNanos =
-                NodeAbsenceTracker.lastContactNanos(now.state().nodes(), node);
-        tracker.absence(node)
+        OptionalLong contactNanos = absences.lastReplyNanos(node);
+        absences.unseen(node)
                 .filter(absence -> contactNanos.orElse(Long.MIN_VALUE)
                         > Math.max(absence.sinceNanos() + GRACE_NANOS, now.nanos() - GRACE_NANOS))
                 .filter(_ -> now.nanos() - now.observations().tracker().termSinceNanos() > 2 * GRACE_NANOS)
@@ -99,6 +100,6 @@ final class UnreachableCheck implements Check {
                 .withSubject(node)
                 .seconds("unseenSeconds", now.nanos() - sinceNanos)
                 .withAdvice(new NextStep.CheckConnection(), "unreachable.advice")
-                .chart(() -> tracker.chart(now.state().nodes(), now.nanos()));
+                .chart(() -> counts.chart(now.state().nodes(), now.nanos()));
     }
 }

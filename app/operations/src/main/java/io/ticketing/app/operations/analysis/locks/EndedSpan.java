@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param request the event that began it or, if that event was not seen, the event that ended it
  * @param end the event that ended it, or null if that event was not seen
- * @param lastedNanos its duration by the server's clock; 0 if {@code end} is null
+ * @param lastedNanos its duration by the server's clock. A wait counts from its client's first request, which may precede
+ *     {@code span}. The duration of a hold is 0 if {@code end} is null
  * @param leaseNanos the lease of a hold; 0 for a wait or if the lease is unknown
  */
 public record EndedSpan(

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
@@ -16,6 +17,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -81,11 +83,27 @@ public final class LockTracker {
         if (changes.missedEvents() > 0) {
             missEvents(changes, nowNanos);
         }
-        changes.events().forEach(this::applyEvent);
+        applyEvents(changes);
         if (!changes.events().isEmpty()) {
             lag.eventArrived(lastEventNanos, nowNanos);
         } else if (changes.replaceAll() && events > 0) {
             lag.stateRead(nowNanos);
+        }
+    }
+
+    /** Dates a resumed wait as soon as it is queued, because it may end within the same update. */
+    private void applyEvents(Changes changes) {
+        Map<Long, WaitStart> starts = new HashMap<>();
+        for (WaitStart start : changes.resumed()) {
+            queues.date(start);
+            starts.put(start.sequence(), start);
+        }
+        for (ReportedEvent event : changes.events()) {
+            applyEvent(event);
+            WaitStart start = starts.get(event.sequence());
+            if (start != null) {
+                queues.date(start);
+            }
         }
     }
 
@@ -235,9 +253,9 @@ public final class LockTracker {
 
     private void endWaitsBefore(long queuedNanos, long atNanos) {
         queues.all().stream()
-                .filter(wait -> wait.sinceNanos() < queuedNanos)
+                .filter(wait -> wait.queuedNanos() < queuedNanos)
                 .toList()
-                .forEach(wait -> endUnseen(wait, Math.max(atNanos, wait.sinceNanos())));
+                .forEach(wait -> endUnseen(wait, Math.max(atNanos, wait.queuedNanos())));
     }
 
     private void applyEvent(ReportedEvent event) {
@@ -304,7 +322,7 @@ public final class LockTracker {
     }
 
     private Client waitEnded(ReportedEvent event, @Nullable Wait wait, LockSpan.SpanOutcome outcome) {
-        long waited = exact(event.waitedMillis(), wait == null ? 0 : event.atNanos() - wait.sinceNanos());
+        long waited = exact(event.waitedMillis(), wait == null ? 0 : event.atNanos() - wait.queuedNanos());
         EndedSpan ended;
         if (wait == null) {
             ended = new EndedSpan(
@@ -317,7 +335,8 @@ public final class LockTracker {
         } else {
             queues.remove(wait);
             LockSpan span = LockSpan.from(wait.queued(), event.atNanos(), outcome, event.fencingToken());
-            ended = new EndedSpan(span, wait.client(), wait.queued(), event, waited, 0);
+            ended = new EndedSpan(
+                    span, wait.client(), wait.queued(), event, waited + wait.queuedNanos() - wait.sinceNanos(), 0);
         }
         listeners.forEach(listener -> listener.waitEnded(ended));
         return ended.client();
@@ -414,7 +433,7 @@ public final class LockTracker {
         queues.all().stream()
                 .filter(wait -> isOver(wait, nowNanos))
                 .toList()
-                .forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.sinceNanos(), nowNanos)));
+                .forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.queuedNanos(), nowNanos)));
         holds.all().stream()
                 .filter(hold -> isOver(hold.grant(), nowNanos))
                 .toList()
@@ -423,7 +442,7 @@ public final class LockTracker {
 
     private boolean isOver(Wait wait, long nowNanos) {
         return nowNanos - wait.endsNanos() > SETTLED_NANOS
-                || (isSettled(wait.sinceNanos(), nowNanos)
+                || (isSettled(wait.queuedNanos(), nowNanos)
                         && !keys.contended().containsKey(wait.queued().keys().getFirst()));
     }
 
@@ -452,7 +471,7 @@ public final class LockTracker {
                 wait.client(),
                 wait.queued(),
                 null,
-                0,
+                atNanos - wait.sinceNanos(),
                 0);
         listeners.forEach(listener -> listener.waitEnded(ended));
     }

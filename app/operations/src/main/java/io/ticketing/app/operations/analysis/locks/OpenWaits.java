@@ -21,7 +21,7 @@ public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
     public List<WaiterGroup> byKey(long nowNanos) {
         List<WaiterGroup> all = new ArrayList<>(unseen(nowNanos));
         for (Wait wait : queues.all()) {
-            wait.queued().keys().forEach(key -> all.add(new WaiterGroup(key, 1, wait.sinceNanos())));
+            wait.queued().keys().forEach(key -> all.add(new WaiterGroup(key, 1, wait.queuedNanos())));
         }
         return all;
     }
@@ -32,7 +32,7 @@ public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
             Key key = subject instanceof Subject.OfKey(Key wanted)
                     ? wanted
                     : wait.queued().keys().getFirst();
-            all.add(new WaiterGroup(key, 1, wait.sinceNanos()));
+            all.add(new WaiterGroup(key, 1, wait.queuedNanos()));
         }
         return all;
     }
@@ -57,7 +57,7 @@ public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
         }
         int count = state.waiters() - seen.size();
         long oldest = state.oldestWaiterSinceNanos();
-        if (!seen.isEmpty() && seen.iterator().next().sinceNanos() - oldest < TOLERANCE_NANOS) {
+        if (seen.stream().anyMatch(wait -> wait.sinceNanos() - oldest < TOLERANCE_NANOS)) {
             // The oldest waiter's event was seen, so the unseen waiters came later. Usually their events have just not
             // arrived yet.
             return List.of(new WaiterGroup(state.key(), count, Math.max(oldest, state.changedNanos())));

@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedEvent;
@@ -16,11 +17,13 @@ public final class Wait {
 
     private final ReportedEvent queued;
     private final Client client;
+    private volatile long sinceNanos;
     private boolean certain = true;
 
     Wait(ReportedEvent queued, Client client) {
         this.queued = queued;
         this.client = client;
+        this.sinceNanos = queued.atNanos();
     }
 
     /** Returns the waiting client. Use it only on the tracker's thread. */
@@ -61,8 +64,27 @@ public final class Wait {
     }
 
     /** Returns when the request was queued, from the local monotonic clock. */
-    public long sinceNanos() {
+    public long queuedNanos() {
         return queued.atNanos();
+    }
+
+    /**
+     * Returns since when the client has waited, which is earlier if it has asked again after a restart or a failover.
+     * Ages count from here. Sums count from {@link #queuedNanos}, because they already contain the earlier request.
+     */
+    public long sinceNanos() {
+        return sinceNanos;
+    }
+
+    /** Returns how much of a time span the client has spent waiting. */
+    public long waitedNanos(long fromNanos, long toNanos) {
+        return Math.max(0, toNanos - Math.max(fromNanos, sinceNanos));
+    }
+
+    void date(WaitStart start) {
+        if (start.sequence() == sequence()) {
+            sinceNanos = start.sinceNanos();
+        }
     }
 
     /** Returns when the request times out on the server, from the local monotonic clock. */
@@ -87,6 +109,6 @@ public final class Wait {
     public boolean becameGrantOf(ObservedHolder holder) {
         return holder.owner() == owner()
                 && holder.connection() == queued.connection()
-                && holder.grantedNanos() - sinceNanos() > 0;
+                && holder.grantedNanos() - queuedNanos() > 0;
     }
 }

@@ -1,12 +1,12 @@
 package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.state.QueuedRequest;
+import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.observer.ReportedEvent;
-import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +16,8 @@ public final class WaitQueues {
     private final int limit;
     private final Set<Wait> all = new LinkedHashSet<>();
     private final Map<Subject, Set<Wait>> bySubject = new HashMap<>();
-    private final Map<Request, Set<Wait>> byRequest = new HashMap<>();
+    private final Map<QueuedRequest, Set<Wait>> byRequest = new HashMap<>();
     private long leftOut;
-
-    /** The fields by which a grant, timeout or disconnect event is matched to the wait that it ends. */
-    private record Request(long owner, long connection, List<Key> keys) {
-        Request(ReportedEvent event) {
-            this(event.owner(), event.connection(), event.keys());
-        }
-    }
 
     WaitQueues(int limit) {
         this.limit = limit;
@@ -39,7 +32,7 @@ public final class WaitQueues {
         wait.client().noteWaits(1);
         all.add(wait);
         byRequest
-                .computeIfAbsent(new Request(queued), _ -> new LinkedHashSet<>(1))
+                .computeIfAbsent(QueuedRequest.of(queued), _ -> new LinkedHashSet<>(1))
                 .add(wait);
         for (Subject subject : Subject.allOf(queued)) {
             bySubject.computeIfAbsent(subject, _ -> new LinkedHashSet<>()).add(wait);
@@ -49,9 +42,13 @@ public final class WaitQueues {
     /** Returns the wait that this outcome ends, or null if the start of the wait was not seen. */
     @Nullable
     Wait find(ReportedEvent outcome) {
-        return byRequest.getOrDefault(new Request(outcome), Set.of()).stream()
+        return byRequest.getOrDefault(QueuedRequest.of(outcome), Set.of()).stream()
                 .findFirst()
                 .orElse(null);
+    }
+
+    void date(WaitStart start) {
+        byRequest.getOrDefault(start.request(), Set.of()).forEach(wait -> wait.date(start));
     }
 
     /** Returns the waits of a key, owner id, connection or host in order of arrival. */
@@ -62,7 +59,7 @@ public final class WaitQueues {
     void remove(Wait wait) {
         all.remove(wait);
         wait.client().noteWaits(-1);
-        remove(wait, new Request(wait.queued()), byRequest);
+        remove(wait, QueuedRequest.of(wait.queued()), byRequest);
         Subject.allOf(wait.queued()).forEach(subject -> remove(wait, subject, bySubject));
     }
 

@@ -1,18 +1,19 @@
 package io.ticketing.app.operations.analysis.serverstatus;
 
-import io.ticketing.app.operations.analysis.Insight;
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
-import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
-import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.KeyOrder;
@@ -23,10 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * Observes a server for a moment, and runs the diagnosis on what it saw. It reads each node's statistics and a few
@@ -39,7 +37,6 @@ final class ServerProbe {
     private static final ObserverSubscription LONGEST_WAITS = new ObserverSubscription(
             "", true, false, MAX_KEYS, KeyOrder.KEY_ORDER_LONGEST_WAIT, Set.of(), false, false, 1_000);
     private static final long POLL_MILLIS = 50;
-    private static final int MAX_PENDING = 1_000;
 
     /** Long enough for a first attempt to succeed or fail, also through a tunnel. */
     private static final long TIMEOUT_SECONDS = 20;
@@ -47,54 +44,49 @@ final class ServerProbe {
     /** How long the other nodes get once one has answered. The diagnosis needs six seconds to miss a leader. */
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-    private final BlockingQueue<Runnable> pending = new LinkedBlockingQueue<>(MAX_PENDING);
-    private final Store store = Store.onCallingThread(System::nanoTime);
-    private final Insight insight = new Insight();
+    private final Analysis analysis;
+    private final Observation observation;
 
     /** Why a node's connection failed. The node's link forgets that as soon as its session tries again. */
     private final Map<HostPort, Problem> failures = new LinkedHashMap<>();
 
-    private final ObserveOnlyConnections.SessionOpener network;
-
-    private ServerProbe(ObserveOnlyConnections.SessionOpener network) {
-        this.network = network;
+    private ServerProbe(Observation observation, Analysis analysis) {
+        this.observation = observation;
+        this.analysis = analysis;
     }
 
     /** Returns the server's status, after all connections to it have been closed again. */
     static ServerStatus probe(Target target, ObserveOnlyConnections.SessionOpener network) throws InterruptedException {
-        return new ServerProbe(network).run(target);
-    }
-
-    private ServerStatus run(Target target) throws InterruptedException {
-        var _ = store.listen((state, changes) -> insight.accept(state, changes, System.nanoTime()));
-        try (var _ = new ObserveOnlyConnections(store, target, LONGEST_WAITS, this::observe)) {
-            long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-            while (System.nanoTime() - endNanos < 0 && !isComplete()) {
-                Optional.ofNullable(pending.poll(POLL_MILLIS, TimeUnit.MILLISECONDS))
-                        .ifPresent(Runnable::run);
-                long settledNanos = System.nanoTime() + SETTLE_NANOS;
-                if (answering() > 0 && settledNanos - endNanos < 0) {
-                    endNanos = settledNanos;
-                }
-            }
-            return answering() > 0 ? answered() : failed();
+        Analysis analysis = new Analysis(new AnalysisRequest(), Analysis::systemWallMillis);
+        try (Observation observation = new Observation(
+                target,
+                LONGEST_WAITS,
+                network,
+                System::nanoTime,
+                (state, changes) -> analysis.accept(state, changes, System.nanoTime()))) {
+            return new ServerProbe(observation, analysis).run();
         }
     }
 
-    private ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<Signal> signals) {
-        return network.observe(
-                node,
-                subscription,
-                signal -> pending.add(() -> {
-                    if (signal instanceof Signal.Lost lost) {
-                        failures.putIfAbsent(node, lost.problem());
-                    }
-                    signals.accept(signal);
-                }));
+    private ServerStatus run() throws InterruptedException {
+        long endNanos = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (observation.elapsedNanos() < endNanos && !isComplete()) {
+            observation.advance(POLL_MILLIS).ifPresent(this::noteFailure);
+            if (answering() > 0) {
+                endNanos = Math.min(endNanos, observation.elapsedNanos() + SETTLE_NANOS);
+            }
+        }
+        return answering() > 0 ? answered() : failed();
+    }
+
+    private void noteFailure(Action.Observed observed) {
+        if (observed.signal() instanceof Signal.Lost lost) {
+            failures.putIfAbsent(observed.node(), lost.problem());
+        }
     }
 
     private Nodes nodes() {
-        return store.state().nodes();
+        return observation.nodes();
     }
 
     private int answering() {
@@ -106,7 +98,7 @@ final class ServerProbe {
     }
 
     private boolean isComplete() {
-        Diagnosis diagnosis = insight.diagnosis(System.nanoTime());
+        Diagnosis diagnosis = analysis.diagnosis(System.nanoTime());
         if (!nodes().all().stream()
                 .allMatch(node -> hasAnswered(node) || node.isRefused() || failures.containsKey(node.id()))) {
             return false;
@@ -127,7 +119,7 @@ final class ServerProbe {
                 answering(),
                 nodes.leader().filter(_ -> nodes.isCluster()).map(NodeState::name),
                 nodes.link().isLive() ? OptionalInt.of(nodes.facts().figures().getWaiters()) : OptionalInt.empty(),
-                insight.diagnoseNow(nowNanos).active(),
+                analysis.diagnoseNow(nowNanos).active(),
                 new ClockMapping(nowNanos, System.currentTimeMillis()));
     }
 

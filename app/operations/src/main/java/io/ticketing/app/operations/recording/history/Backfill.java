@@ -1,15 +1,13 @@
 package io.ticketing.app.operations.recording.history;
 
-import io.ticketing.app.operations.analysis.InsightFeed;
-import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.history.JoinedSteps.Step;
-import io.ticketing.app.operations.recording.replay.ReplayInsights;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.HistoryEvents;
-import io.ticketing.app.operations.state.LeaderChange;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.problem.Problem;
@@ -19,20 +17,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the server's history (its record of past lock activity) into a console that has just connected. The console
- * shows live data in the meantime. A background thread recomputes the statistics and alarms from the history followed
- * by the live updates. The results replace the live ones between two updates of the console's state.
+ * Loads a server's history into a store that has just connected, and that follows the live data in the meantime. A
+ * background thread feeds a new {@link Analysis} with the history and then with the live updates. That analysis is handed
+ * over between two updates of the store.
  */
 public final class Backfill implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Store store;
-    private final InsightFeed insights;
-    private final AlarmFeed alarms;
-    private final Consumer<Problem> problems;
+    private final Supplier<Analysis> fresh;
+    private final Consumer<HistoryOutcome> progress;
     private final Store.Subscription subscription;
     private volatile @Nullable Run run;
 
@@ -43,29 +41,48 @@ public final class Backfill implements AutoCloseable {
     private final List<Thread> readers = new ArrayList<>();
 
     /**
-     * Subscribes to the console's state. The clock of {@code store} must be {@link System#nanoTime}.
+     * Loads the history of the store's current target, if it has one, and of each later one. The store's clock must be
+     * {@link System#nanoTime}.
      *
-     * @param problems called on any thread when the server's history cannot be read
+     * @param fresh creates an empty analysis
+     * @param progress is called on the store's thread
      */
-    public Backfill(Store store, InsightFeed insights, AlarmFeed alarms, Consumer<Problem> problems) {
+    public Backfill(Store store, Supplier<Analysis> fresh, Consumer<HistoryOutcome> progress) {
         this.store = store;
-        this.insights = insights;
-        this.alarms = alarms;
-        this.problems = problems;
+        this.fresh = fresh;
+        this.progress = progress;
+        this.run = store.state().target().isPresent() ? new Run() : null;
         this.subscription = store.listen(this::onStep);
+    }
+
+    /** Loads each history into the live analysis of the store, and reports those that cannot be read. */
+    public static Backfill into(LiveAnalysis live, Store store, Consumer<Problem> problems) {
+        return new Backfill(store, live::fresh, outcome -> {
+            if (outcome instanceof HistoryOutcome.Read(Analysis rebuilt)) {
+                live.continueWith(rebuilt);
+            } else if (outcome instanceof HistoryOutcome.Failed(Problem problem)) {
+                problems.accept(AppProblem.of("past.unread", problem));
+            }
+            live.setLoadingHistory(outcome.isPending());
+        });
     }
 
     private synchronized void onStep(ConsoleState state, Changes changes) {
         Run current = run;
-        if (changes.newServer()) {
+        if (changes.newServer() && changes.replaceAll() && state.target().isPresent()) {
             cancel();
-            // Without replaceAll, the server has restarted while the console was watching, so there is no history to
-            // catch up on.
-            run = changes.replaceAll() && state.target().isPresent() ? new Run() : null;
+            run = new Run();
+            progress.accept(new HistoryOutcome.NotReached());
+        } else if (current != null && changes.newServer()) {
+            end(new HistoryOutcome.Abandoned());
         } else if (current != null) {
             current.onStep(new Step(state, changes, System.nanoTime()));
         }
-        insights.setLoadingHistory(run != null);
+    }
+
+    private void end(HistoryOutcome outcome) {
+        cancel();
+        progress.accept(outcome);
     }
 
     private void cancel() {
@@ -92,51 +109,49 @@ public final class Backfill implements AutoCloseable {
 
     /** Loads the history for one connection. */
     private final class Run {
-        private final ReplayInsights rebuilt =
-                ReplayInsights.ofPresent(insights.newest().query(), alarms.thresholds());
+        private final Analysis rebuilt = fresh.get();
         private final HistoryJoin join = new HistoryJoin(rebuilt);
         private volatile @Nullable Thread reader;
-        private volatile boolean hasFailed;
+        private volatile @Nullable Problem failure;
 
         void onStep(Step step) {
+            join.keep(step);
             if (!step.state().earlier().equals(HistoryEvents.NONE)) {
                 join.catchUp();
-                rebuilt.handOver(insights, alarms);
-                run = null;
-            } else if (hasFailed) {
-                cancel();
+                end(new HistoryOutcome.Read(rebuilt));
+            } else if (failure != null) {
+                end(new HistoryOutcome.Failed(failure));
             } else if (join.isOverfull()) {
-                cancel();
-                problems.accept(AppProblem.of("past.unread", AppProblem.of("past.slow")));
-            } else {
-                join.keep(step);
-                if (reader == null && join.isReady(step.state(), step.atNanos())) {
-                    begin(step.state());
-                }
+                end(new HistoryOutcome.Failed(AppProblem.of("past.slow")));
+            } else if (reader == null && join.isReady(step.state(), step.atNanos())) {
+                begin(step.state());
             }
         }
 
         private void begin(ConsoleState live) {
             if (live.nodes().all().stream().anyMatch(NodeState::offersHistory)) {
+                progress.accept(new HistoryOutcome.Reading());
                 reader = Thread.ofPlatform().name("console-backfill").daemon().start(() -> read(live));
                 readers.removeIf(earlier -> !earlier.isAlive());
                 readers.add(reader);
             } else {
-                cancel();
+                end(new HistoryOutcome.NotKept());
             }
         }
 
         private void read(ConsoleState live) {
+            // Commands wait for an outcome, so even a bug must produce one.
+            Problem problem = AppProblem.of("past.broken");
             try {
-                List<LeaderChange> leaderChanges = join.read(live);
+                Store past = join.read(live);
                 HistoryEvents earlier = join.earlier();
                 join.catchUp();
-                store.dispatch(new Action.HistoryRead(() -> equals(run), earlier, leaderChanges));
+                store.dispatch(new Action.HistoryRead(() -> equals(run), earlier, past));
+                problem = null;
             } catch (IOException | UncheckedIOException | InterruptedException failed) {
-                if (equals(run)) {
-                    problems.accept(AppProblem.of("past.unread", Problem.from(failed)));
-                }
-                hasFailed = true;
+                problem = Problem.from(failed);
+            } finally {
+                failure = problem;
             }
         }
     }

@@ -1,20 +1,18 @@
 package io.ticketing.app.operations.recording.history;
 
+import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.recording.history.JoinedSteps.Step;
-import io.ticketing.app.operations.recording.replay.ReplayInsights;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.HistoryEvents;
-import io.ticketing.app.operations.state.LeaderChange;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Store;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -42,7 +40,7 @@ final class HistoryJoin {
      */
     private static final long TABLE_NANOS = 300_000_000L;
 
-    private final ReplayInsights insights;
+    private final Analysis analysis;
     private final JoinedSteps joined;
     private final Queue<Step> waiting = new ConcurrentLinkedQueue<>();
     private long weight;
@@ -51,12 +49,12 @@ final class HistoryJoin {
     /**
      * Creates an empty instance.
      *
-     * @param insights computes statistics from the history and then from the live updates; it must not have received
+     * @param analysis computes statistics from the history and then from the live updates; it must not have received
      *     any data yet
      */
-    HistoryJoin(ReplayInsights insights) {
-        this.insights = insights;
-        this.joined = new JoinedSteps(step -> insights.accept(step.state(), step.changes(), step.atNanos()));
+    HistoryJoin(Analysis analysis) {
+        this.analysis = analysis;
+        this.joined = new JoinedSteps(step -> analysis.accept(step.state(), step.changes(), step.atNanos()));
     }
 
     /** Buffers a live state update until {@link #catchUp} processes it. */
@@ -91,15 +89,15 @@ final class HistoryJoin {
      * Returns the instant of the first state update with a working connection, which is where live data takes over from
      * the history. Returns 0 before that update.
      */
-    long firstLiveNanos() {
+    private long firstLiveNanos() {
         return firstLive == null ? 0 : firstLive.atNanos();
     }
 
     /**
      * Downloads the server's history and replays it up to the instant at which live data begins. This method blocks,
-     * and returns the leader changes in the history.
+     * and returns the store into which the history was played.
      */
-    List<LeaderChange> read(ConsoleState live) throws IOException, InterruptedException {
+    Store read(ConsoleState live) throws IOException, InterruptedException {
         try (DownloadedHistory history = DownloadedHistory.of(live, Duration.ZERO, HistoryRecordings.BYTES_TO_SHOW)) {
             return play(history, live);
         }
@@ -109,12 +107,12 @@ final class HistoryJoin {
      * Replays the history through a separate copy of the console's state, which decides at each moment which node's
      * events to use.
      */
-    private List<LeaderChange> play(DownloadedHistory history, ConsoleState live) throws IOException {
+    private Store play(DownloadedHistory history, ConsoleState live) throws IOException {
         Target all = new Target(
                 "", live.nodes().all().stream().map(NodeState::endpoint).toList(), Tokens.NONE);
         Store past = Store.onCallingThread(history::nowNanos);
         past.dispatch(new Action.TargetChosen(all, false));
-        insights.accept(
+        analysis.accept(
                 ConsoleState.EMPTY.withTarget(live.target()),
                 Changes.allGone(),
                 history.isEmpty() ? firstLiveNanos() : Math.min(history.nowNanos(), firstLiveNanos()));
@@ -126,7 +124,7 @@ final class HistoryJoin {
             past.dispatch(
                     new Action.Observed(all, entry.get().node(), entry.get().signal()));
         }
-        return past.state().nodes().leadership().changes();
+        return past;
     }
 
     /** Returns the last events of the history. Call it after {@link #read} and before {@link #catchUp}. */

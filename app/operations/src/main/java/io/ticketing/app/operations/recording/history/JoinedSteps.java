@@ -82,7 +82,8 @@ final class JoinedSteps {
         if (!events.isEmpty()) {
             lastSequences.put(id, events.getLast().sequence());
         }
-        Changes changes = new Changes(told.replaceAll(), false, told.keys(), told.gone(), events, missed, newSource);
+        Changes changes = new Changes(
+                told.replaceAll(), false, told.keys(), told.gone(), events, missed, newSource, told.resumed());
         joined.accept(new Step(step.state(), changes, step.atNanos()));
         return changes;
     }

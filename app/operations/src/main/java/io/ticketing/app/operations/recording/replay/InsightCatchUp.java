@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.recording.replay;
 
+import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.platform.SerialExecutor;
 import io.ticketing.app.operations.recording.Recording;
 import java.io.UncheckedIOException;
@@ -24,7 +25,7 @@ final class InsightCatchUp implements AutoCloseable {
 
     private final ExecutorService thread = new SerialExecutor("replay-catch-up");
     private final Recording recording;
-    private final Supplier<ReplayInsights> fresh;
+    private final Supplier<Analysis> fresh;
     private @Nullable CompletableFuture<CatchUpResult> search;
     private volatile long shownNanos;
 
@@ -33,7 +34,7 @@ final class InsightCatchUp implements AutoCloseable {
      *
      * @param fresh creates the empty statistics that each background read starts from
      */
-    InsightCatchUp(Recording recording, Supplier<ReplayInsights> fresh) {
+    InsightCatchUp(Recording recording, Supplier<Analysis> fresh) {
         this.recording = recording;
         this.fresh = fresh;
     }
@@ -41,15 +42,15 @@ final class InsightCatchUp implements AutoCloseable {
     /**
      * The statistics that were computed from an earlier instant on, and the reader of the recording that feeds them.
      */
-    record CatchUpResult(StoreSeeker seeker, ReplayInsights insights) {
+    record CatchUpResult(StoreSeeker seeker, Analysis analysis) {
         long sinceNanos() {
             return seeker.beganNanos();
         }
 
         /** Advances the statistics to the instant that the replay shows now, and returns them. */
-        ReplayInsights at(long nowNanos) {
+        Analysis at(long nowNanos) {
             var _ = seeker.playTowards(nowNanos, Integer.MAX_VALUE);
-            return insights;
+            return analysis;
         }
     }
 
@@ -59,13 +60,13 @@ final class InsightCatchUp implements AutoCloseable {
      */
     private CatchUpResult readHistory(long reachNanos, CompletableFuture<CatchUpResult> result) {
         StoreSeeker seeker = new StoreSeeker(recording, reachNanos);
-        ReplayInsights insights = fresh.get();
-        var _ = seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
+        Analysis analysis = fresh.get();
+        var _ = seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
         boolean hasArrived = false;
         while (!result.isCancelled() && !hasArrived) {
             hasArrived = seeker.goTowards(shownNanos, EVENTS_PER_TURN);
         }
-        return new CatchUpResult(seeker, insights);
+        return new CatchUpResult(seeker, analysis);
     }
 
     /** Sets the instant that the replay shows now, which must not be earlier than the previous one. */

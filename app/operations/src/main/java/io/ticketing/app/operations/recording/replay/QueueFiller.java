@@ -38,6 +38,10 @@ final class QueueFiller {
      * the recording does not list.
      */
     void fill() {
+        // Without a leader the store shows the last queues, which must not pass for a new report.
+        if (!seeker.store().state().link().isLive()) {
+            return;
+        }
         for (Key key : watched) {
             ReportedKey state = seeker.store().keys().all().get(key);
             if (state != null && state.waiters() > 0 && state.queue().isEmpty()) {

@@ -1,5 +1,8 @@
 package io.ticketing.app.operations.recording.replay;
 
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
@@ -25,7 +28,7 @@ public final class RecordingAssessor {
     private static final int MAX_ENDED = 5_000;
 
     private final StoreSeeker seeker;
-    private final ReplayInsights insights;
+    private final Analysis analysis;
 
     /** The detected problems that have ended, by their number. */
     private final Map<Long, Finding> ended = new HashMap<>();
@@ -35,8 +38,9 @@ public final class RecordingAssessor {
 
     private RecordingAssessor(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
         seeker = new StoreSeeker(recording, TimeWindow.HOUR.nanos());
-        insights = ReplayInsights.of(InsightQuery.DEFAULT.withPrefixes(prefixes), thresholds, recording::wallMillis);
-        var _ = seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
+        analysis = new Analysis(
+                new AnalysisRequest(InsightQuery.DEFAULT.withPrefixes(prefixes), thresholds), recording::wallMillis);
+        var _ = seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
     }
 
     /**
@@ -46,7 +50,7 @@ public final class RecordingAssessor {
     public static Assessment at(Recording recording, long nanos, List<String> prefixes, List<Threshold> thresholds) {
         RecordingAssessor assessor = new RecordingAssessor(recording, prefixes, thresholds);
         assessor.seeker.goTo(nanos);
-        return assessor.insights.assess(nanos);
+        return assessor.analysis.assess(nanos);
     }
 
     /**
@@ -62,11 +66,11 @@ public final class RecordingAssessor {
         seeker.goTo(recording.startNanos());
         var _ = seeker.store()
                 .listen((_, _) ->
-                        scope.add(insights.diagnosis(seeker.nowNanos()).scope()));
+                        scope.add(analysis.diagnosis(seeker.nowNanos()).scope()));
         while (true) {
             long nanos = Math.min(recording.endNanos(), seeker.nowNanos() + MINUTE_NANOS / 2);
             var _ = seeker.playTowards(nanos, Integer.MAX_VALUE);
-            Assessment now = insights.assess(nanos);
+            Assessment now = analysis.assess(nanos);
             Diagnosis last = now.diagnosis();
             if (nanos == recording.endNanos()) {
                 collect(last, Long.MAX_VALUE);

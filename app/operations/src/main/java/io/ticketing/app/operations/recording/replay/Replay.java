@@ -1,11 +1,9 @@
 package io.ticketing.app.operations.recording.replay;
 
-import io.ticketing.app.operations.analysis.InsightQuery;
-import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
-import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
-import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
@@ -14,7 +12,6 @@ import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,7 +20,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,14 +49,14 @@ public final class Replay implements Player, AutoCloseable {
     private final Recording recording;
     private final RecordingMetadata metadata;
     private final StoreSeeker seeker;
-    private final ReplayQueries queries = new ReplayQueries();
+    private final AnalysisRequest queries = new AnalysisRequest();
     private final InsightCatchUp catchUp;
     private final QueueFiller queues;
     private final EventSteps steps;
     private final ReplayClock clock;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final LongSupplier real;
-    private volatile ReplayInsights insights;
+    private volatile Analysis analysis;
     private volatile ReplayStatus status;
     /** The failure of the last task, if any. It is accessed only on the replay's thread. */
     private Optional<Problem> problem = Optional.empty();
@@ -99,10 +95,10 @@ public final class Replay implements Player, AutoCloseable {
         this.seeker = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
         this.steps = new EventSteps(recording);
         this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
-        this.insights = fresh();
+        this.analysis = fresh();
         this.catchUp = new InsightCatchUp(recording, this::fresh);
-        seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
-        this.queues = new QueueFiller(seeker, key -> insights.queueOf(key));
+        seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
+        this.queues = new QueueFiller(seeker, key -> analysis.queueOf(key));
         this.status = status(recording.startNanos(), true);
     }
 
@@ -119,8 +115,8 @@ public final class Replay implements Player, AutoCloseable {
         }
     }
 
-    private ReplayInsights fresh() {
-        return new ReplayInsights(queries, metadata::wallMillis);
+    private Analysis fresh() {
+        return new Analysis(queries, metadata::wallMillis);
     }
 
     /** Returns the recording's metadata. */
@@ -137,17 +133,7 @@ public final class Replay implements Player, AutoCloseable {
 
     /** Returns the statistics and detected problems at the instant that is shown. */
     public InsightSource insights() {
-        return new InsightSource() {
-            @Override
-            public InsightSnapshot newest() {
-                return insights.insight();
-            }
-
-            @Override
-            public void query(UnaryOperator<InsightQuery> change) {
-                queries.query(change);
-            }
-        };
+        return queries.insightsFrom(() -> analysis.insight());
     }
 
     /** Returns the instant that is shown. It advances smoothly while the recording plays, so it suits countdowns. */
@@ -157,17 +143,7 @@ public final class Replay implements Player, AutoCloseable {
 
     /** Returns the threshold alarms at the instant that is shown. */
     public AlarmSource alarms() {
-        return new AlarmSource() {
-            @Override
-            public AlarmsSnapshot newest() {
-                return insights.alarms();
-            }
-
-            @Override
-            public void watch(List<Threshold> thresholds) {
-                queries.watch(thresholds);
-            }
-        };
+        return queries.alarmsFrom(() -> analysis.alarms());
     }
 
     @Override
@@ -323,9 +299,10 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     private void adoptCatchUpResult(InsightCatchUp.CatchUpResult result) {
-        ReplayInsights next = result.at(seeker.nowNanos());
+        Analysis next = result.at(seeker.nowNanos());
+        seeker.store().dispatch(new Action.EarlierPartRead(result.seeker().store()));
         next.refresh(seeker.nowNanos());
-        insights = next;
+        analysis = next;
         sinceNanos = result.sinceNanos();
         needsHistory = true;
     }
@@ -335,7 +312,7 @@ public final class Replay implements Player, AutoCloseable {
         long now = real.getAsLong();
         if (stands || now - refreshedNanos >= IDLE_MILLIS * NANOS_PER_MILLI) {
             refreshedNanos = now;
-            insights.refresh(seeker.nowNanos());
+            analysis.refresh(seeker.nowNanos());
         }
     }
 

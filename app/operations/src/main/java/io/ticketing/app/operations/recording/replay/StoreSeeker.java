@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.recording.replay;
 
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
@@ -29,6 +30,7 @@ public final class StoreSeeker {
     private long nowNanos;
     private long beganNanos;
     private long begunForNanos;
+    private boolean hasReadBack;
 
     /**
      * Creates an instance at the start of the recording, with an empty state that has no listeners.
@@ -95,6 +97,12 @@ public final class StoreSeeker {
     /** Seeks to this instant, and returns the keys at that time. It throws like {@link #goTowards}. */
     public Map<Key, ReportedKey> keysAt(long nanos) {
         goTo(nanos);
+        if (!hasReadBack && beganNanos > recording.startNanos() && store.hasUndatedWaits()) {
+            hasReadBack = true;
+            StoreSeeker longer = new StoreSeeker(recording, TimeWindow.HOUR.nanos());
+            longer.goTo(nanos);
+            store.dispatch(new Action.EarlierPartRead(longer.store));
+        }
         return Map.copyOf(store.keys().all());
     }
 
@@ -146,6 +154,7 @@ public final class StoreSeeker {
 
     private void beginFor(long wantedNanos) {
         begunForNanos = wantedNanos;
+        hasReadBack = false;
         cursor = cursorAt(wantedNanos);
         nowNanos = cursor.beginNanos();
         beganNanos = nowNanos;

@@ -70,7 +70,7 @@ class AlarmsAcrossOutagesTest {
 
     private String worst() {
         server.evaluate();
-        return new AlarmFormatter().worst(server.monitor.snapshot().current().getFirst());
+        return new AlarmFormatter().worst(server.analysis.alarms().current().getFirst());
     }
 
     private static NodeFigures.Builder leaderThatLastHeardTheThirdNode(long agoMillis) {

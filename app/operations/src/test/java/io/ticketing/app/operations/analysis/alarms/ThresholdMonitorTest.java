@@ -21,11 +21,11 @@ class ThresholdMonitorTest {
     private final WatchedServer server = new WatchedServer();
 
     private List<Alarm> current() {
-        return server.monitor.snapshot().current();
+        return server.analysis.alarms().current();
     }
 
     private List<Alarm> ended() {
-        return server.monitor.snapshot().ended();
+        return server.analysis.alarms().ended();
     }
 
     // ---- keys
@@ -114,7 +114,7 @@ class ThresholdMonitorTest {
                 .toArray(ReportedKey[]::new));
 
         assertThat(server.evaluate()).hasSize(AlarmTracker.MAX_CURRENT);
-        assertThat(server.monitor.snapshot().activeCount()).isEqualTo(1_000);
+        assertThat(server.analysis.alarms().activeCount()).isEqualTo(1_000);
         assertThat(server.evaluate()).isEmpty();
     }
 
@@ -219,7 +219,8 @@ class ThresholdMonitorTest {
         server.seen(400);
         server.script().granted(1, 6, "k");
         server.seen(17);
-        assertThat(server.monitor.snapshot().missedEvents()).isEqualTo(17);
+server.evaluate();
+        assertThat(server.analysis.alarms().missedEvents()).isEqualTo(17);
     }
 
     // ---- time
@@ -303,7 +304,7 @@ class ThresholdMonitorTest {
             server.lose().evaluateFor(1);
         }
 
-        assertThat(server.monitor.snapshot().current()).hasSize(1);
+        assertThat(server.analysis.alarms().current()).hasSize(1);
     }
 
     // ---- clusters
@@ -339,7 +340,7 @@ class ThresholdMonitorTest {
         server.evaluate();
         server.leave();
         assertThat(server.evaluate()).isEmpty();
-        assertThat(server.monitor.snapshot()).isEqualTo(AlarmsSnapshot.NONE);
+        assertThat(server.analysis.alarms()).isEqualTo(AlarmsSnapshot.NONE);
     }
 
     @Test
@@ -349,6 +350,7 @@ class ThresholdMonitorTest {
         server.evaluate();
         server.watch("waiters>1", "wait>1h");
 
+server.evaluate();
         assertThat(current()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>1");
         assertThat(ended()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>0");
         assertThat(server.evaluate()).isEmpty();

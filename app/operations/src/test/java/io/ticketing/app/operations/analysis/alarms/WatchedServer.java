@@ -2,6 +2,8 @@ package io.ticketing.app.operations.analysis.alarms;
 
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ClusterObservations;
@@ -21,25 +23,35 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Simulates a single server or a three-node cluster on virtual time, and feeds the resulting state updates to a
- * threshold monitor.
+ * Simulates a single server or a three-node cluster on virtual time, and feeds the resulting state updates to an
+ * analysis.
  */
 public final class WatchedServer {
     public static final HostPort CLIENT = new HostPort("10.0.3.1", 5225);
     private static final Target SINGLE = Target.at(CLIENT);
 
-    public final ThresholdMonitor monitor =
-            new ThresholdMonitor(key -> !key.text().startsWith("other:"));
+    private final AnalysisRequest request = new AnalysisRequest();
+    private final List<Alarm> unreported = new ArrayList<>();
+    public final Analysis analysis = Analysis.ofAlarms(
+            request, WatchedServer::wallMillis, key -> !key.text().startsWith("other:"));
     public long now = 100 * SECOND;
     private final Steps steps = new Steps(() -> now);
     private final EventScript script = new EventScript(now);
 
+    public WatchedServer() {
+        analysis.onAlarm(unreported::add);
+    }
+
+    private static long wallMillis(long nanos) {
+        return 1_764_590_400_000L + nanos / 1_000_000;
+    }
+
     public void watch(String... thresholds) {
-        monitor.watch(Thresholds.of(thresholds), moment());
+        request.watch(Thresholds.of(thresholds));
     }
 
     public ClockReading moment() {
-        return new ClockReading(now, 1_764_590_400_000L + now / 1_000_000);
+        return new ClockReading(now, wallMillis(now));
     }
 
     public ConsoleState state() {
@@ -48,7 +60,7 @@ public final class WatchedServer {
 
     private void reduce(Action action) {
         steps.reduce(action);
-        monitor.accept(steps.state(), steps.changes(), now);
+        analysis.accept(steps.state(), steps.changes(), now);
     }
 
     /** Selects a single server that has these keys. */
@@ -173,7 +185,10 @@ public final class WatchedServer {
     }
 
     public List<Alarm> evaluate() {
-        return monitor.evaluate(moment());
+        analysis.refresh(now);
+        List<Alarm> news = List.copyOf(unreported);
+        unreported.clear();
+        return news;
     }
 
     /** Returns a key with this many waiters, which started to wait now. */

@@ -2,11 +2,11 @@ package io.ticketing.app.operations.connection.tunnel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.operations.analysis.Insight;
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
-import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
-import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.connection.Target;
@@ -24,16 +24,13 @@ class OpenLoginTest {
 
     private long nowNanos = 1;
     private final Store store = Store.onCallingThread(() -> nowNanos);
-    private final Insight insight = new Insight();
-    private final ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
+    private final Analysis analysis = new Analysis(
+            new AnalysisRequest(InsightQuery.DEFAULT, List.of(new Threshold.NodeDown())),
+            TimeUnit.NANOSECONDS::toMillis);
 
     @Test
     void aServerCountsAsUnreachableOnlyAfterTheQuestionIsAnswered() {
-        monitor.watch(List.of(new Threshold.NodeDown()), clock());
-        var _ = store.listen((state, changes) -> {
-            insight.accept(state, changes, nowNanos);
-            monitor.accept(state, changes, nowNanos);
-        });
+        var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
         store.dispatch(new Action.TargetChosen(TARGET, false));
         TunnelPrompts slowUser = new TunnelPrompts() {
             @Override
@@ -44,7 +41,7 @@ class OpenLoginTest {
             @Override
             public boolean confirm(String question) {
                 assertThat(alarmsOfAMinute()).isEmpty();
-                assertThat(insight.diagnoseNow(nowNanos).active()).isEmpty();
+                assertThat(analysis.diagnoseNow(nowNanos).active()).isEmpty();
                 return true;
             }
         };
@@ -55,21 +52,18 @@ class OpenLoginTest {
         }
 
         assertThat(alarmsOfAMinute()).hasSize(1);
-        assertThat(insight.diagnoseNow(nowNanos).active())
+        assertThat(analysis.diagnoseNow(nowNanos).active())
                 .extracting(Finding::kind)
                 .containsExactly(FindingKind.UNREACHABLE);
     }
 
     private List<Alarm> alarmsOfAMinute() {
         List<Alarm> alarms = new ArrayList<>();
+        analysis.onAlarm(alarms::add);
         for (int second = 0; second < 60; second++) {
             nowNanos += TimeUnit.SECONDS.toNanos(1);
-            alarms.addAll(monitor.evaluate(clock()));
+            analysis.refresh(nowNanos);
         }
         return alarms;
-    }
-
-    private ClockReading clock() {
-        return new ClockReading(nowNanos, TimeUnit.NANOSECONDS.toMillis(nowNanos));
     }
 }

@@ -3,8 +3,7 @@ package io.ticketing.app.operations.recording.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.operations.analysis.InsightFeed;
-import io.ticketing.app.operations.analysis.alarms.AlarmFeed;
+import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
@@ -30,10 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BackfillTest {
     private final Store store = Store.onCallingThread(System::nanoTime);
-    private final InsightFeed insights = new InsightFeed(store, System::nanoTime);
-    private final AlarmFeed alarms = new AlarmFeed(store, System::nanoTime, InstantSource.system());
+    private final LiveAnalysis analysis = new LiveAnalysis(store, System::nanoTime, InstantSource.system());
     private final List<Problem> problems = new CopyOnWriteArrayList<>();
-    private final Backfill backfill = new Backfill(store, insights, alarms, problems::add);
+    private final Backfill backfill = Backfill.into(analysis, store, problems::add);
     private ServerSocket silent;
 
     @BeforeEach
@@ -45,8 +43,7 @@ class BackfillTest {
     @AfterEach
     void close() throws IOException {
         backfill.close();
-        alarms.close();
-        insights.close();
+        analysis.close();
         silent.close();
     }
 
@@ -69,12 +66,12 @@ class BackfillTest {
 
     @Test
     void aServerThatOffersNoHistoryIsNotAskedAndIsWatchedFromNowOn() {
-        alarms.watch(List.of(new Threshold.Waiters(0)));
+        analysis.alarms().watch(List.of(new Threshold.Waiters(0)));
 
         connect(false);
 
         assertThat(readers()).isEmpty();
-        await().until(() -> alarms.newest().current().size() == 1);
+        await().until(() -> analysis.alarms().newest().current().size() == 1);
         assertThat(problems).isEmpty();
     }
 

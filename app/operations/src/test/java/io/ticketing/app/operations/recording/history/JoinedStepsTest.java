@@ -6,6 +6,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.Steps;
+import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
@@ -72,7 +73,7 @@ class JoinedStepsTest {
 
     @Test
     void liveEventsAlreadyInTheHistoryAreNotDeliveredAgain() {
-        steps.reduce(new Action.HistoryRead(() -> true, joined.earlier(), List.of()));
+        steps.reduce(new Action.HistoryRead(() -> true, joined.earlier(), Store.onCallingThread(() -> 0)));
 
         Changes late = events(4, 7, 3).changes();
 
@@ -82,7 +83,7 @@ class JoinedStepsTest {
 
     @Test
     void historyArrivingAfterDisconnectIsIgnored() {
-        steps.reduce(new Action.HistoryRead(() -> false, joined.earlier(), List.of()));
+        steps.reduce(new Action.HistoryRead(() -> false, joined.earlier(), Store.onCallingThread(() -> 0)));
 
         assertThat(events(4, 7, 0).changes().events()).hasSize(4);
     }

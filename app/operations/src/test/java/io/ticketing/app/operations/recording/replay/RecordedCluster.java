@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.recording.replay;
 
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.connection.Endpoint;
@@ -59,8 +61,8 @@ final class RecordedCluster implements AutoCloseable {
     /** Collects what the views would show for one copy of the console's state. */
     static final class Watched {
         private final Store store;
-        private final ReplayQueries queries = new ReplayQueries();
-        private final ReplayInsights insights = new ReplayInsights(queries, _ -> 0);
+        private final AnalysisRequest queries = new AnalysisRequest();
+        private final Analysis insights = new Analysis(queries, _ -> 0);
         private final KeyMirror keys = new KeyMirror();
         private final List<ReportedEvent> events = new ArrayList<>();
 

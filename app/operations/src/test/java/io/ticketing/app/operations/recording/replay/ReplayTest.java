@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.state.KeyMirror;
@@ -144,7 +146,7 @@ class ReplayTest {
         Recording recording = Recording.open(folder.resolve("a.rec"));
         try (recording;
                 InsightCatchUp catchUp =
-                        new InsightCatchUp(recording, () -> new ReplayInsights(new ReplayQueries(), _ -> 0))) {
+                        new InsightCatchUp(recording, () -> new Analysis(new AnalysisRequest(), _ -> 0))) {
             Files.write(folder.resolve("a.rec"), new byte[40]);
             catchUp.readBefore(70 * SECOND, 75 * SECOND);
 

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.OpenWaits;
+import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Series;
@@ -60,12 +61,13 @@ public final class ActivityCounter implements LockListener {
 
     @Override
     public void waitEnded(EndedSpan wait) {
-        waited(1, wait.span().fromNanos(), wait.span().toNanos());
+        LockSpan span = wait.span();
+        waited(1, Math.min(span.fromNanos(), span.toNanos() - wait.lastedNanos()), span.fromNanos(), span.toNanos());
     }
 
     @Override
     public void unseenWaitsEnded(WaiterGroup group, long atNanos) {
-        waited(group.count(), group.sinceNanos(), atNanos);
+        waited(group.count(), group.sinceNanos(), group.sinceNanos(), atNanos);
     }
 
     @Override
@@ -96,11 +98,12 @@ public final class ActivityCounter implements LockListener {
         mark(new Marker.Restart(atNanos, keepsLocks));
     }
 
-    private void waited(int requests, long fromNanos, long toNanos) {
+    /** Adds the time in a queue, of requests whose clients have waited since {@code sinceNanos}. */
+    private void waited(int requests, long sinceNanos, long fromNanos, long toNanos) {
         long beginNanos = Math.max(fromNanos, window.beginNanos(toNanos));
         for (long slot = Math.floorDiv(beginNanos, SLOT_NANOS) * SLOT_NANOS; slot < toNanos; slot += SLOT_NANOS) {
             Sums sums = window.at(slot);
-            sums.longestWaitNanos = Math.max(sums.longestWaitNanos, Math.min(toNanos, slot + SLOT_NANOS) - fromNanos);
+            sums.longestWaitNanos = Math.max(sums.longestWaitNanos, Math.min(toNanos, slot + SLOT_NANOS) - sinceNanos);
         }
         window.spread(
                 Math.max(fromNanos, coverage.fromNanos(toNanos)),
@@ -147,7 +150,10 @@ public final class ActivityCounter implements LockListener {
 
     public Activity read(OpenWaits open, long nowNanos) {
         SeriesBuilder waiting = new SeriesBuilder(nowNanos);
-        open.queues().all().forEach(wait -> waiting.addOpen(1, wait.sinceNanos()));
+        for (Wait wait : open.queues().all()) {
+            waiting.addOpen(1, wait.queuedNanos());
+            waiting.oldestNanos = Math.min(waiting.oldestNanos, wait.sinceNanos());
+        }
         open.unseen(nowNanos).forEach(group -> waiting.addOpen(group.count(), group.sinceNanos()));
         SeriesBuilder held = new SeriesBuilder(nowNanos);
         for (ReportedKey key : open.keys().all().values()) {

@@ -369,10 +369,12 @@ public final class BlockerFinder {
             Key key = branch.state().key();
             int requests = 0;
             long caused = endedWaitsNanos(branch.state(), branch.fromNanos());
+            int earlierGroups = waiting.size();
+            long ages = 0;
             List<Blocker.BlockedClient> listed = new ArrayList<>();
             for (Blocker.BlockedClient client : victims(branch)) {
                 requests += client.requests();
-                caused += client.waitedNanos();
+                ages += client.waitedNanos();
                 if (listedVictims++ < MAX_LISTED) {
                     listed.add(client);
                 }
@@ -380,8 +382,13 @@ public final class BlockerFinder {
             for (WaiterGroup group : open.unseen(new Subject.OfKey(key), nowNanos)) {
                 requests += group.count();
                 unseen += group.count();
-                caused += waited(group, branch);
+                waiting.add(group);
             }
+            for (WaiterGroup group : waiting.subList(earlierGroups, waiting.size())) {
+                caused += group.waitedNanos(branch.fromNanos(), nowNanos);
+            }
+            // The ages include outages, during which the clients were in no queue.
+            caused = Math.max(caused, ages);
             long oldest = branch.state().oldestWaiterSinceNanos();
             long since = convoyAt(branch.state()).isPresent()
                     ? branch.fromNanos()
@@ -406,11 +413,6 @@ public final class BlockerFinder {
             }
         }
 
-        private long waited(WaiterGroup group, Branch branch) {
-            waiting.add(group);
-            return group.waitedNanos(branch.fromNanos(), nowNanos);
-        }
-
         private List<Blocker.BlockedClient> victims(Branch branch) {
             List<Blocker.BlockedClient> victims = new ArrayList<>();
             queues.getOrDefault(branch.state().key(), Map.of()).forEach((snapshot, all) -> {
@@ -427,13 +429,15 @@ public final class BlockerFinder {
 
         private Blocker.BlockedClient victim(ClientSnapshot snapshot, List<Wait> waits, Branch branch) {
             List<Blocker.BlockedKey> behind = new ArrayList<>();
-            long from = Math.max(waits.getFirst().sinceNanos(), branch.fromNanos());
+            long from =
+                    Math.max(waits.stream().mapToLong(Wait::sinceNanos).min().orElseThrow(), branch.fromNanos());
             if (clients.add(snapshot)) {
                 held.getOrDefault(snapshot, List.of()).forEach(state -> reach(state, from, false, behind));
             }
             long waited = 0;
             for (Wait wait : waits) {
-                waited += waited(new WaiterGroup(branch.state().key(), 1, wait.sinceNanos()), branch);
+                waiting.add(new WaiterGroup(branch.state().key(), 1, wait.queuedNanos()));
+                waited += wait.waitedNanos(branch.fromNanos(), nowNanos);
                 reservedBy(wait).forEach(state -> reach(state, from, false, behind));
             }
             return new Blocker.BlockedClient(

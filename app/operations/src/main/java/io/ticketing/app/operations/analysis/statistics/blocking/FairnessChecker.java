@@ -37,7 +37,7 @@ public final class FairnessChecker implements LockListener {
     @Override
     public void newLeader(String node, long sinceNanos, boolean isFirst) {
         int before = newest.size();
-        newest.removeIf(error -> error.overtaken().sinceNanos() < sinceNanos && error.atNanos() >= sinceNanos);
+        newest.removeIf(error -> error.overtaken().queuedNanos() < sinceNanos && error.atNanos() >= sinceNanos);
         errors -= before - newest.size();
     }
 

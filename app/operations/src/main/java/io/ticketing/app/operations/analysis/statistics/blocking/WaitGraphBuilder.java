@@ -119,12 +119,12 @@ public final class WaitGraphBuilder {
     }
 
     /**
-     * Merges two edges for waits of one client for the same key. The first wait is kept, unless the other has the same
+     * Merges two edges for waits of one client for the same key. The longer wait is kept, unless the other has the same
      * owner id and connection as the key's holder.
      */
     private static WaitLink merge(WaitLink one, WaitLink other) {
-        boolean own = other.isForOwnKey();
-        WaitLink kept = own ? other : one;
+        boolean isLonger = other.request().sinceNanos() < one.request().sinceNanos();
+        WaitLink kept = other.isForOwnKey() || (isLonger && !one.isForOwnKey()) ? other : one;
         return new WaitLink(
                 kept.waiter(),
                 kept.holder(),
@@ -157,7 +157,7 @@ public final class WaitGraphBuilder {
     private static long firstFound(WaitCycle cycle, KeyMirror keys, long nowNanos) {
         long closedNanos = cycle.links().stream()
                 .mapToLong(link -> Math.max(
-                        link.request().sinceNanos(),
+                        link.request().queuedNanos(),
                         Objects.requireNonNull(keys.holder(link.key())).grantedNanos()))
                 .max()
                 .orElseThrow();

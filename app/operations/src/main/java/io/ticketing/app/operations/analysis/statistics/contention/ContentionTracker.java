@@ -212,7 +212,7 @@ public final class ContentionTracker implements LockListener {
                     : sum.statistics(subject, state.waiters(), state.oldestWaiterSinceNanos(), seconds, trend);
         }
         Collection<Wait> waits = queues.of(subject);
-        long sinceNanos = waits.isEmpty() ? 0 : waits.iterator().next().sinceNanos();
+        long sinceNanos = waits.stream().mapToLong(Wait::sinceNanos).min().orElse(0);
         return sum.statistics(subject, waits.size(), sinceNanos, seconds, trend);
     }
 

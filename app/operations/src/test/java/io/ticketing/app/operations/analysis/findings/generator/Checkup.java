@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.findings.generator;
 
-import io.ticketing.app.operations.analysis.Insight;
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.recording.Recording;
@@ -32,11 +33,11 @@ record Checkup(List<FindingsAtSecond> looks) {
     static Checkup of(Run run) {
         AtomicLong now = new AtomicLong(run.signals().getFirst().atNanos());
         Store store = Store.onCallingThread(now::get);
-        Insight insight = new Insight();
-        store.listen((state, changes) -> insight.accept(state, changes, now.get()));
+        Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+        store.listen((state, changes) -> analysis.accept(state, changes, now.get()));
         store.dispatch(new Action.TargetChosen(run.target(), false));
         Deque<SignalEntry> signals = new ArrayDeque<>(run.signals());
-        return eachSecond(run.endNanos(), insight, lookNanos -> {
+        return eachSecond(run.endNanos(), analysis, lookNanos -> {
             while (!signals.isEmpty() && signals.element().atNanos() <= lookNanos) {
                 SignalEntry next = signals.remove();
                 now.set(next.atNanos());
@@ -48,12 +49,12 @@ record Checkup(List<FindingsAtSecond> looks) {
     /** Diagnoses a recording of a run up to this instant. */
     static Checkup of(Recording recording, long endNanos) {
         StoreSeeker seeker = new StoreSeeker(recording, endNanos);
-        Insight insight = new Insight();
-        seeker.store().listen((state, changes) -> insight.accept(state, changes, seeker.nowNanos()));
-        return eachSecond(endNanos, insight, lookNanos -> seeker.goTowards(lookNanos, Integer.MAX_VALUE));
+        Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+        seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
+        return eachSecond(endNanos, analysis, lookNanos -> seeker.goTowards(lookNanos, Integer.MAX_VALUE));
     }
 
-    private static Checkup eachSecond(long endNanos, Insight insight, LongConsumer feedUntil) {
+    private static Checkup eachSecond(long endNanos, Analysis analysis, LongConsumer feedUntil) {
         List<FindingsAtSecond> looks = new ArrayList<>();
         long firstNanos = VirtualTime.START_NANOS
                 + VirtualTime.SECOND
@@ -62,7 +63,7 @@ record Checkup(List<FindingsAtSecond> looks) {
             feedUntil.accept(atNanos);
             looks.add(new FindingsAtSecond(
                     atNanos,
-                    insight.diagnosis(atNanos).active().stream()
+                    analysis.diagnosis(atNanos).active().stream()
                             .filter(finding -> finding.severity() != Severity.NOTICE)
                             .toList()));
         }

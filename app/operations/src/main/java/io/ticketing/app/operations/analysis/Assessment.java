@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.recording.replay;
+package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;

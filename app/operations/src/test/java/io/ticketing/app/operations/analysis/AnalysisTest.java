@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.recording.replay;
+package io.ticketing.app.operations.analysis;
 
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,12 +21,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ReplayInsightsTest {
+class AnalysisTest {
     private static final Target SERVER = Target.at(new HostPort("10.0.0.1", 5225));
 
     private long now = 1_000 * SECOND;
-    private final ReplayQueries queries = new ReplayQueries();
-    private final ReplayInsights insights = new ReplayInsights(queries, _ -> 0);
+    private final AnalysisRequest queries = new AnalysisRequest();
+    private final Analysis insights = new Analysis(queries, _ -> 0);
     private final Store store = Store.onCallingThread(() -> now);
 
     @BeforeEach

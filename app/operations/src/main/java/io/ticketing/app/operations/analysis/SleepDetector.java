@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.analysis.alarms;
+package io.ticketing.app.operations.analysis;
 
 /**
  * Detects that this machine has been asleep. After a sleep, the server's state is stale and every waiter seems to have

@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.analysis.alarms;
+package io.ticketing.app.operations.analysis;
 
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,0 +1,73 @@
+package io.ticketing.app.operations.analysis;
+
+import io.ticketing.app.operations.analysis.alarms.AlarmSource;
+import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * What the views or a command want from an {@link Analysis}: the statistics to compute and the thresholds to watch. It
+ * outlives an analysis that is replaced by one that reaches further back. This class is thread-safe.
+ */
+public final class AnalysisRequest {
+    private volatile InsightQuery query;
+    private volatile List<Threshold> thresholds;
+
+    /** Asks for the default statistics, and watches no threshold. */
+    public AnalysisRequest() {
+        this(InsightQuery.DEFAULT, List.of());
+    }
+
+    public AnalysisRequest(InsightQuery query, List<Threshold> thresholds) {
+        this.query = query;
+        this.thresholds = List.copyOf(thresholds);
+    }
+
+    InsightQuery query() {
+        return query;
+    }
+
+    public synchronized void query(UnaryOperator<InsightQuery> change) {
+        query = change.apply(query);
+    }
+
+    List<Threshold> thresholds() {
+        return thresholds;
+    }
+
+    public void watch(List<Threshold> next) {
+        thresholds = List.copyOf(next);
+    }
+
+    /** Returns the access through which views change this request and read these results. */
+    public InsightSource insightsFrom(Supplier<InsightSnapshot> results) {
+        return new InsightSource() {
+            @Override
+            public InsightSnapshot newest() {
+                return results.get();
+            }
+
+            @Override
+            public void query(UnaryOperator<InsightQuery> change) {
+                AnalysisRequest.this.query(change);
+            }
+        };
+    }
+
+    /** Returns the access through which views change the thresholds and read these alarms. */
+    public AlarmSource alarmsFrom(Supplier<AlarmsSnapshot> results) {
+        return new AlarmSource() {
+            @Override
+            public AlarmsSnapshot newest() {
+                return results.get();
+            }
+
+            @Override
+            public void watch(List<Threshold> next) {
+                AnalysisRequest.this.watch(next);
+            }
+        };
+    }
+}

@@ -1,0 +1,130 @@
+package io.ticketing.app.operations.analysis;
+
+import io.ticketing.app.operations.analysis.alarms.AlarmSource;
+import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.state.Store;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Runs an {@link Analysis} of a store on its own thread, and publishes the results several times a second. The store's
+ * thread only adds its updates to a bounded queue. This class is thread-safe.
+ */
+public final class LiveAnalysis implements AutoCloseable {
+    private static final int MAX_EVENTS = 50_000;
+    private static final int PAUSE_FACTOR = 3;
+    private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long MAX_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final AnalysisRequest request = new AnalysisRequest();
+    private final SleepDetector sleepDetector = new SleepDetector();
+    private final LongSupplier nanoTime;
+    private final InstantSource clock;
+    private final Store.Subscription subscription;
+    private final Thread thread;
+    private volatile Fed fed;
+    private volatile InsightSnapshot insight = InsightSnapshot.NONE;
+    private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
+    private volatile boolean isLoadingHistory;
+
+    /** The time that the thread has spent computing, which must not be taken for a sleep of the machine. */
+    private long busyNanos;
+
+    /** An analysis, and the updates that have not been applied to it yet. */
+    private record Fed(Analysis analysis, EventBacklog backlog) {
+        Fed(Analysis analysis) {
+            this(analysis, new EventBacklog(MAX_EVENTS));
+        }
+    }
+
+    /**
+     * Follows the store from now on.
+     *
+     * @param nanoTime the store's monotonic clock
+     * @param clock the wall clock for the times of alarms
+     */
+    public LiveAnalysis(Store store, LongSupplier nanoTime, InstantSource clock) {
+        this.nanoTime = nanoTime;
+        this.clock = clock;
+        this.fed = new Fed(fresh());
+        this.subscription = store.listen((state, changes) -> fed.backlog().add(state, changes));
+        this.thread = Thread.ofPlatform().name("console-insight").daemon().start(this::run);
+    }
+
+    public InsightSource insights() {
+        return request.insightsFrom(() -> insight);
+    }
+
+    public AlarmSource alarms() {
+        return request.alarmsFrom(() -> alarms);
+    }
+
+    /** Returns an empty analysis with the same clocks, queries and thresholds. */
+    public Analysis fresh() {
+        return new Analysis(
+                request, nanos -> new ClockMapping(nanoTime.getAsLong(), clock.millis()).wallMillisAt(nanos));
+    }
+
+    public void setLoadingHistory(boolean isLoading) {
+        isLoadingHistory = isLoading;
+    }
+
+    /** Continues with an analysis that has seen the server's history and all updates so far. Call it on the store's thread. */
+    public void continueWith(Analysis next) {
+        fed = new Fed(next);
+    }
+
+    private void run() {
+        Analysis analysis = fed.analysis();
+        long dueNanos = nanoTime.getAsLong();
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                Fed current = fed;
+                if (!current.analysis().equals(analysis)) {
+                    current.analysis().numberAlarmsAfter(analysis);
+                    analysis = current.analysis();
+                }
+                dueNanos = turn(current, dueNanos);
+            }
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        } finally {
+            // If a bug ends this thread, the last snapshot must not be shown as current.
+            subscription.close();
+            insight = insight.interrupted();
+        }
+    }
+
+    /** Applies the next updates or publishes the results, and returns when results are next due. */
+    private long turn(Fed current, long dueNanos) throws InterruptedException {
+        long leftMillis = TimeUnit.NANOSECONDS.toMillis(dueNanos - nanoTime.getAsLong());
+        List<EventBacklog.Step> steps = current.backlog().take(leftMillis);
+        long startNanos = nanoTime.getAsLong();
+        current.analysis().suspendAlarms(!sleepDetector.isAwake(startNanos - busyNanos));
+        steps.forEach(step -> current.analysis().accept(step.state(), step.changes(), nanoTime.getAsLong()));
+        long nextNanos = leftMillis > 0 ? dueNanos : publish(current);
+        busyNanos += nanoTime.getAsLong() - startNanos;
+        return nextNanos;
+    }
+
+    /** If very many keys make the results slow to compute, they are due less often, to leave time for the events. */
+    private long publish(Fed current) {
+        long startNanos = nanoTime.getAsLong();
+        Analysis analysis = current.analysis();
+        analysis.setLoadingHistory(isLoadingHistory || !current.equals(fed));
+        analysis.refresh(startNanos);
+        alarms = analysis.alarms();
+        insight = analysis.insight();
+        long endNanos = nanoTime.getAsLong();
+        return endNanos + Math.clamp(PAUSE_FACTOR * (endNanos - startNanos), MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS);
+    }
+
+    @Override
+    public void close() {
+        subscription.close();
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,224 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the waits in the events from one {@link Tenure} to the next. A tenure's first events may arrive before it is
+ * known to have begun. Instants use the local monotonic clock. This class is not thread-safe.
+ */
+final class SeenWaits {
+    static final int MAX_WAITS = 100_000;
+
+    /** An event and a key's state may report the same instant with a difference of up to this much. */
+    static final long TOLERANCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A connection that closed at most this long before an outage may have been closed by it. */
+    private static final long DROP_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int MAX_ENDED = 10_000;
+
+    private final Map<QueuedRequest, SeenWait> open = new BoundedMap<>(MAX_WAITS, false);
+    private final Map<Key, Map<QueuedRequest, SeenWait>> resumed = new HashMap<>();
+
+    /** The waits that have just left a queue without a reply, with the instants at which they did. */
+    private final Map<SeenWait, Long> dropped = new BoundedMap<>(MAX_WAITS, false);
+
+    /** The tenure's first requests that have ended, which a history that is read later still takes for waiting. */
+    private final Set<QueuedRequest> ended = Collections.newSetFromMap(new BoundedMap<>(MAX_ENDED, false));
+
+    private InterruptedWaits interrupted = new InterruptedWaits();
+    private News news = new News();
+    private @Nullable Tenure tenure;
+    private long followedUntilNanos = Long.MIN_VALUE;
+    private boolean hasEarlierTerms;
+
+    /** The waits that were found to be resumed, and the keys whose resumed waits have changed. */
+    record News(List<WaitStart> starts, Set<Key> keys) {
+        News() {
+            this(new ArrayList<>(), new HashSet<>());
+        }
+    }
+
+    News takeNews() {
+        News taken = news;
+        news = new News();
+        return taken;
+    }
+
+    /** Begins a tenure. The one before it was observed until {@code earlierUntilNanos}. */
+    void begin(Tenure next, long earlierUntilNanos) {
+        tenure = next;
+        followedUntilNanos = earlierUntilNanos;
+        ended.clear();
+        interruptEarlierWaits(next, earlierUntilNanos);
+    }
+
+    private void interruptEarlierWaits(Tenure current, long outageNanos) {
+        hasEarlierTerms = false;
+        forgetDropsBefore(outageNanos);
+        dropped.keySet().stream().filter(wait -> !wait.isOf(current)).forEach(interrupted::add);
+        dropped.clear();
+        removeIf(wait -> !wait.isOf(current)).forEach(interrupted::add);
+        List.copyOf(open.values()).forEach(wait -> put(resume(wait)));
+    }
+
+    void accept(ReportedEvent event, String serverId) {
+        switch (event.kind()) {
+            case QUEUED -> queued(new SeenWait(serverId, event, event.atNanos()));
+            case GRANTED, TIMED_OUT, BUSY -> {
+                if (event.row() == MatrixRow.A4) {
+                    end(event);
+                }
+            }
+            case WAITER_DROPPED -> end(event).ifPresent(wait -> dropped.put(wait, event.atNanos()));
+            case ACQUIRE_REQUESTED, RELEASE_REQUESTED, RELEASED, NOT_CURRENT, EXPIRED, GRANT_RETURNED -> {}
+        }
+    }
+
+    private void queued(SeenWait wait) {
+        Tenure current = tenure;
+        if (current != null && !current.hadBegunAt(wait.queuedNanos())) {
+            // A new leader also sends the events of its earlier terms, which may have been followed already.
+            if (wait.queuedNanos() <= followedUntilNanos) {
+                return;
+            }
+            hasEarlierTerms = true;
+        } else if (current != null && hasEarlierTerms) {
+            interruptEarlierWaits(current, current.sinceNanos());
+        }
+        remove(wait.request()).ifPresent(repeated -> dropped.put(repeated, wait.queuedNanos()));
+        put(resume(wait));
+    }
+
+    private SeenWait resume(SeenWait wait) {
+        return tenure != null && !wait.isResumed() && wait.isOf(tenure) && tenure.allowsReturnAt(wait.queuedNanos())
+                ? interrupted.resume(wait)
+                : wait;
+    }
+
+    private void put(SeenWait wait) {
+        open.put(wait.request(), wait);
+        if (wait.isResumed()) {
+            wait.queued().keys().forEach(key -> resumed.computeIfAbsent(key, _ -> new HashMap<>())
+                    .put(wait.request(), wait));
+            news.keys().addAll(wait.queued().keys());
+            news.starts().add(new WaitStart(wait.request(), wait.queued().sequence(), wait.sinceNanos()));
+        }
+    }
+
+    private Optional<SeenWait> end(ReportedEvent outcome) {
+        QueuedRequest request = QueuedRequest.of(outcome);
+        long queuedNanos = outcome.atNanos() - TimeUnit.MILLISECONDS.toNanos(outcome.waitedMillis());
+        if (tenure != null && tenure.allowsReturnAt(queuedNanos)) {
+            ended.add(request);
+        }
+        return remove(request);
+    }
+
+    private Optional<SeenWait> remove(QueuedRequest request) {
+        for (Key key : request.keys()) {
+            Map<QueuedRequest, SeenWait> ofKey = resumed.get(key);
+            if (ofKey != null && ofKey.remove(request) != null) {
+                news.keys().add(key);
+            }
+        }
+        return Optional.ofNullable(open.remove(request));
+    }
+
+    /** Removes the open waits that meet the condition, and returns them. */
+    List<SeenWait> removeIf(Predicate<SeenWait> condition) {
+        List<SeenWait> removed = open.values().stream().filter(condition).toList();
+        removed.forEach(wait -> remove(wait.request()));
+        return removed;
+    }
+
+    /** Takes over the waits of an observation that began earlier and has reached the same tenure. */
+    void learn(SeenWaits past) {
+        interrupted = past.interrupted;
+        for (SeenWait wait : List.copyOf(open.values())) {
+            SeenWait known = past.open.remove(wait.request());
+            if (known == null || known.queued().sequence() != wait.queued().sequence()) {
+                put(resume(wait));
+            } else if (known.isResumed()) {
+                put(wait.continuing(known));
+            }
+        }
+        past.open.values().stream()
+                .filter(wait -> !ended.contains(wait.request()))
+                .forEach(this::put);
+    }
+
+    /** Forgets what can no longer be resumed. Call it only while the current tenure is observed. */
+    void sweep(long nowNanos) {
+        forgetDropsBefore(nowNanos);
+        if (tenure != null && !tenure.allowsReturnAt(nowNanos)) {
+            interrupted.clear();
+        }
+        resumed.values().forEach(waits -> waits.keySet().removeIf(request -> !open.containsKey(request)));
+        resumed.values().removeIf(Map::isEmpty);
+    }
+
+    private void forgetDropsBefore(long outageNanos) {
+        dropped.values().removeIf(droppedNanos -> droppedNanos + DROP_NANOS < outageNanos);
+    }
+
+    /** Returns, for each key, when its oldest known request was queued. */
+    Map<Key, Long> oldestQueued() {
+        Map<Key, Long> oldest = new HashMap<>();
+        Stream.concat(open.values().stream(), dropped.keySet().stream())
+                .forEach(wait -> wait.queued().keys().forEach(key -> oldest.merge(key, wait.queuedNanos(), Math::min)));
+        return oldest;
+    }
+
+    /** Returns the key with each resumed wait dated from its client's first request. */
+    ReportedKey dated(ReportedKey key) {
+        Map<QueuedRequest, SeenWait> waits = key.waiters() == 0 ? null : resumed.get(key.key());
+        if (waits == null) {
+            return key;
+        }
+        long oldestNanos = waits.values().stream()
+                .filter(wait -> mayBeQueuedAt(key, wait))
+                .mapToLong(SeenWait::sinceNanos)
+                .reduce(key.oldestWaiterSinceNanos(), Math::min);
+        List<ObservedWaiter> queue = key.queue().stream()
+                .map(waiter -> dated(waiter, waits.get(QueuedRequest.of(key.key(), waiter))))
+                .toList();
+        return key.withWaiters(key.waiters(), oldestNanos, queue);
+    }
+
+    /** A request that is older than the server's oldest waiter has left the queue. */
+    static boolean mayBeQueuedAt(ReportedKey key, SeenWait wait) {
+        return wait.queuedNanos() + TOLERANCE_NANOS >= key.oldestWaiterSinceNanos();
+    }
+
+    private static ObservedWaiter dated(ObservedWaiter waiter, @Nullable SeenWait wait) {
+        return wait == null || waiter.queuedNanos() > wait.queuedNanos() + TOLERANCE_NANOS
+                ? waiter
+                : new ObservedWaiter(
+                        waiter.owner(),
+                        waiter.connection(),
+                        waiter.address(),
+                        wait.sinceNanos(),
+                        waiter.waitEndsNanos(),
+                        waiter.leaseMillis(),
+                        waiter.setKeys(),
+                        waiter.wire());
+    }
+}
