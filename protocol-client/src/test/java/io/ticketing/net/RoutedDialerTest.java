@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,7 @@ class RoutedDialerTest {
     }
 
     @Test
+    @Tag("slow")
     void aSilentProxyTimesOut() throws Exception {
         assertThat(problemOf(dial(Route.socks(near), Duration.ofSeconds(1))))
                 .isEqualTo(Problem.of("socks.silent", near));

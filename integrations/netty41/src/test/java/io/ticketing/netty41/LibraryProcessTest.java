@@ -13,16 +13,14 @@ import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.TlsFiles;
-import java.io.File;
+import io.ticketing.testing.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs {@link Application} in a separate process. The server's host name has two addresses, and nothing listens on the
  * first.
  */
+@Tag("slow")
 class LibraryProcessTest {
     private static final String HOST = "locks.test";
     private static final HostPort FREE = new HostPort("127.0.0.1", 0);
@@ -51,14 +50,12 @@ class LibraryProcessTest {
     }
 
     @Test
-    @Tag("slow")
     void locksAndTheObserverWorkOnNetty42() throws Exception {
         assertWorks(NettyVersion.V4_2, PLAIN);
     }
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
     void locksAndTheObserverWorkOverTls(NettyVersion netty) throws Exception {
         assertWorks(netty, PLAIN.withTls(certificateFor(HOST)));
     }
@@ -66,7 +63,6 @@ class LibraryProcessTest {
     /** Netty 4.1 does not check host names unless it is told to. */
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
     void aCertificateForAnotherHostIsRefused(NettyVersion netty) throws Exception {
         List<String> lines = run(netty, PLAIN.withTls(certificateFor("other.test")));
 
@@ -131,15 +127,13 @@ class LibraryProcessTest {
 
     private List<String> java(NettyVersion netty) throws Exception {
         Files.writeString(folder.resolve("hosts"), "127.0.0.2 " + HOST + "\n127.0.0.1 " + HOST + "\n");
-        return new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xlog:class+load:file=classes.log",
-                "-Djdk.net.hosts.file=hosts",
-                "-Dlogback.configurationFile=" + System.getProperty("logback.configurationFile"),
-                "-cp",
-                netty.classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
-                Application.class.getName()));
+        return ChildJvm.of(Application.class)
+                .withOptions(
+                        "-XX:+UseSerialGC",
+                        "-Xlog:class+load:file=classes.log",
+                        "-Djdk.net.hosts.file=hosts",
+                        "-Dlogback.configurationFile=" + System.getProperty("logback.configurationFile"))
+                .withClassPath(netty.classPath())
+                .command();
     }
 }

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 class LibraryPageTest {
     private static final Pattern EXAMPLE = Pattern.compile("(?s)```java\\R(.*?)```");
     /** The imports and the enclosing class that the shorter code examples in the library's manual page assume. */

@@ -22,6 +22,7 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockExtender;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -67,6 +68,7 @@ class ShedLockTest {
     }
 
     @Test
+    @Tag("slow")
     void theLockOfATaskThatNeverEndsIsFreeAfterLockAtMostFor() throws Exception {
         assertThat(here.lock(new LockConfiguration(Instant.now(), "hung", ofSeconds(1), Duration.ZERO)))
                 .isPresent();
@@ -99,6 +101,7 @@ class ShedLockTest {
     }
 
     @Test
+    @Tag("slow")
     void aTaskThatOverrunsIsWarnedAndNeverGetsTheTokenOfItsNextRun() {
         run(here, new LockConfiguration(Instant.now(), "slow", ofSeconds(1), Duration.ZERO), () -> {
             CompletableFuture<Boolean> ending = new CompletableFuture<>();

@@ -109,6 +109,7 @@ class CertificateExpiryTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeWarnsOfAnExpiringCaAlthoughItsOwnCertificateIsValid() throws Exception {
         pki.write("server", pki.issue(Pki.ofLoopback().notAfter(Pki.daysFromNow(99))));
         now = Pki.daysFromNow(25);

@@ -300,8 +300,12 @@ final class TestCluster implements AutoCloseable {
                 .map(figures -> List.of(figures.getAppliedIndex(), figures.getStateChecksum()));
     }
 
+    /** Stops the nodes at the same time, because Ratis takes a second to close each log. */
     @Override
     public void close() {
-        stopAll();
+        List<CompletableFuture<Void>> stops = IntStream.range(0, SIZE)
+                .mapToObj(slot -> CompletableFuture.runAsync(() -> stop(slot), Thread.ofPlatform()::start))
+                .toList();
+        stops.forEach(CompletableFuture::join);
     }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -292,6 +293,7 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("slow")
     void aGrantThatCannotBeDeliveredGoesToTheNextWaiter() throws IOException {
         try (RawSocket holder = server.client();
                 RawSocket next = server.client()) {

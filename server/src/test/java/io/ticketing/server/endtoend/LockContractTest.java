@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests granting, waiting for and freeing a key. */
@@ -57,6 +58,7 @@ class LockContractTest extends WireContract {
     }
 
     @Test
+    @Tag("slow")
     void aWaitEndsInATimeOutAndNotBefore() {
         TicketingClient client = client();
         long token = take(client, "k");
@@ -103,6 +105,7 @@ class LockContractTest extends WireContract {
     }
 
     @Test
+    @Tag("slow")
     void aWaiterGetsAKeyWhoseLeaseHasEndedAndTheOldTokenIsNotCurrentAnyMore() {
         TicketingClient client = client();
         // Both requests are queued before the short lease starts.

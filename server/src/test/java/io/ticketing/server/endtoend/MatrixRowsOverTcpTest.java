@@ -76,6 +76,7 @@ class MatrixRowsOverTcpTest {
     }
 
     @Test
+    @Tag("slow")
     void a4AWaitingRequestIsGrantedByExpiryWithoutAnyFurtherRequest() throws IOException {
         try (RawSocket client = server.client()) {
             // Send both requests in one write, so that the second is queued before the lease can expire.
@@ -87,6 +88,7 @@ class MatrixRowsOverTcpTest {
     }
 
     @Test
+    @Tag("slow")
     void a4AWaitingRequestTimesOutWhenItsWaitEnds() throws IOException {
         try (RawSocket holder = server.client();
                 RawSocket waiter = server.client()) {

@@ -175,17 +175,18 @@ class SingleServerRestartTest {
             await().until(() -> roles(signals).contains(Role.ROLE_STOPPED));
         }
 
-        assertThat(only(Signal.Connected.class, signals)).allSatisfy(connected -> {
+        assertThat(only(Signal.Connected.class, signals)).isNotEmpty().allSatisfy(connected -> {
             assertThat(connected.welcome().getMode()).isEqualTo(Mode.MODE_SINGLE);
             assertThat(connected.welcome().getKeepsLocks()).isTrue();
         });
         assertThat(roles(signals)).isSubsetOf(Role.ROLE_SINGLE, Role.ROLE_STOPPED);
-        assertThat(only(Signal.Snapshot.class, signals))
-                .allSatisfy(snapshot ->
-                        assertThat(snapshot.keys()).extracting(ReportedKey::key).containsExactly(Key.of("held")));
+        assertThat(only(Signal.Snapshot.class, signals)).isNotEmpty().allSatisfy(snapshot -> assertThat(snapshot.keys())
+                .extracting(ReportedKey::key)
+                .containsExactly(Key.of("held")));
     }
 
     @Test
+    @Tag("clusters")
     void metricsIncludeTheDiskButNoClusterMembers() {
         try (TicketingServer server = start(durable())) {
             await().ignoreExceptions().untilAsserted(() -> assertThat(page(server, "/metrics"))
@@ -193,11 +194,13 @@ class SingleServerRestartTest {
                             "ticketing_ready 1", "ticketing_cluster_disk_free_bytes", "ticketing_cluster_flush_seconds")
                     .doesNotContain("ticketing_cluster_role", "ticketing_cluster_members"));
             await().ignoreExceptions().untilAsserted(() -> assertThat(page(server, "/health/ready"))
+                    .contains("\"status\":\"up\"")
                     .doesNotContain("member", "leader"));
         }
     }
 
     @Test
+    @Tag("clusters")
     void damagedDataStopItWithAdviceThatKeepsMutualExclusion() throws IOException {
         start(durable()).close();
         try (Stream<Path> files = Files.walk(directory)) {

@@ -125,6 +125,7 @@ class MetricsPortTest {
     }
 
     @Test
+    @Tag("slow")
     void aWaitThatTimesOutCountsInTheBucketOfItsLimit() throws Exception {
         try (NettyTicketingClient client = client()) {
             client.acquire(acquire("key", 0, 1)).join();
@@ -181,6 +182,7 @@ class MetricsPortTest {
     }
 
     @Test
+    @Tag("slow")
     void aThousandConcurrentRequestsAreAnsweredOrClosedAndTheServerKeepsServing() throws Exception {
         AtomicInteger answered = new AtomicInteger();
         CountDownLatch ended = new CountDownLatch(1_000);

@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -51,6 +52,7 @@ class ServerTlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aFailedCheckIsLoggedAndChecksContinue() {
         AtomicInteger looks = new AtomicInteger();
         tls.watch(() -> {

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -70,6 +71,7 @@ class MirrorEqualsTableTest {
     }
 
     @Test
+    @Tag("slow")
     void shownKeysMatchTheTableWhileAnotherObserverChangesItsSubscription() {
         Seeds.each(600, random -> {
             StateFilter filter = filter(random);

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StateStreamTest {
@@ -232,6 +233,7 @@ class StateStreamTest {
 
         assertThat(observer.keys).hasSize(2_500);
         assertThat(observer.replies.stream().filter(ObserverReply::hasDelta))
+                .hasSizeGreaterThanOrEqualTo(3)
                 .allSatisfy(
                         reply -> assertThat(reply.getDelta().getChangedCount()).isLessThanOrEqualTo(1_000));
     }
@@ -396,6 +398,7 @@ class StateStreamTest {
     }
 
     @Test
+    @Tag("slow")
     void aWindowOfALargeTableIsRecomputedLessOftenButItsChangesAreNotDelayed() {
         long first = fixture.hold(1, 60, "a");
         fixture.hold(2, 60, "b");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends late, repeated and overlapping messages to a real node, in orders that each test forces. Every test starts with
  * a follower in term 1 that has the entries 0 and 1. {@link RaftInvariantsTest} tries random orders.
  */
+@Tag("slow")
 class PeerMessagesTest {
     /** Ratis' hook between the append of a request's entries and their flush. */
     private static final String AFTER_APPEND = "RaftServerImpl.appendEntries.logComplete";
@@ -121,7 +122,6 @@ class PeerMessagesTest {
 
     /** Until the truncation is written, Ratis reports the replaced entry's index as flushed. */
     @Test
-    @Tag("slow")
     void whileATruncationIsNotOnTheDiskARepeatedRequestIsRefusedAndNoVoteIsAskedFor() throws IOException {
         RaftNettyServerRequestProto replacing = append(2, FIRST, entry(2, 1));
         Sent first = sendToAStalledDisk(replacing);

@@ -22,12 +22,14 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the assumptions in {@code docs/upgrading-ratis.md} that no feature test covers. */
+@Tag("slow")
 class RatisAssumptionsTest {
     private static final TermIndex LAST = TermIndex.valueOf(1, 1);
 

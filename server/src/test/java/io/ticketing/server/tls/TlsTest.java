@@ -355,6 +355,7 @@ final class TlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aRenewedCertificateIsTakenUpWithoutARestart() throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
         X509Bundle renewed = pki.issue(Pki.ofLoopback());

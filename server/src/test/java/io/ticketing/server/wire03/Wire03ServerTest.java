@@ -54,6 +54,7 @@ class Wire03ServerTest {
     }
 
     @Test
+    @Tag("slow")
     void aClientThatDoesNotReadIsNotReadFromAndGetsEveryReplyWhenItDoes() throws IOException {
         try (RawClient deaf = connect();
                 RawClient other = connect()) {
@@ -134,6 +135,7 @@ class Wire03ServerTest {
     }
 
     @Test
+    @Tag("slow")
     void closingSendsWhatIsWrittenAndEndsEveryConnection() throws IOException {
         Listener staysClosed = new Listener(WireVersion.V0_3, TestPorts.next());
         restart(new ServerConfig(List.of(staysClosed), Optional.empty(), LockLimits.DEFAULT, ClientToken.NONE));

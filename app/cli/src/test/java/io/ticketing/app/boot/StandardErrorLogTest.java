@@ -2,15 +2,18 @@ package io.ticketing.app.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
+@Tag("clusters")
 class StandardErrorLogTest {
     /** Logs in a separate process, because the tests use a different logging configuration. */
     static final class Logging {
@@ -24,12 +27,9 @@ class StandardErrorLogTest {
     }
 
     private static List<String> standardErrorWith(String option) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        option,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Logging.class.getName())
+        Process process = ChildJvm.of(Logging.class)
+                .withOptions(option)
+                .process()
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         List<String> lines = process.errorReader(StandardCharsets.ISO_8859_1).readAllLines();

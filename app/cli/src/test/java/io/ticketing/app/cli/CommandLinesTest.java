@@ -116,6 +116,7 @@ class CommandLinesTest {
     }
 
     @Test
+    @Tag("slow")
     void aTimedRecordingThatNeverReachedItsServerExitsWithNoConnection(@TempDir Path empty) {
         leaveClosedPorts();
 
@@ -126,6 +127,7 @@ class CommandLinesTest {
     }
 
     @Test
+    @Tag("slow")
     void aRecordingNamesTheEarlierFileThatItWillReplace(@TempDir Path recordings) throws IOException {
         Path older = Files.writeString(recordings.resolve("monday.rec.1"), "of last week");
         leaveClosedPorts();
@@ -137,6 +139,7 @@ class CommandLinesTest {
     }
 
     @Test
+    @Tag("slow")
     void anUnreachableServerExitsWithNoConnection() {
         leaveClosedPorts();
 
@@ -218,6 +221,7 @@ class CommandLinesTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test runs a POSIX command.")
+    @Tag("slow")
     void aCommandThatOutlivesItsLeaseWarnsAndExitsWithNotCurrentIfAnotherGotTheLock(@TempDir Path folder)
             throws IOException {
         Path busy = Files.createFile(folder.resolve("busy"));

@@ -46,6 +46,9 @@ class HelpTest {
     /** The scripts that list their flags in their first comment. */
     private static final List<String> SCRIPTS = List.of("package", "test", "bench");
 
+    /** Building the model takes far longer than parsing, and picocli resets it for each command line. */
+    private static final CommandLine PARSER = CommandLines.describe();
+
     static Stream<String> commands() {
         return Example.commands().map(command -> command.getCommandSpec().qualifiedName());
     }
@@ -100,8 +103,7 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("examples")
     void everyExampleCanBeParsed(Example example) {
-        assertThatCode(() ->
-                        CommandLines.describe().parseArgs(example.arguments().toArray(String[]::new)))
+        assertThatCode(() -> PARSER.parseArgs(example.arguments().toArray(String[]::new)))
                 .doesNotThrowAnyException();
     }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.boot.rehearsal.CommandsRehearsal;
 import io.ticketing.app.cli.testing.Shell;
+import io.ticketing.testing.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,7 @@ class ShortCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--version", "--help", "acquire --help"})
+    @Tag("clusters")
     void helpDoesNotInitializeOtherCommandsLoggingOrJson(String arguments, @TempDir Path folder) throws Exception {
         new Shell(folder).run("JAVA_TOOL_OPTIONS=-Xlog:class+load:file=loaded ticketing " + arguments);
 
@@ -30,14 +33,12 @@ class ShortCommandsTest {
     }
 
     @Test
+    @Tag("clusters")
     void allShortCommandsWorkWithTheirJvmOptionsAndTheUsersGarbageCollector(@TempDir Path folder) throws Exception {
+        ChildJvm rehearsal =
+                ChildJvm.of(CommandsRehearsal.class).withOptions("@" + ROOT.resolve(".mvn/short-commands.jvm"));
         String output = new Shell(folder)
-                .run("JAVA_TOOL_OPTIONS=-XX:+UseParallelGC '%s/bin/java' '@%s' -cp '%s' %s; echo ended with $?"
-                        .formatted(
-                                System.getProperty("java.home"),
-                                ROOT.resolve(".mvn/short-commands.jvm"),
-                                System.getProperty("java.class.path"),
-                                CommandsRehearsal.class.getName()));
+                .run("JAVA_TOOL_OPTIONS=-XX:+UseParallelGC " + rehearsal.shellCommand() + "; echo ended with $?");
 
         assertThat(output).endsWith("ended with 0\n");
         assertThat(folder.resolve("home/ticketing/audit.jsonl"))

@@ -8,20 +8,19 @@ import io.ticketing.app.drills.demo.DemoSandbox;
 import io.ticketing.app.drills.demo.Story;
 import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.connection.Target;
-import java.io.File;
+import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the program without JavaFX on the class path. */
+@Tag("clusters")
 class WithoutJavaFxTest {
     @TempDir
     private Path folder;
@@ -66,19 +65,14 @@ class WithoutJavaFxTest {
     }
 
     private String run(String... lines) throws IOException, InterruptedException {
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !new File(entry).getName().contains("javafx"))
-                .collect(Collectors.joining(File.pathSeparator));
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Duser.home=" + folder,
-                "-cp",
-                classPath,
-                getClass().getName()));
-        command.addAll(List.of(lines));
+        List<Path> classPath = ChildJvm.testClassPath().stream()
+                .filter(entry -> !entry.getFileName().toString().contains("javafx"))
+                .toList();
         Path output = folder.resolve("output");
-        Process process = new ProcessBuilder(command)
+        Process process = ChildJvm.of(getClass())
+                .withOptions("-Duser.home=" + folder)
+                .withClassPath(classPath)
+                .process(lines)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

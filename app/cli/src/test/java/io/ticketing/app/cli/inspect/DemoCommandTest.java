@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ class DemoCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void listensOnThePortIfItIsFreeAndPrintsIt() throws IOException {
         int port = FreePorts.offsetFor(List.of(0, 1, 100));
 

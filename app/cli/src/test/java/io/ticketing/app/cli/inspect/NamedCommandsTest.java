@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests commands on a machine where the console has saved a table that maps the server's keys and clients to
  * application and host names.
  */
+@Tag("clusters")
 class NamedCommandsTest extends ShellWithServer {
     @TempDir
     private Path folder;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the program from an interactive shell on a pseudo-terminal. */
+@Tag("clusters")
 class TerminalTest extends ShellWithServer {
     private static final String ENTER_SCREEN = "\u001b[?1049h";
     private static final String LEAVE_SCREEN = "\u001b[?1049l";
@@ -69,7 +70,6 @@ class TerminalTest extends ShellWithServer {
 
     @ParameterizedTest
     @CsvSource({"'', true", "1, false"})
-    @Tag("clusters")
     void noColorCountsOnlyWithAValue(String value, boolean coloured) throws Exception {
         Process terminal = terminal();
         try (NettyTicketingClient client = Servers.client(address)) {

@@ -62,6 +62,7 @@ class ScenarioOnServerTest {
     }
 
     @Test
+    @Tag("slow")
     void scenariosThatAClientCanRunPassAndTheOthersAreListedAsNotRun() {
         assertThat(run("r1-hand-over", "rule-disconnect", "a5-full-queue")).isZero();
         assertThat(out.toString().lines())
@@ -72,6 +73,7 @@ class ScenarioOnServerTest {
     }
 
     @Test
+    @Tag("slow")
     void aMismatchIsReportedAndAllLocksAreReleased() throws InterruptedException {
         Optional<StepReport> mismatch = mismatch(
                 """

@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class ScenarioPageCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void namedFilesReplaceTheBundledLessonsOrFollowThem() throws IOException {
         assertThat(save("page.html", mine())).isZero();
         assertThat(page()).contains("My own", "Show the answer").doesNotContain("#lesson-1-race");

@@ -61,6 +61,7 @@ class AcquireProcessTest {
     }
 
     @Test
+    @Tag("clusters")
     void onSigtermTheLockIsKeptUntilTheRunningStepHasCleanedUp() throws Exception {
         Files.writeString(
                 folder.resolve("step"),

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Tests what happens while {@code acquire} writes a warning. The leases run in real time. */
+@Tag("slow")
 class LockWaitTest {
     private final CompletableFuture<Boolean> shutdownRequested = new CompletableFuture<>();
     private final List<LeaseEstimate> leases = new ArrayList<>();
     private final List<Long> releasedTokens = new ArrayList<>();
 
     @Test
-    @Tag("slow")
     void aGrantThatExpiresWhileItsWarningBlocksIsNotUsed() {
         LockWait.Result result = acquire(3, Duration.ofMillis(1_900), () -> awaitFirstLeaseDownTo(Duration.ZERO));
 

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,10 +105,13 @@ class CommandsThroughRelayTest {
                         .assertExitCode(0)
                         .err())
                 .contains(NOTICE);
-        assertThat(direct("keys").assertExitCode(0).out().lines()).noneMatch(line -> line.startsWith("seen"));
+        assertThat(direct("keys").assertExitCode(0).out().lines())
+                .anyMatch(line -> line.startsWith("unseen"))
+                .noneMatch(line -> line.startsWith("seen"));
     }
 
     @Test
+    @Tag("slow")
     void diagnoseBlamesNoLimitThatTheRelayCannotKnow() throws IOException {
         openRelay(1);
         relayed("acquire", "a", "--lease", "200").assertExitCode(0);
@@ -122,6 +126,7 @@ class CommandsThroughRelayTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
+    @Tag("slow")
     void everyCommandThatReadsARecordingSaysIfItWasMadeThroughARelay(int nodes, @TempDir Path folder)
             throws IOException {
         openRelay(nodes);

@@ -144,6 +144,7 @@ final class LocalClusterTest {
     }
 
     @Test
+    @Tag("clusters")
     void clientsOfBothWiresShareOneClusterOnPortsOfTheirOwn() throws Exception {
         ClusterPlan plan = FreePorts.planOn(List.of(WireVersion.V0_4, WireVersion.V0_3), directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {

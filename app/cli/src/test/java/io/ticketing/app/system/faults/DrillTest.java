@@ -49,6 +49,7 @@ final class DrillTest {
     }
 
     @Test
+    @Tag("clusters")
     void aDrillFindsTheOldAndTheNewLeaderWithoutObserverPorts() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {

@@ -7,9 +7,11 @@ import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.TicketingServer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the unmodified published PyPI client against our server. Without Python the test is skipped, or fails in CI. */
+@Tag("clients")
 class PythonClientInteropTest {
     private static final int OPERATIONS = 40_000;
 

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class PackagingTest {
     }
 
     @Test
+    @Tag("slow")
     void theUnitsCommandAcceptsTheSampleConfigurationAndIsNotRestartedForAWrongOne() throws Exception {
         List<String> unit = lines("installer/systemd/ticketing.service");
         String command =
@@ -94,6 +96,7 @@ class PackagingTest {
     }
 
     @Test
+    @Tag("slow")
     void theContainersCommandBecomesHealthyAndKeepsItsLocksAndAuditFileInTheVolume() throws Exception {
         List<String> file = lines("installer/container/Containerfile");
         // The server gets a free loopback port, and the test's directory instead of the container's root.
@@ -205,6 +208,7 @@ class PackagingTest {
     }
 
     @Test
+    @Tag("slow")
     void theDesktopRecognizesANewRecordingAndOpensItInTheConsole() throws Exception {
         Path recording = folder.resolve("monday.rec");
         try (TicketingServer server = Servers.start()) {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -18,6 +19,7 @@ class UserProgramTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
+    @Tag("slow")
     void aStoppedApplicationCanFinishItsWork() throws Exception {
         CountDownLatch ready = new CountDownLatch(1);
         List<String> command =
@@ -50,6 +52,7 @@ class UserProgramTest {
     }
 
     @Test
+    @Tag("slow")
     void aCheckThatTakesTooLongIsStopped() throws Exception {
         assertThat(UserCheck.run("sleep 600", Map.of(), Duration.ZERO).ending()).isEqualTo(Ending.STOPPED);
     }

@@ -28,9 +28,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Observes the demo as the console does, and checks its simulated hour and the change to real time. */
+@Tag("slow")
 class DemoHistoryTest {
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
     private final Store store = keep(new Store(System::nanoTime));
@@ -79,7 +81,8 @@ class DemoHistoryTest {
         awaitHistory();
 
         assertThat(diagnosis().ended()).hasSize(2);
-        assertThat(diagnosis().active()).allMatch(finding -> finding.kind() == FindingKind.DEADLOCK);
+        await().until(() -> !diagnosis().active().isEmpty());
+        assertThat(diagnosis().active()).extracting(Finding::kind).containsOnly(FindingKind.DEADLOCK);
     }
 
     @Test

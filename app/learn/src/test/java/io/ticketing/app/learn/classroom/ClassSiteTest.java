@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -178,6 +179,7 @@ class ClassSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void aFullQueueAndAFullClassRefuseTheNextLearner() throws Exception {
         for (int number = 1; number < LearnerNames.MAX_LEARNERS; number++) {
             FakeBrowser learner = browser();

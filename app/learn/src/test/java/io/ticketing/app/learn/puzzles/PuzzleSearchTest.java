@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,8 +23,14 @@ class PuzzleSearchTest {
         return PuzzleFiles.all().stream().filter(Puzzle::isWinnable).map(Puzzle::name);
     }
 
+    @Test
+    void theLeasePuzzleIsWonByTheMovesThatTheSearchFinds() {
+        aBundledPuzzleIsWonByTheMovesThatTheSearchFinds("puzzle-2-lease");
+    }
+
     @ParameterizedTest
     @MethodSource("winnable")
+    @Tag("slow")
     void aBundledPuzzleIsWonByTheMovesThatTheSearchFinds(String name) {
         Puzzle puzzle = PuzzleFiles.read(name);
         assertThat(search(puzzle)).isInstanceOfSatisfying(SearchResult.Winnable.class, found -> assertThat(
@@ -32,12 +39,14 @@ class PuzzleSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void noScheduleBeatsFencing() {
         // docs/puzzles.md states these numbers.
         assertThat(search(PuzzleFiles.read("puzzle-7-fencing"))).isEqualTo(new SearchResult.Unwinnable(4_022, 15));
     }
 
     @Test
+    @Tag("slow")
     void theFencedPuzzleCanBeWonOnceFencingIsOff() {
         assertThat(search(Puzzles.changed("puzzle-7-fencing", "fencing: on", "fencing: off")))
                 .isInstanceOf(SearchResult.Winnable.class);
@@ -83,6 +92,7 @@ class PuzzleSearchTest {
     /** The search visits each position once, so it would miss schedules if a position left out something that matters. */
     @ParameterizedTest
     @ValueSource(strings = {"puzzle-3-key-order", "puzzle-5-no-answer", "puzzle-6-slow-network", "puzzle-7-fencing"})
+    @Tag("slow")
     void equalPositionsHaveEqualFutures(String name) {
         Puzzle puzzle = Puzzles.changed(name, "faults: .*", "");
         Map<List<Object>, List<Object>> futures = new HashMap<>();

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class TlsCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void allCommandsThatConnectTrustTheCaFile() {
         String ca = files.certificate().toString();
         assertThat(run("acquire", "k", "--wait", "60", "--lease", "600", "--tls-ca", ca))
@@ -135,6 +137,7 @@ class TlsCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"acquire k --wait 0", "keys"})
+    @Tag("slow")
     void connectingWithoutTlsFailsWithAHintToUseTls(String line) {
         assertThat(run(line.split(" "))).isEqualTo(ExitCode.NO_CONNECTION.number());
         assertThat(err.toString().lines())

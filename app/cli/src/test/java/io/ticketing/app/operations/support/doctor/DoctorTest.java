@@ -192,6 +192,7 @@ class DoctorTest {
     }
 
     @Test
+    @Tag("slow")
     void aWebServerIsRecognizedByItsReply() throws Exception {
         patience = SHORT_PATIENCE;
         HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -241,6 +242,7 @@ class DoctorTest {
 
     @ParameterizedTest
     @EnumSource(WireVersion.class)
+    @Tag("slow")
     void aRefusedTokenFailsAuthenticationButTheObserverPortIsStillChecked(WireVersion wire) throws Exception {
         TicketingServer server = serve(on(wire, ClientToken.of(TOKEN)));
 
@@ -249,7 +251,7 @@ class DoctorTest {
         DoctorResult findings = examine(server);
         assertThat(step(findings, "authentication").advice()).contains("Compare the token");
         assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.PASSED);
-        assertThat(findings.toString()).doesNotContain("quite another one");
+        assertThat(findings.toString()).contains("authentication").doesNotContain("quite another one");
 
         clientToken = ClientToken.of(TOKEN);
         assertThat(step(examine(server), "authentication").detail()).isEqualTo("the client token is accepted");
@@ -325,6 +327,7 @@ class DoctorTest {
     }
 
     @Test
+    @Tag("slow")
     void aCertificateThatIsNotTrustedFailsWithItsReason() throws Exception {
         TicketingServer server =
                 serve(ServerConfig.sandbox().withTls(certificate(Instant.now().plus(300, ChronoUnit.DAYS))));

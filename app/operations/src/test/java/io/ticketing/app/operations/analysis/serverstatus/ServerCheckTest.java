@@ -34,6 +34,7 @@ import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,7 @@ class ServerCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void aHangingHolderIsFoundFromTheContendedKeysAlone() throws InterruptedException {
         AtomicLong skippedNanos = new AtomicLong();
         Clocks clocks = new Clocks(() -> System.nanoTime() + skippedNanos.get(), InstantSource.system());
@@ -84,6 +86,7 @@ class ServerCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void aServerThatWantsATokenSaysWhatIsMissingUntilTheUserHasOpenedIt() throws InterruptedException {
         try (TicketingServer server =
                 Servers.start(ServerConfig.sandbox().withObserverToken(ObserverToken.of(TOKEN)))) {
@@ -103,6 +106,7 @@ class ServerCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void aLockedTokenFileDoesNotMatterToAServerWithoutAnObserverToken() throws InterruptedException {
         stored = new Lookup.NeedsPassphrase(false);
         try (TicketingServer server = Servers.start()) {

@@ -176,6 +176,7 @@ class OpenTunnelTest {
     }
 
     @Test
+    @Tag("slow")
     void aLongLinkWithoutALineEndIsShownWhileTheLoginWaitsAndCancellingIsFinal() throws Exception {
         Onlooker user = new Onlooker();
         prompts = user;
@@ -314,7 +315,8 @@ class OpenTunnelTest {
         return Files.exists(log) ? Files.readAllLines(log) : List.of();
     }
 
-    private void awaitAllEnded() {
+    private void awaitAllEnded() throws IOException {
+        assertThat(starts()).isNotEmpty();
         await().until(() -> starts().stream()
                 .map(line -> ProcessHandle.of(Long.parseLong(line.substring(0, line.indexOf(' ')))))
                 .allMatch(Optional::isEmpty));

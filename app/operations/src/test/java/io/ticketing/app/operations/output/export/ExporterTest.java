@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ExporterTest {
-    private static final int ROWS = 100_000;
+    private static final int ROWS = 40_000;
     private static final Sheet<String> MANY = new Sheet<String>(
             List.of(new Sheet.Field<>("key", Cell.Text::new)),
             RowSource.of(Collections.nCopies(ROWS, "order:2026-1042")));

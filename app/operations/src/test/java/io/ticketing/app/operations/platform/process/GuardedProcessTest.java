@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -26,6 +27,7 @@ class GuardedProcessTest {
     private Path directory;
 
     @Test
+    @Tag("slow")
     void closingEndsChildrenThatIgnoreTheSignalAndDeletesTheScratchDirectory() throws Exception {
         Path scratch = Files.createDirectory(directory.resolve("a b"));
 
@@ -35,6 +37,7 @@ class GuardedProcessTest {
     }
 
     @Test
+    @Tag("slow")
     void aSystemWithoutSetsidGetsItsProcessGroupFromBash() throws Exception {
         assertEndsItsChild(GuardedProcess.startInGroup(
                 GuardedProcess.JOB_CONTROL, WITH_A_STUBBORN_CHILD, Map.of(), Optional.empty()));
@@ -65,7 +68,9 @@ class GuardedProcessTest {
                         List.of("sh", "-c", "echo up; exec sleep 600"), Map.of(), Optional.empty())) {
             assertThat(tunnel.process().inputReader().readLine()).isEqualTo("up");
 
-            assertThat(tree.terminate()).doesNotContain(tunnel.process().toHandle());
+            assertThat(tree.terminate())
+                    .isNotEmpty()
+                    .doesNotContain(tunnel.process().toHandle());
         }
     }
 

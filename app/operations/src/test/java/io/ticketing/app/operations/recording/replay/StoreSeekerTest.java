@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +24,14 @@ class StoreSeekerTest {
     private Path folder = Path.of("");
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = {2, 3})
+    @Tag("slow")
+    void seekingRestoresWhatWasSeenInOtherRuns(long seed) throws IOException {
+        seekingRestoresWhatWasSeenLive(seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 1)
     void seekingRestoresWhatWasSeenLive(long seed) throws IOException {
         List<Seen> live = record(seed);
         Collections.shuffle(live, new Random(seed));
@@ -60,6 +68,7 @@ class StoreSeekerTest {
     /** A replay that starts in the middle of a recording lacks only the earlier events. */
     @ParameterizedTest
     @ValueSource(longs = {4, 5})
+    @Tag("slow")
     void startingFromAFullStateBlockGivesTheSameKeysAndNodes(long seed) throws IOException {
         List<Seen> live = record(seed);
         Collections.reverse(live);

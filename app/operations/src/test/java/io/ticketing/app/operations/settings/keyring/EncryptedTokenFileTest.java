@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -161,6 +162,7 @@ class EncryptedTokenFileTest {
 
     /** Uses the real RFC 9106 parameters of {@link TokenEncryption}. The other tests use cheap ones. */
     @Test
+    @Tag("slow")
     void theDefaultKeyDerivationWorksAndUses64Mebibytes() throws IOException {
         path = folder.resolve("real.sealed");
         EncryptedTokenFile real = new EncryptedTokenFile(path, new SecureRandom());

@@ -24,15 +24,21 @@ class GeneratedRunsTest {
     Path folder;
 
     @Test
+    void aHangingHolderIsFoundAndABatchJobGetsNoWarning() {
+        examine(List.of(new HangingHolderStory(), new BatchJobStory()), 1, Sampling.LIVE);
+    }
+
+    @Test
+    @Tag("slow")
     void incidentsAreFoundAndHealthyRunsGetNoWarning() {
-        examine(1, Sampling.LIVE);
+        examine(Stories.chosen(), 1, Sampling.LIVE);
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
     void incidentsAreFoundAndHealthyRunsGetNoWarningWithManySeeds(Sampling sampling) {
-        examine(20, sampling);
+        examine(Stories.chosen(), 20, sampling);
     }
 
     @Test
@@ -47,9 +53,8 @@ class GeneratedRunsTest {
                 .flatMap(story -> Seeds.first(3).<Executable>mapToObj(seed -> () -> compareSources(story, seed))));
     }
 
-    private static void examine(int seeds, Sampling sampling) {
-        Scorecard card =
-                Scorecard.of(Stories.chosen(), Seeds.first(seeds).boxed().toList(), sampling);
+    private static void examine(List<Story> stories, int seeds, Sampling sampling) {
+        Scorecard card = Scorecard.of(stories, Seeds.first(seeds).boxed().toList(), sampling);
         System.out.println("Sampled as " + sampling + ":\n" + card.report());
 
         assertThat(card.shareOfIncidentsFound())
