@@ -41,7 +41,7 @@ class LeaderSearchTest {
                 open(tunnels(3), order);
 
                 assertThat(acquire(0)).isCompletedWithValue(grantedBy(leader));
-                assertThat(dialled).doesNotHaveDuplicates().isSubsetOf(tunnels(3));
+                assertThat(dialled).isNotEmpty().doesNotHaveDuplicates().isSubsetOf(tunnels(3));
             }
         }
     }
@@ -201,7 +201,7 @@ class LeaderSearchTest {
         assertThat(connections).isLessThan(45);
         cluster.run(Duration.ofSeconds(5));
         assertThat(cluster.connections()).as("without requests").isEqualTo(connections);
-        assertThat(dialled).doesNotContain(cluster.advertised.get(2));
+        assertThat(dialled).isNotEmpty().doesNotContain(cluster.advertised.get(2));
     }
 
     @ParameterizedTest
@@ -212,7 +212,7 @@ class LeaderSearchTest {
         open(tunnels(3), List.of(1, 0, 2));
         var outcome = acquire(60);
         cluster.run(Duration.ofSeconds(20));
-        assertThat(dialled).hasSizeLessThan(150);
+        assertThat(dialled).hasSizeGreaterThan(3).hasSizeLessThan(150);
         cluster.elect(2);
         cluster.run(Duration.ofSeconds(1));
 

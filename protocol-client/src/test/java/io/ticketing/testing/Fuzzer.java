@@ -10,11 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +40,7 @@ final class Fuzzer {
         for (byte[] example : target.examples()) {
             Files.write(examples.resolve(Integer.toHexString(Arrays.hashCode(example))), example);
         }
-        List<String> command = new ArrayList<>(jazzer(target, folder));
+        List<String> command = jazzer(target, folder);
         command.addAll(extent(target, folder));
         command.add(examples.toString());
         Path log = folder.resolve("log").toAbsolutePath();
@@ -69,28 +67,30 @@ final class Fuzzer {
     }
 
     private static List<String> jazzer(FuzzTarget target, Path folder) throws IOException {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx96m",
-                "-XX:+UseSerialGC",
-                // A normal test run, which uses a fixed seed, is too short to benefit from the optimizing compiler.
-                "-XX:TieredStopAtLevel=" + (MINUTES == null ? 1 : 4),
-                "-XX:+EnableDynamicAgentLoading",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-Djdk.attach.allowAttachSelf=true",
-                // An empty hosts file keeps the host names that the fuzzer generates from reaching a name server.
-                "-Djdk.net.hosts.file=" + Files.writeString(folder.resolve("hosts"), ""),
-                "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
-                // Jazzer begins by reading every class that it can see, which would take longer than the fuzzing in a
-                // normal test run.
-                "--limit-modules=java.instrument,java.logging,java.xml,jdk.attach,jdk.management,jdk.unsupported",
-                "-Dticketing.fuzz.class.path=" + System.getProperty("java.class.path"),
-                "-cp",
-                Stream.of(Jazzer.class, FuzzedDataProvider.class, FuzzerEntry.class)
+        ChildJvm jvm = ChildJvm.of(Jazzer.class)
+                .withOptions(
+                        "-Xmx96m",
+                        "-XX:+UseSerialGC",
+                        // A normal test run, which uses a fixed seed, is too short to benefit from the optimizing
+                        // compiler.
+                        "-XX:TieredStopAtLevel=" + (MINUTES == null ? 1 : 4),
+                        "-XX:+EnableDynamicAgentLoading",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow",
+                        "-Djdk.attach.allowAttachSelf=true",
+                        // An empty hosts file keeps the host names that the fuzzer generates from reaching a name
+                        // server.
+                        "-Djdk.net.hosts.file=" + Files.writeString(folder.resolve("hosts"), ""),
+                        "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+                        // Jazzer begins by reading every class that it can see, which would take longer than the
+                        // fuzzing in a
+                        // normal test run.
+                        "--limit-modules=java.instrument,java.logging,java.xml,jdk.attach,jdk.management,jdk.unsupported",
+                        "-Dticketing.fuzz.class.path=" + System.getProperty("java.class.path"))
+                .withClassPath(Stream.of(Jazzer.class, FuzzedDataProvider.class, FuzzerEntry.class)
                         .map(Fuzzer::locationOf)
-                        .collect(Collectors.joining(File.pathSeparator)),
-                Jazzer.class.getName(),
+                        .toList());
+        return jvm.command(
                 "--target_class=" + FuzzerEntry.class.getName(),
                 "--target_args=" + target.getClass().getName() + " " + emptied(folder.resolve("scratch")),
                 "--instrumentation_includes=io.ticketing.**",
@@ -135,9 +135,8 @@ final class Fuzzer {
         }
     }
 
-    private static String locationOf(Class<?> type) {
+    private static Path locationOf(Class<?> type) {
         return Path.of(URI.create(
-                        type.getProtectionDomain().getCodeSource().getLocation().toString()))
-                .toString();
+                type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 }

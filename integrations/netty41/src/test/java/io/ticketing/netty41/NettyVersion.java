@@ -1,6 +1,6 @@
 package io.ticketing.netty41;
 
-import java.io.File;
+import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +20,7 @@ enum NettyVersion {
 
     /** Returns the class path of this test run, with only this version of Netty on it. */
     List<Path> classPath() throws IOException {
-        List<Path> own = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> !entry.isEmpty())
-                .map(Path::of)
-                .toList();
+        List<Path> own = ChildJvm.testClassPath();
         if (this == V4_2) {
             return own;
         }

@@ -123,10 +123,10 @@ class BadFramesTest {
             byte[] body = Seeds.bytes(random, 17, 144);
             for (char opcode : new char[] {'A', 'R', 'S', 'G'}) {
                 EmbeddedChannel channel = new EmbeddedChannel(new RequestDecoder());
-                feed(channel, frame(opcode, HexFormat.of().formatHex(body)));
+                boolean isAccepted = feed(channel, frame(opcode, HexFormat.of().formatHex(body)));
 
                 assertThat(Channels.received(channel))
-                        .hasSizeLessThanOrEqualTo(1)
+                        .hasSize(isAccepted ? 1 : 0)
                         .allMatch(message -> message instanceof Request);
             }
         });
@@ -145,11 +145,14 @@ class BadFramesTest {
         });
     }
 
-    private static void feed(EmbeddedChannel channel, byte[] bytes) {
+    /** Returns false if the bytes caused the protocol error. */
+    private static boolean feed(EmbeddedChannel channel, byte[] bytes) {
         try {
             channel.writeInbound(Unpooled.copiedBuffer(bytes));
+            return true;
         } catch (ProtocolException expected) {
             assertThat(expected).hasMessageContaining("wire 0.4");
+            return false;
         }
     }
 

@@ -276,6 +276,8 @@ final class RelayAgreementTest {
     private void compareEvents() {
         Map<Long, ReportedEvent> seen = byToken(ofRelay, ObservedEvent.Kind.GRANTED);
         Map<Long, ReportedEvent> real = byToken(ofNodes, ObservedEvent.Kind.GRANTED);
+        assertThat(granted).isNotEmpty();
+        assertThat(released).isNotEmpty();
         assertThat(seen.keySet()).containsAll(granted);
         assertThat(byToken(ofRelay, ObservedEvent.Kind.RELEASED).keySet()).containsAll(released);
 

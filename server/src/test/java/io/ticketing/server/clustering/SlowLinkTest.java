@@ -8,7 +8,8 @@ import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.endtoend.CuttableRelay;
+import io.ticketing.testing.FaultyProxy;
+import io.ticketing.testing.Transfer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,15 +40,15 @@ final class SlowLinkTest {
     private Path directory;
 
     private TestCluster cluster;
-    private CuttableRelay link;
+    private FaultyProxy link;
 
     @BeforeEach
     void stopTheNodeThatFallsBehind() throws IOException {
         cluster = TestCluster.start(directory);
         cluster.awaitAgreement();
         cluster.stop(BEHIND);
-        link = new CuttableRelay(cluster.raftAddress(BEHIND));
-        link.limitTo(BYTES_PER_SECOND);
+        Transfer slow = Transfer.limited(BYTES_PER_SECOND);
+        link = FaultyProxy.to(cluster.raftAddress(BEHIND), slow, slow);
         cluster.reachVia(BEHIND, link.address());
     }
 

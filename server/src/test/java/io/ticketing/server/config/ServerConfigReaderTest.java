@@ -190,8 +190,8 @@ class ServerConfigReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"[", "a: b: c", "\t- x", "\"open", "- 1\n- 2", "just text", "listen: {a: 1}", "limits: 5"})
     void aFileThatIsNotAConfigurationIsReportedWithALine(String text) {
-        assertThat(problems(read(text)))
-                .allSatisfy(problem -> assertThat(problem).matches("(?s).*server.yaml:\\d+: .*"));
+        assertThat(problems(read(text))).isNotEmpty().allSatisfy(problem -> assertThat(problem)
+                .matches("(?s).*server.yaml:\\d+: .*"));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Requester;
+import io.ticketing.testing.FaultyProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -124,12 +125,12 @@ class ConnectionContractTest extends WireContract {
 
     @Test
     void aGrantThatCannotBeDeliveredIsGivenBack() throws IOException {
-        try (CuttableRelay relay = new CuttableRelay(address())) {
+        try (FaultyProxy proxy = FaultyProxy.to(address())) {
             TicketingClient holder = client();
-            TicketingClient dying = connected(ClientOptions.to(relay.address()).withoutRetry());
+            TicketingClient dying = connected(ClientOptions.to(proxy.address()).withoutRetry());
             long token = take(holder, "k");
             CompletableFuture<AcquireOutcome> lost = queue(dying, "k");
-            server.read(it -> releaseBehindAReset(it, relay, token));
+            server.read(it -> releaseBehindAReset(it, proxy, token));
 
             assertThat(outcome(lost)).isInstanceOf(AcquireOutcome.Unknown.class);
             assertThat(server.count(MatrixRow.R1)).as("hand-overs").isOne();
@@ -142,8 +143,8 @@ class ConnectionContractTest extends WireContract {
      * not noticed the reset when it hands the key over. The kernel has processed the reset, because it has accepted
      * another connection since.
      */
-    private boolean releaseBehindAReset(TicketingServer busy, CuttableRelay relay, long token) {
-        relay.reset();
+    private boolean releaseBehindAReset(TicketingServer busy, FaultyProxy proxy, long token) {
+        proxy.reset();
         try (RawSocket _ = server.beforeHandshake(wire.version())) {
             busy.loop().apply(new Command.Release(new Requester(0, 0), keys("k"), token));
             busy.loop().flush();
@@ -177,12 +178,12 @@ class ConnectionContractTest extends WireContract {
 
     @Test
     void aWaiterQueuesAgainAfterReconnectingWithinItsWait() throws IOException {
-        try (CuttableRelay relay = new CuttableRelay(address())) {
+        try (FaultyProxy proxy = FaultyProxy.to(address())) {
             TicketingClient holder = client();
-            TicketingClient waiter = connected(ClientOptions.to(relay.address()));
+            TicketingClient waiter = connected(ClientOptions.to(proxy.address()));
             long token = take(holder, "k");
             CompletableFuture<AcquireOutcome> waiting = queue(waiter, "k");
-            relay.cut();
+            proxy.cut();
             server.awaitCount(MatrixRow.A4, 2);
             server.awaitWaiters(1);
 

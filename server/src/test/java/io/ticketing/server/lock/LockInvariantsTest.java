@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,21 @@ import org.junit.jupiter.api.Test;
  */
 class LockInvariantsTest {
     private static final LockLimits TIGHT = new LockLimits(3, 5, 4, 1, 1);
+
+    /** A single run may be empty, and every invariant below holds for an empty run. */
+    @Test
+    void theRandomRunsReachTheEffectsThatTheInvariantsAreAbout() {
+        Random random = new Random(1);
+        assertThat(Stream.generate(() -> finished(random)).limit(200).flatMap(run -> effectsOf(run).stream()))
+                .anyMatch(effect -> effect instanceof Effect.Granted it && it.row() == MatrixRow.A4)
+                .<Class<?>>extracting(Object::getClass)
+                .contains(
+                        Effect.Released.class,
+                        Effect.Expired.class,
+                        Effect.GrantReturned.class,
+                        Effect.TimedOut.class,
+                        Effect.WaiterDropped.class);
+    }
 
     @Test
     void noKeyEverHasTwoHolders() {

@@ -19,7 +19,6 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
-import io.ticketing.server.endtoend.CuttableRelay;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.KeyView;
@@ -28,6 +27,7 @@ import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
+import io.ticketing.testing.FaultyProxy;
 import io.ticketing.tls.ClientTls;
 import java.io.IOException;
 import java.time.Duration;
@@ -83,14 +83,14 @@ class BothEndsTest {
 
     @Test
     void afterACutAllIsShownAgainAndNoEventIsLostWithoutBeingCounted() throws IOException {
-        try (CuttableRelay relay = new CuttableRelay(observerAddress());
-                ObservedState state = new ObservedState(relay.address(), TOKEN)) {
+        try (FaultyProxy proxy = FaultyProxy.to(observerAddress());
+                ObservedState state = new ObservedState(proxy.address(), TOKEN)) {
             RandomClients clients = onLoop(loop -> new RandomClients(loop, 7));
             for (int cuts = 0; cuts < 3; cuts++) {
                 await().until(state::isConnected);
                 int snapshots = state.snapshots();
                 onLoop(_ -> clients.act(1_000));
-                relay.cut();
+                proxy.cut();
                 onLoop(_ -> clients.act(1_000));
                 await().until(() -> state.snapshots() > snapshots);
             }

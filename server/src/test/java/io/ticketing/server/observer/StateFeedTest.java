@@ -86,7 +86,7 @@ class StateFeedTest {
         fixture.hold(1, 60, "k4999-new");
         catchUp(feed);
 
-        assertThat(first.shards()).hasSizeLessThan(KeyMap.SHARDS / 2);
+        assertThat(first.shards()).isNotEmpty().hasSizeLessThan(KeyMap.SHARDS / 2);
         assertThat(mirror.rows()).hasSize(12).allMatch(row -> row.key().text().startsWith("k4999"));
     }
 

@@ -1,49 +1,35 @@
 package io.ticketing.server.cluster.sim;
 
-import java.util.Comparator;
-import java.util.PriorityQueue;
+import io.ticketing.testing.VirtualClock;
 import java.util.Random;
 
-/**
- * The simulation's real time, event queue and random source. Events for the same instant run in the order in which they
- * were scheduled.
- */
+/** The simulation's true time, from which the clocks of its processes deviate, and its random source. */
 final class SimScheduler {
     static final long MICRO = 1_000;
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000_000_000;
 
-    private final PriorityQueue<Planned> planned =
-            new PriorityQueue<>(Comparator.comparingLong(Planned::atNanos).thenComparingLong(Planned::order));
+    private final VirtualClock clock = new VirtualClock(0);
     private final Random random;
-    private long nowNanos;
-    private long order;
-
-    private record Planned(long atNanos, long order, Runnable task) {}
 
     SimScheduler(long seed) {
         random = new Random(seed);
     }
 
     long now() {
-        return nowNanos;
+        return clock.nanos();
     }
 
     void in(long delayNanos, Runnable task) {
-        at(nowNanos + delayNanos, task);
+        clock.after(delayNanos, task);
     }
 
     void at(long instantNanos, Runnable task) {
-        planned.add(new Planned(instantNanos, order++, task));
+        in(instantNanos - now(), task);
     }
 
     void runUntil(long endNanos) {
-        while (!planned.isEmpty() && planned.peek().atNanos() <= endNanos) {
-            Planned next = planned.remove();
-            nowNanos = next.atNanos();
-            next.task().run();
-        }
-        nowNanos = endNanos;
+        clock.advance(endNanos - now());
     }
 
     // ---- randomness

@@ -6,6 +6,7 @@ import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.Shell;
 import io.ticketing.app.drills.cluster.FreePorts;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.testing.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -49,12 +50,10 @@ class ApplicationDrillTest {
     @Tag("clusters")
     void theJavaExampleFailsWithoutFencingAndPassesWithIt() throws Exception {
         Shell shell = new Shell(folder);
-        Path tools = Path.of(System.getProperty("java.home"), "bin");
-        String classPath = "'.:" + System.getProperty("java.class.path") + "'";
         Path source = Path.of("../../resources/demo/java/Seats.java").toAbsolutePath();
-        shell.program("seats", "exec '" + tools.resolve("java") + "' -cp " + classPath + " Seats \"$@\"");
-        assertThat(shell.run("'" + tools.resolve("javac") + "' -proc:none -cp " + classPath + " -d . '" + source
-                        + "'; echo exit $?"))
+        ChildJvm seats = ChildJvm.of("Seats").withClassesFrom(folder);
+        shell.program("seats", "exec " + seats.shellCommand() + " \"$@\"");
+        assertThat(shell.run(ChildJvm.javacShellCommand() + " -d . '" + source + "'; echo exit $?"))
                 .endsWith("exit 0\n");
         Files.writeString(
                 folder.resolve("plan.yaml"),

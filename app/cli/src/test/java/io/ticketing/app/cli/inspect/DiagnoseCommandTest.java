@@ -116,10 +116,10 @@ class DiagnoseCommandTest {
 
     @Test
     void aMomentThatWasNotObservedIsNotCalledCalm() {
-        assertThat(new RunningCommand("diagnose", file, "--at", "+125min")
-                        .assertExitCode(0)
-                        .out())
-                .doesNotContain("No trouble");
+        RunningCommand command = new RunningCommand("diagnose", file, "--at", "+125min").assertExitCode(0);
+
+        assertThat(command.err()).contains("The locks were not observed at");
+        assertThat(command.out()).doesNotContain("No trouble");
         assertThat(new RunningCommand("diagnose", file, "--at", "+125min", "--json")
                         .assertExitCode(0)
                         .err())

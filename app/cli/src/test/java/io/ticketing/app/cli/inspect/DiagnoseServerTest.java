@@ -1,6 +1,7 @@
 package io.ticketing.app.cli.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.testing.RunningCommand;
@@ -53,6 +54,12 @@ class DiagnoseServerTest {
         run(server, "release", "job:1", token).assertExitCode(ExitCode.NOT_CURRENT.number());
     }
 
+    private static void assertIsCalmAt(TicketingServer server, String moment) {
+        assertThat(run(server, "diagnose", "--at", moment).assertExitCode(0).out())
+                .startsWith("No trouble was found at")
+                .doesNotContain("Lease overrun");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void problemsFromBeforeTheCommandStartedAreFound(boolean keepsHistory) {
@@ -99,10 +106,15 @@ class DiagnoseServerTest {
     @Test
     void anEarlierMomentIsDiagnosedFromTheHistory() {
         try (TicketingServer server = start("16")) {
+            // The first two seconds of a history count as not yet observed.
+            await().untilAsserted(() -> assertIsCalmAt(server, "+3"));
             overrunALease(server);
 
-            assertThat(run(server, "diagnose", "--at", "+0.5").assertExitCode(0).out())
-                    .doesNotContain("Lease overrun");
+            await().untilAsserted(() -> assertThat(run(server, "diagnose", "--at=-1s")
+                            .assertExitCode(12)
+                            .out())
+                    .startsWith("CRITICAL  Lease overrun"));
+            assertIsCalmAt(server, "+3");
         }
     }
 

@@ -130,7 +130,7 @@ class ObservedClusterTest {
         join(0, leads(0, 1, 5));
         join(1, follows(0, 1, 5));
 
-        assertThat(asked.values()).allMatch(ObserverSubscription::events);
+        assertThat(asked.values()).hasSize(3).allMatch(ObserverSubscription::events);
         assertThat(report(1, Observations.eventsSignal(Observations.granted(KEY, 8, 7, 2, nowNanos))))
                 .map(ObservedTable.EventsOfNode::node)
                 .contains("n1");

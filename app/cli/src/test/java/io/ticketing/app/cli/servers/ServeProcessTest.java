@@ -2,6 +2,7 @@ package io.ticketing.app.cli.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.boot.Main;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.TicketingProcess;
@@ -12,6 +13,7 @@ import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.testing.ChildJvm;
 import io.ticketing.testing.TestPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -61,8 +63,9 @@ class ServeProcessTest {
     void aTooSmallHeapCausesAWarningAndTheServerExitsWhenItIsFull(@TempDir Path folder) throws Exception {
         HostPort address = TestPorts.next();
         Path log = folder.resolve("log");
-        ProcessBuilder serve = TicketingProcess.of("serve", "--listen=0.3=" + address, "--observer=off");
-        serve.command().add(1, "-Xmx32m");
+        ProcessBuilder serve = ChildJvm.of(Main.class)
+                .withOptions("-Xmx32m")
+                .process("serve", "--listen=0.3=" + address, "--observer=off");
         Process process = serve.redirectError(log.toFile()).start();
         try (NettyTicketingClient client = Servers.client(address)) {
             for (int first = 0; first < 1_000_000 && process.isAlive(); first += 1_000) {

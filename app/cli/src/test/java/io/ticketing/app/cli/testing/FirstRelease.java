@@ -2,7 +2,7 @@ package io.ticketing.app.cli.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
+import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +15,12 @@ public final class FirstRelease {
     private FirstRelease() {}
 
     /**
-     * Builds the release in this directory if necessary, and returns its class path. Skips the test if the clone lacks
+     * Builds the release in this directory if necessary, and returns its program. Skips the test if the clone lacks
      * the commit.
      */
-    public static String classPath(Path directory) throws IOException, InterruptedException {
+    public static ChildJvm program(Path directory) throws IOException, InterruptedException {
         Path classes = directory.resolve("classes");
-        String today = System.getProperty("java.class.path");
+
         if (Files.notExists(classes)) {
             Shell shell = new Shell(directory);
             String git = "git -C '" + Path.of("../..").toRealPath() + "'";
@@ -35,12 +35,12 @@ public final class FirstRelease {
             set -e
             %s archive %s protocol-client/src/main/java server/src/main/java app/src/main/java | tar -xf -
             find . -name '*.java' > sources
-            '%s/bin/javac' -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -parameters -cp '%s' -d compiled @sources
+            %s -nowarn -parameters -d compiled @sources
             mv compiled classes
             """
-                            .formatted(git, COMMIT, System.getProperty("java.home"), today));
+                            .formatted(git, COMMIT, ChildJvm.javacShellCommand()));
             assertThat(classes).as(printed).exists();
         }
-        return classes + File.pathSeparator + today;
+        return TicketingProcess.asLaunched().withClassesFrom(classes);
     }
 }

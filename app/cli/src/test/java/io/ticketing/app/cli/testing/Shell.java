@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Runs shell scripts in a test's directory. */
 public final class Shell {
@@ -24,10 +23,7 @@ public final class Shell {
     public Shell(Path directory) throws IOException {
         assumeTrue(System.getProperty("os.name").equals("Linux"), "these scripts are for Linux");
         this.directory = directory;
-        String java = TicketingProcess.of().command().stream()
-                .map(word -> "'" + word + "'")
-                .collect(Collectors.joining(" "))
-                .replaceFirst(" '-", " '@" + Path.of("../../.mvn/ticketing.jvm").toAbsolutePath() + "' '-");
+        String java = TicketingProcess.asLaunched().shellCommand();
         program("ticketing-without-launcher", "exec " + java + " \"$@\"");
         program(
                 "ticketing",

@@ -3,7 +3,7 @@ package io.ticketing.app.cli.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.boot.Main;
-import java.io.File;
+import io.ticketing.testing.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +15,13 @@ public final class TicketingProcess {
     private TicketingProcess() {}
 
     public static ProcessBuilder of(String... arguments) {
-        return on(System.getProperty("java.class.path"), List.of(arguments));
+        return ChildJvm.of(Main.class).process(arguments);
+    }
+
+    /** Returns the program with the JVM options that its launchers pass. */
+    public static ChildJvm asLaunched() {
+        return ChildJvm.of(Main.class)
+                .withOptions("@" + Path.of("../../.mvn/ticketing.jvm").toAbsolutePath());
     }
 
     /**
@@ -24,32 +30,19 @@ public final class TicketingProcess {
      * @param jars the directory in which the jars are created at the first call
      */
     public static ProcessBuilder fromJars(Path jars, List<String> arguments) {
-        String[] entries = System.getProperty("java.class.path").split(File.pathSeparator, -1);
-        for (int i = 0; i < entries.length; i++) {
-            if (!entries[i].isEmpty() && Files.isDirectory(Path.of(entries[i]))) {
-                entries[i] = pack(entries[i], jars.resolve(i + ".jar"));
-            }
+        List<Path> entries = new ArrayList<>();
+        for (Path entry : ChildJvm.testClassPath()) {
+            entries.add(Files.isDirectory(entry) ? pack(entry, jars.resolve(entries.size() + ".jar")) : entry);
         }
-        return on(String.join(File.pathSeparator, entries), arguments);
+        return ChildJvm.of(Main.class).withClassPath(entries).process(arguments.toArray(String[]::new));
     }
 
-    private static String pack(String classes, Path jar) {
+    private static Path pack(Path classes, Path jar) {
         if (Files.notExists(jar)) {
             ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
-            assertThat(tool.run(System.out, System.err, "c0f", jar.toString(), "-C", classes, "."))
+            assertThat(tool.run(System.out, System.err, "c0f", jar.toString(), "-C", classes.toString(), "."))
                     .isZero();
         }
-        return jar.toString();
-    }
-
-    private static ProcessBuilder on(String classPath, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classPath,
-                Main.class.getName()));
-        command.addAll(arguments);
-        return new ProcessBuilder(command);
+        return jar;
     }
 }

@@ -49,6 +49,7 @@ final class LostNodesTest {
             chaos.awaitGrants();
             assertStillHeld(client, kept);
             assertThat(chaos.checkHistory().operations())
+                    .anyMatch(each -> each.outcome() instanceof Outcome.Granted)
                     .as("one node of three has no majority")
                     .noneMatch(each -> each.callNanos() > aloneFromNanos
                             && each.returnNanos() < aloneToNanos

@@ -3,6 +3,7 @@ package io.ticketing.app.system.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.file.WholeFile;
+import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -19,12 +20,9 @@ final class UnflushedWritesTest {
     @Test
     void unflushedWritesSurviveAKillButNotAPowerCut(@TempDir Path directory) throws Exception {
         Path data = Files.createDirectory(directory.resolve("data"));
-        Process writer = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+EnableDynamicAgentLoading",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        WritingProcess.class.getName())
+        Process writer = ChildJvm.of(WritingProcess.class)
+                .withOptions("-XX:+EnableDynamicAgentLoading")
+                .process()
                 .directory(data.toFile())
                 .redirectErrorStream(true)
                 .start();

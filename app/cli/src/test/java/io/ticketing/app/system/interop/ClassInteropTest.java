@@ -11,6 +11,7 @@ import io.ticketing.app.learn.simulation.SentRequest;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -184,12 +185,7 @@ class ClassInteropTest {
                         "try { " + java.call(ACQUIRE) + caught,
                         "locks.close(); }"));
 
-        Run run = Run.of(
-                90,
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                program.toString());
+        Run run = Run.of(90, ChildJvm.of(program.toString()).command().toArray(String[]::new));
         assertThat(run.output().lines()).containsSubsequence("true", java.released(false), java.timedOut());
     }
 

@@ -10,6 +10,8 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.testing.FaultyProxy;
+import io.ticketing.testing.Transfer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,8 +46,8 @@ final class EndingWaitsInteropTest {
     @ValueSource(ints = {25, 50})
     void timedOutWaitsAbortNoOtherWaitOfADistantClient(int millisEachWay) throws Exception {
         try (SingleServer server = new SingleServer(WireVersion.V0_4, Optional.empty());
-                Relay relay = distant(server.address(), millisEachWay)) {
-            assertNoneIsCut(relay.address(), Map.of());
+                FaultyProxy proxy = distant(server.address(), millisEachWay)) {
+            assertNoneIsCut(proxy.address().toString(), Map.of());
         }
     }
 
@@ -53,19 +55,20 @@ final class EndingWaitsInteropTest {
     void timedOutWaitsAbortNoOtherWaitOnADistantCluster(@TempDir Path directory) throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
-                Relay first = distant(plan.client(0), 25);
-                Relay second = distant(plan.client(1), 25);
-                Relay third = distant(plan.client(2), 25)) {
+                FaultyProxy first = distant(plan.client(0), 25);
+                FaultyProxy second = distant(plan.client(1), 25);
+                FaultyProxy third = distant(plan.client(2), 25)) {
             cluster.start();
             cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
             assertNoneIsCut(
-                    String.join(",", first.address(), second.address(), third.address()),
+                    first.address() + "," + second.address() + "," + third.address(),
                     Map.of(IdentityFingerprint.VARIABLE, plan.fingerprint().toString()));
         }
     }
 
-    private static Relay distant(HostPort server, int millisEachWay) throws IOException {
-        return new Relay(server, Relay.delayed(millisEachWay), Relay.delayed(millisEachWay));
+    private static FaultyProxy distant(HostPort server, int millisEachWay) throws IOException {
+        Transfer late = Transfer.delayed(Duration.ofMillis(millisEachWay));
+        return FaultyProxy.to(server, late, late);
     }
 
     private static void assertNoneIsCut(String address, Map<String, String> environment) throws Exception {

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.TlsFiles;
+import io.ticketing.testing.FaultyProxy;
+import io.ticketing.testing.Transfer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Map;
@@ -33,14 +34,19 @@ final class SlowHandshakeInteropTest {
         RustClient.build();
         Optional<TlsFiles> tls = hasTls ? Optional.of(ManualCertificates.makeIn(directory)) : Optional.empty();
         try (SingleServer server = new SingleServer(WireVersion.V0_4, tls);
-                Relay relay = new Relay(
+                FaultyProxy proxy = FaultyProxy.to(
                         server.address(),
-                        InputStream::transferTo,
+                        Transfer.PLAIN,
                         sendToFirstConnections(bytesSentToSilentPeer(server.address())))) {
             Map<String, String> environment = tls.map(
                             files -> Map.of("TLS_CA", files.certificate().toString()))
                     .orElse(Map.of());
-            assertThat(Run.of(120, environment, RustClient.PROGRAM, "once", relay.address())
+            assertThat(Run.of(
+                                    120,
+                                    environment,
+                                    RustClient.PROGRAM,
+                                    "once",
+                                    proxy.address().toString())
                             .output())
                     .contains("granted and released");
         }
@@ -58,7 +64,7 @@ final class SlowHandshakeInteropTest {
     }
 
     /** Sends these bytes to the first connections and closes them. Later connections get the server's real replies. */
-    private static Relay.Direction sendToFirstConnections(byte[] bytes) {
+    private static Transfer sendToFirstConnections(byte[] bytes) {
         AtomicInteger connections = new AtomicInteger();
         return (from, to) ->
                 (connections.incrementAndGet() <= CONNECTIONS ? new ByteArrayInputStream(bytes) : from).transferTo(to);

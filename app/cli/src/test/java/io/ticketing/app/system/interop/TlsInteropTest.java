@@ -11,10 +11,10 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.TlsFiles;
+import io.ticketing.testing.ChildJvm;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,10 +76,7 @@ final class TlsInteropTest {
                 assertLocked(client.lockOnce(plan.addressList(client.wire()), environment));
             }
 
-            String java =
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            List<String> arguments = new ArrayList<>(List.of(
-                    java, "-cp", System.getProperty("java.class.path"), Main.class.getName(), "members", "list"));
+            List<String> arguments = ChildJvm.of(Main.class).command("members", "list");
             plan.peers().forEach(list -> arguments.addAll(List.of("--peers", list)));
             arguments.addAll(flagsOf("admin"));
             Run members = Run.of(120, environment, arguments.toArray(String[]::new));

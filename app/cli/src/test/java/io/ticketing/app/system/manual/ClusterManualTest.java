@@ -183,7 +183,7 @@ final class ClusterManualTest {
     }
 
     private void useTheFirstRelease() throws IOException, InterruptedException {
-        shell.install("old", FirstRelease.classPath(release));
+        shell.install("old", FirstRelease.program(release));
         shell.run("PATH=$PWD/old:$PATH");
     }
 

@@ -1,11 +1,11 @@
 package io.ticketing.app.system.manual;
 
-import io.ticketing.app.cli.testing.Forwarder;
 import io.ticketing.app.cli.testing.Shell;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.testing.ChildJvm;
+import io.ticketing.testing.FaultyProxy;
 import io.ticketing.testing.SocksServer;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +19,7 @@ final class ExampleTunnels implements AutoCloseable {
         Map<HostPort, HostPort> table = new HashMap<>();
         reachable.forEach(address -> table.put(address, address));
         proxy = new SocksServer(table);
-        String forward = "exec '%s' -cp '%s' %s "
-                .formatted(
-                        Path.of(System.getProperty("java.home"), "bin", "java"),
-                        System.getProperty("java.class.path"),
-                        ExampleTunnels.class.getName());
+        String forward = "exec " + ChildJvm.of(ExampleTunnels.class).shellCommand() + " ";
         shell.program(
                 "ssh",
                 "[ \"$2\" = -D ] || exit 0; " + forward + "${3#*:} "
@@ -37,8 +33,8 @@ final class ExampleTunnels implements AutoCloseable {
 
     /** Forwards the first port on loopback to the second, until the process is ended. */
     public static void main(String[] ports) throws IOException, InterruptedException {
-        HostPort near = new HostPort("127.0.0.1", Integer.parseInt(ports[0]));
-        try (Forwarder _ = new Forwarder(near, List.of(near.withPort(Integer.parseInt(ports[1]))))) {
+        HostPort far = new HostPort("127.0.0.1", Integer.parseInt(ports[1]));
+        try (FaultyProxy _ = FaultyProxy.onPort(Integer.parseInt(ports[0]), List.of(far))) {
             Thread.currentThread().join();
         }
     }

@@ -3,12 +3,13 @@ package io.ticketing.app.system.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.boot.Main;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.Shell;
+import io.ticketing.app.cli.testing.TicketingProcess;
 import io.ticketing.app.drills.cluster.FreePorts;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,23 +42,16 @@ final class ManualShell implements AutoCloseable {
         for (String tool : List.of("bash", "curl", "openssl", "tar")) {
             shell.needs(tool);
         }
-        install("new", System.getProperty("java.class.path"));
+        install("new", TicketingProcess.asLaunched());
         // Use a long election timeout, so that starting other processes on a small machine causes no elections.
         this.bash = shell.start("export PATH=\"$PWD/new:$PATH\" cluster_election_timeout_ms=1000; exec bash");
         run("trap 'echo \"FAILED with $?: $BASH_COMMAND\"' ERR");
     }
 
-    /** Creates the launcher {@code folder/ticketing} for this class path. */
-    void install(String folder, String classPath) throws IOException {
+    /** Creates the launcher {@code folder/ticketing} for this version of the program. */
+    void install(String folder, ChildJvm program) throws IOException {
         Files.createDirectory(directory.resolve(folder));
-        shell.program(
-                folder + "/ticketing",
-                "exec '%s/bin/java' '@%s' -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\""
-                        .formatted(
-                                System.getProperty("java.home"),
-                                Path.of("../../.mvn/ticketing.jvm").toAbsolutePath(),
-                                classPath,
-                                Main.class.getName()));
+        shell.program(folder + "/ticketing", "exec " + program.shellCommand() + " \"$@\"");
     }
 
     static List<String> blocksUnder(String heading) throws IOException {

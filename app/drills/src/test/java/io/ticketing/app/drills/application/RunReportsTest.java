@@ -90,7 +90,7 @@ final class RunReportsTest {
 
         assertThat(RunHtml.of(run)).doesNotContain("<b>", "<script>").contains("&lt;b&gt;{0}%s", "&lt;script&gt;");
         assertThat(junit(run, "//failure")).startsWith("</pre><script>]]>");
-        assertThat(text(run)).doesNotContain("\u001b", "\u0000");
+        assertThat(text(run)).contains("</pre><script>").doesNotContain("\u001b", "\u0000");
     }
 
     @Test
@@ -127,7 +127,7 @@ final class RunReportsTest {
                 .hasSize(RunCharts.MAX_CLIENT_LANES)
                 .extracting(client -> client.id())
                 .contains(98, 99);
-        assertThat(charts.overview().elements()).hasSizeLessThan(30_000);
+        assertThat(charts.overview().elements()).isNotEmpty().hasSizeLessThan(30_000);
     }
 
     /** Counts the red boxes, except the sample in a legend on the last line. */

@@ -239,7 +239,7 @@ final class MeasurementsTest {
         assertThat(result.keyOutageMillis()).containsEntry("a", 400.0);
         assertThat(result.acquires()).containsEntry("granted", 200L);
         assertThat(result.verdict()).isEqualTo(DrillVerdict.UNCHECKED);
-        assertThat(DrillReportFormatter.ENGLISH.lines(result)).noneMatch(DrillReportFormatter.Line::isBad);
+        assertThat(DrillReportFormatter.ENGLISH.lines(result)).isNotEmpty().noneMatch(DrillReportFormatter.Line::isBad);
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("not everything could be checked", "5; 395 later operations were not recorded")
                 .doesNotContain("did not behave correctly");

@@ -43,6 +43,7 @@ class BundledScenariosTest {
             assertThat(lesson.summary()).isNotEmpty();
             assertThat(lesson.steps())
                     .filteredOn(step -> !(step instanceof Step.Assertion))
+                    .isNotEmpty()
                     .allMatch(step -> step.note().ask().endsWith("?")
                             && !step.note().say().isEmpty());
         });

@@ -44,8 +44,14 @@ class StageRendererTest {
 
     @Test
     void aQueueIsNoDeadlockAndAFencedValueIsNotLost() {
-        assertThat(play("convoy")).flatMap(StageRendererTest::words).doesNotContain("Deadlock");
-        assertThat(play("fencing")).flatMap(StageRendererTest::words).doesNotContain("an update is lost");
+        assertThat(play("convoy"))
+                .flatMap(StageRendererTest::words)
+                .isNotEmpty()
+                .doesNotContain("Deadlock");
+        assertThat(play("fencing"))
+                .flatMap(StageRendererTest::words)
+                .isNotEmpty()
+                .doesNotContain("an update is lost");
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package io.ticketing.app.cli.base.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.cli.testing.Forwarder;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.FreePorts;
@@ -17,6 +16,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.testing.FaultyProxy;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,15 +33,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests commands that reach three real nodes only at addresses that the nodes do not advertise. */
 @Tag("clusters")
 class ForwardedClusterTest {
-    private final List<Forwarder> forwarders = new ArrayList<>();
+    private final List<FaultyProxy> proxies = new ArrayList<>();
 
     @TempDir
     private Path directory;
 
     @AfterEach
-    void closeForwarders() throws IOException {
-        for (Forwarder forwarder : forwarders) {
-            forwarder.close();
+    void closeProxies() throws IOException {
+        for (FaultyProxy proxy : proxies) {
+            proxy.close();
         }
     }
 
@@ -52,7 +52,7 @@ class ForwardedClusterTest {
             cluster.start();
             cluster.awaitCaughtUp(ObserverToken.NONE, RunningCommand.TIMEOUT);
             HostPort balancer = TestPorts.next();
-            forwarders.add(new Forwarder(balancer, plan.clients()));
+            proxies.add(FaultyProxy.onPort(balancer.port(), plan.clients()));
             // Each node is the first once, so at least two rounds start at a follower.
             for (int first = 0; first < 3; first++) {
                 String key = "key" + first;
@@ -72,7 +72,7 @@ class ForwardedClusterTest {
             List<HostPort> nodes = new ArrayList<>(plan.clients(WireVersion.V0_4));
             Collections.rotate(nodes, first);
             HostPort balancer = TestPorts.next();
-            forwarders.add(new Forwarder(balancer, nodes));
+            proxies.add(FaultyProxy.onPort(balancer.port(), nodes));
             try (NettyTicketingClient client = NettyTicketingClient.open(
                     ClientOptions.to(balancer).withIdentity(Optional.of(plan.fingerprint())))) {
                 assertThat(client.acquire(new AcquireRequest(KeySet.of(Key.of("balanced" + first)), 20, 200, 1)))
@@ -96,8 +96,8 @@ class ForwardedClusterTest {
         for (int i = 0; i < 3; i++) {
             int slot = Math.floorMod(first - i, 3);
             HostPort near = freePair();
-            forwarders.add(new Forwarder(near, List.of(plan.client(slot))));
-            forwarders.add(new Forwarder(near.observerByConvention(), List.of(plan.observer(slot))));
+            proxies.add(FaultyProxy.onPort(near.port(), List.of(plan.client(slot))));
+            proxies.add(FaultyProxy.onPort(near.observerByConvention().port(), List.of(plan.observer(slot))));
             addresses.add(near.toString());
         }
         return String.join(",", addresses);

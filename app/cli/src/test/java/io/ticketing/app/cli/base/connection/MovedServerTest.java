@@ -4,8 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.ticketing.app.boot.Main;
 import io.ticketing.app.cli.testing.RunningCommand;
-import io.ticketing.app.cli.testing.TicketingProcess;
+import io.ticketing.testing.ChildJvm;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.net.BindException;
@@ -34,10 +35,11 @@ class MovedServerTest {
         Path hosts = point("127.0.0.1");
         try (ServerSocket before = listen("127.0.0.1", port);
                 ServerSocket after = listen("127.0.0.2", port)) {
-            ProcessBuilder builder = TicketingProcess.of("acquire", "k", "--wait", "200", "-s", "db7.test:" + port)
+            ProcessBuilder builder = ChildJvm.of(Main.class)
+                    .withOptions("-Djdk.net.hosts.file=" + hosts)
+                    .process("acquire", "k", "--wait", "200", "-s", "db7.test:" + port)
                     .redirectErrorStream(true)
                     .redirectOutput(directory.resolve("output").toFile());
-            builder.command().add(1, "-Djdk.net.hosts.file=" + hosts);
             before.setSoTimeout((int) RunningCommand.TIMEOUT.toMillis());
             after.setSoTimeout(FOUND_WITHIN_MILLIS);
             Process command = builder.start();

@@ -3,10 +3,12 @@ package io.ticketing.app.cli.base.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ticketing.app.boot.Main;
 import io.ticketing.app.cli.testing.TicketingProcess;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.testing.ChildJvm;
 import io.ticketing.testing.TestPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -40,9 +42,9 @@ class UnusualNetworksTest {
         try (TicketingServer server = Servers.start(ServerConfig.sandbox())) {
             int port = server.addresses().getFirst().address().port();
             int observerPort = server.observerAddress().orElseThrow().port();
-            ProcessBuilder doctor =
-                    TicketingProcess.of("doctor", "locks.test:" + port, "--observer", "locks.test:" + observerPort);
-            doctor.command().add(1, "-Djdk.net.hosts.file=" + hosts);
+            ProcessBuilder doctor = ChildJvm.of(Main.class)
+                    .withOptions("-Djdk.net.hosts.file=" + hosts)
+                    .process("doctor", "locks.test:" + port, "--observer", "locks.test:" + observerPort);
             Process process = doctor.redirectErrorStream(true).start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
@@ -59,13 +61,15 @@ class UnusualNetworksTest {
         Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 locks.test\n127.0.0.1 locks.test\n");
         try (ServerSocket raftPort = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             raftPort.setSoTimeout(60_000);
-            ProcessBuilder members = TicketingProcess.of(
-                    "members",
-                    "list",
-                    "--peers=locks.test:1,locks.test:2,locks.test:3",
-                    "--raft=" + raftPort.getLocalPort() + "," + TestPorts.next().port() + ","
-                            + TestPorts.next().port());
-            members.command().add(1, "-Djdk.net.hosts.file=" + hosts);
+            ProcessBuilder members = ChildJvm.of(Main.class)
+                    .withOptions("-Djdk.net.hosts.file=" + hosts)
+                    .process(
+                            "members",
+                            "list",
+                            "--peers=locks.test:1,locks.test:2,locks.test:3",
+                            "--raft=" + raftPort.getLocalPort() + ","
+                                    + TestPorts.next().port() + ","
+                                    + TestPorts.next().port());
             Process process = members.start();
             try (Socket request = raftPort.accept()) {
                 assertThat(request.getInputStream().read()).isNotNegative();

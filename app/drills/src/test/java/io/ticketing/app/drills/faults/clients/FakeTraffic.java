@@ -10,19 +10,17 @@ import io.ticketing.server.relay.RelayedConnection;
 import io.ticketing.server.relay.RelayedReply;
 import io.ticketing.server.relay.RelayedRequest;
 import io.ticketing.server.relay.ReplyGate;
+import io.ticketing.testing.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** Plays a relay and a machine in virtual time. A connection's client port is its pid, and 0 means an unknown process. */
 public final class FakeTraffic implements Machine {
-    private record Task(long dueNanos, long order, Runnable action) {}
 
     final ClientTraffic traffic = new ClientTraffic(this);
     final Set<Long> paused = new HashSet<>();
@@ -31,9 +29,7 @@ public final class FakeTraffic implements Machine {
     final List<RelayedConnection> cut = new ArrayList<>();
     int failingLookups;
 
-    private final PriorityQueue<Task> tasks =
-            new PriorityQueue<>(Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::order));
-    private long nowNanos;
+    private final VirtualClock clock = new VirtualClock(0);
     private long lastId;
 
     public ClientControl control() {
@@ -41,13 +37,7 @@ public final class FakeTraffic implements Machine {
     }
 
     public void pass(Duration time) {
-        long endNanos = nowNanos + time.toNanos();
-        while (!tasks.isEmpty() && tasks.peek().dueNanos() <= endNanos) {
-            Task task = tasks.remove();
-            nowNanos = Math.max(nowNanos, task.dueNanos());
-            task.action().run();
-        }
-        nowNanos = endNanos;
+        clock.advance(time.toNanos());
     }
 
     void passMillis(long millis) {
@@ -64,7 +54,7 @@ public final class FakeTraffic implements Machine {
     RelayedConnection open(int pid) {
         HostPort address = new HostPort("127.0.0.1", pid);
         RelayedConnection connection = new RelayedConnection(++lastId, 0, address, address, WireVersion.V0_3);
-        traffic.opened(connection, nowNanos);
+        traffic.opened(connection, clock.nanos());
         return connection;
     }
 
@@ -74,47 +64,48 @@ public final class FakeTraffic implements Machine {
     }
 
     ReplyGate.Verdict grant(RelayedConnection connection, String key, long token, int waitSeconds, int leaseSeconds) {
-        RelayedRequest request =
-                new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, waitSeconds, leaseSeconds, nowNanos);
+        RelayedRequest request = new RelayedRequest.Acquire(
+                ++lastId, KeySet.of(Key.of(key)), 1, waitSeconds, leaseSeconds, clock.nanos());
         return exchange(connection, request, RelayedReply.Outcome.GRANTED, token);
     }
 
     public ReplyGate.Verdict release(RelayedConnection connection, String key, long token) {
-        RelayedRequest request = new RelayedRequest.Release(++lastId, KeySet.of(Key.of(key)), token, nowNanos);
+        RelayedRequest request = new RelayedRequest.Release(++lastId, KeySet.of(Key.of(key)), token, clock.nanos());
         return exchange(connection, request, RelayedReply.Outcome.RELEASED, token);
     }
 
     private ReplyGate.Verdict exchange(
             RelayedConnection connection, RelayedRequest request, RelayedReply.Outcome outcome, long token) {
         traffic.requested(connection, request);
-        return traffic.decide(connection, new RelayedReply.Answer(request, outcome, token, nowNanos));
+        return traffic.decide(connection, new RelayedReply.Answer(request, outcome, token, clock.nanos()));
     }
 
     void answer(RelayedConnection connection, RelayedReply.Outcome outcome) {
         exchange(
                 connection,
-                new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of("k")), 1, 10, 3, nowNanos),
+                new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of("k")), 1, 10, 3, clock.nanos()),
                 outcome,
                 0);
     }
 
     /** Sends an acquire that gets no reply. */
     void acquire(RelayedConnection connection, String key) {
-        traffic.requested(connection, new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, 10, 3, nowNanos));
+        traffic.requested(
+                connection, new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, 10, 3, clock.nanos()));
     }
 
     void close(RelayedConnection connection) {
-        traffic.closed(connection, nowNanos);
+        traffic.closed(connection, clock.nanos());
     }
 
     @Override
     public long nanos() {
-        return nowNanos;
+        return clock.nanos();
     }
 
     @Override
     public void schedule(Duration delay, Runnable task) {
-        tasks.add(new Task(nowNanos + delay.toNanos(), ++lastId, task));
+        clock.after(delay.toNanos(), task);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.platform.process;
 
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,13 +44,8 @@ class ProcessPauserTest {
 
     @Test
     void aProcessIsResumedWhenTheJvmThatPausedItIsKilled() throws IOException {
-        Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Pausing.class.getName(),
-                        Long.toString(sleeper.pid()))
-                .start();
+        Process jvm =
+                ChildJvm.of(Pausing.class).process(Long.toString(sleeper.pid())).start();
         try {
             await().until(this::isPaused);
         } finally {

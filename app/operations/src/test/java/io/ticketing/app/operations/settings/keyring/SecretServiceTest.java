@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ticketing.app.operations.platform.foreign.ForeignLibrary;
+import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,20 +48,17 @@ class SecretServiceTest {
 
     /** Runs {@link SecretServiceProbe} with these commands against an unlocked keyring. */
     private List<String> probe(String... steps) throws IOException, InterruptedException {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+
         Path out = home.resolve("out");
         List<String> command = new ArrayList<>(List.of(
                 "dbus-run-session",
                 "--",
                 "sh",
                 "-c",
-                "printf pw | gnome-keyring-daemon --unlock --components=secrets >/dev/null 2>&1; exec \"$0\" \"$@\"",
-                java.toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                SecretServiceProbe.class.getName()));
-        command.addAll(List.of(steps));
+                "printf pw | gnome-keyring-daemon --unlock --components=secrets >/dev/null 2>&1; exec \"$0\" \"$@\""));
+        command.addAll(ChildJvm.of(SecretServiceProbe.class)
+                .withOptions("--enable-native-access=ALL-UNNAMED")
+                .command(steps));
         ProcessBuilder session =
                 new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
         session.environment().keySet().removeAll(List.of("DISPLAY", "WAYLAND_DISPLAY", "DBUS_SESSION_BUS_ADDRESS"));

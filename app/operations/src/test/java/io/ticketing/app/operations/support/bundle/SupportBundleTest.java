@@ -76,6 +76,7 @@ class SupportBundleTest {
         Map<String, String> entries = write();
 
         assertThat(entries.toString())
+                .contains("INFO with ")
                 .doesNotContain(CLIENT)
                 .doesNotContain(OBSERVER)
                 .doesNotContain(UNKNOWN)

@@ -63,6 +63,7 @@ class WorldTest {
                 Run run = World.play(story, seed, Sampling.HISTORY);
                 assertThat(events(run))
                         .as("%s: %s", story.name(), run.notes())
+                        .isNotEmpty()
                         .filteredOn(event ->
                                 event.atNanos() < run.troubleNanos().orElse(Long.MAX_VALUE) - VirtualTime.SECOND)
                         .filteredOn(event -> event.fencingToken() != -1)
