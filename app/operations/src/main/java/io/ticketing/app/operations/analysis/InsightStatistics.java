@@ -60,13 +60,13 @@ final class InsightStatistics {
         tracker = new LockTracker(limits);
         activity = tracker.listen(new ActivityCounter(tracker.coverage()));
         patterns = tracker.listen(new PatternTracker(tracker));
-        timeline = tracker.listen(new TimelineTracker(tracker, limits.spans(), limits.focusSpans()));
+        timeline = tracker.listen(new TimelineTracker(tracker, patterns, limits.spans(), limits.focusSpans()));
         contention = tracker.listen(new ContentionTracker(limits, tracker.openWaits()));
         fairness = tracker.listen(new FairnessChecker(tracker.queues()));
         blockages = tracker.listen(new BlockageTracker(tracker, limits.waits()));
         client = new KeysByClient(tracker);
         for (TimeWindow window : TimeWindow.values()) {
-            heat.put(window, tracker.listen(new HeatCounter(window, limits.keys(), tracker.coverage())));
+            heat.put(window, tracker.listen(new HeatCounter(window, limits.keys(), tracker.coverage(), patterns)));
         }
         engine = new DiagnosisEngine(
                 new Observations(

@@ -4,15 +4,14 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
-import io.ticketing.app.operations.analysis.statistics.contention.HeatCounter;
 import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
+import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class HeatMapTest {
     private static final long START = 7_200 * SECOND;
@@ -33,7 +32,7 @@ class HeatMapTest {
     }
 
     @Test
-    void manyKeysAreGroupedByPrefixExceptTheHotKeyWithoutLosingWaitTime() {
+    void manyKeysAreGroupedByPatternExceptTheHotKeyWithoutLosingWaitTime() {
         locks.hold(1, "order:hot").queue(2, "order:hot").after(500).timeOut("order:hot");
         for (int i = 0; i < 100_000; i++) {
             String key = (i % 2 == 0 ? "order:" : "user:") + i;
@@ -41,13 +40,13 @@ class HeatMapTest {
             locks.script.after(millis * 1_000_000).timedOut(3, millis, key);
         }
         List<HeatMap.Row> rows = rows();
-        assertThat(rows).extracting(HeatMap.Row::name).containsExactly("order:", "order:hot", "user:");
+        assertThat(rows).extracting(HeatMap.Row::name).containsExactly("order:*", "order:hot", "user:*");
         assertThat(waitedSeconds(rows)).isCloseTo(3_540, within(0.001));
         assertThat(rows.getLast().hottest().getLast()).contains(Key.of("user:99999"));
     }
 
     @Test
-    void tooManyPrefixesEndInOneRowOfAllOthers() {
+    void tooManyPatternsEndInOneRowOfAllOthers() {
         locks.hold(1, "k");
         for (int i = 0; i < 600; i++) {
             locks.after(1).script.timedOut(3, 1_000, "%c%c:1".formatted('a' + i / 26, 'a' + i % 26));
@@ -56,10 +55,42 @@ class HeatMapTest {
         assertThat(waitedSeconds(rows())).isCloseTo(600, within(0.001));
     }
 
-    @ParameterizedTest
-    @CsvSource({"shop:order:17:lines, shop:order:", "job/nightly, job/", "key17, key", "17, ''", "plain, ''"})
-    void aPrefixEndsBeforeTheVaryingPartOfTheKey(String key, String prefix) {
-        assertThat(HeatCounter.prefixOf(Key.of(key))).isEqualTo(prefix);
+    @Test
+    void theHeatMapTheTimelineAndPatternsShowTheSameGroups() {
+        locks.hold(1, "order:0:lines");
+        for (int i = 0; i < 200; i++) {
+            waitASecondFor("order:" + i + ":lines");
+            waitASecondFor("order:" + i + ":payment");
+        }
+        InsightSnapshot snapshot = insight.of(
+                locks, InsightQuery.DEFAULT.withWindow(TimeWindow.HOUR).withFocus(new Subject.OfOwner(3)));
+
+        String[] groups = {"order:*:lines", "order:*:payment"};
+        assertThat(snapshot.heatMap().rows()).extracting(HeatMap.Row::name).containsExactly(groups);
+        assertThat(snapshot.patterns())
+                .extracting(summary -> summary.pattern().text())
+                .containsExactlyInAnyOrder(groups);
+        assertThat(snapshot.timeline().patterns().values())
+                .extracting(KeyPattern::text)
+                .containsOnly(groups);
+    }
+
+    @Test
+    void rowsMergeWhenTheirKeysTurnOutToShareAPattern() {
+        locks.hold(1, "k");
+        for (int i = 0; i < 120; i++) {
+            waitASecondFor("user:x%c%c:profile".formatted('a' + i / 26, 'a' + i % 26));
+            for (int job = 0; job < 10; job++) {
+                waitASecondFor("job:" + (10 * i + job));
+            }
+        }
+
+        assertThat(rows()).extracting(HeatMap.Row::name).containsExactly("job:*", "user:*:profile");
+        assertThat(waitedSeconds(rows())).isCloseTo(1_320, within(0.001));
+    }
+
+    private void waitASecondFor(String key) {
+        locks.script.queued(3, key).after(SECOND).timedOut(3, 1_000, key);
     }
 
     private static double waitedSeconds(List<HeatMap.Row> rows) {

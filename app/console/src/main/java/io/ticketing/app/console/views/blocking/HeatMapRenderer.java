@@ -171,12 +171,12 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
     }
 
     /**
-     * Returns the key of a cell. If the row combines all keys with one prefix, this is the key with the most waiting in
+     * Returns the key of a cell. If the row combines all keys with one pattern, this is the key with the most waiting in
      * the cell's time interval, if there is one.
      */
     Optional<Key> keyAt(CellIndex index) {
         HeatMap.Row row = map.rows().get(index.row());
-        return row.isPrefix()
+        return row.isPattern()
                 ? row.hottest().get(index.slot())
                 : row.hottest().stream().flatMap(Optional::stream).findFirst();
     }
@@ -198,13 +198,13 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
             return TEXTS.text("heat.unknown", when);
         }
         return keyAt(index)
-                .filter(_ -> row.isPrefix())
-                .map(key -> TEXTS.text("heat.prefix", name(row), when, Formats.decimal(waiters), KeyText.escaped(key)))
+                .filter(_ -> row.isPattern())
+                .map(key -> TEXTS.text("heat.pattern", name(row), when, Formats.decimal(waiters), KeyText.escaped(key)))
                 .orElseGet(() -> TEXTS.text("heat.key", name(row), when, Formats.decimal(waiters)));
     }
 
     private String name(HeatMap.Row row) {
-        String name = KeyText.escaped(row.name()) + (row.isPrefix() ? "*" : "");
+        String name = KeyText.escaped(row.name());
         return row.name().isEmpty()
                 ? TEXTS.text("heat.others")
                 : lookup.ofKey(row.name())

@@ -4,7 +4,7 @@ package io.ticketing.app.console.views.timeline;
  * A labeled horizontal band of the timeline, which contains the holds and waits of one client or of one key.
  *
  * @param id identifies the lane over time, even if its name changes
- * @param name the unescaped address, owner id, key or key prefix, depending on the kind
+ * @param name the unescaped address, owner id, key or pattern, depending on the kind
  */
 record Lane(Kind kind, String id, String name) {
     enum Kind {
@@ -13,8 +13,8 @@ record Lane(Kind kind, String id, String name) {
         /** A client whose address is unknown. */
         OWNER,
         KEY,
-        /** All keys that start with a prefix. */
-        PREFIX
+        /** All keys of a pattern. */
+        PATTERN
     }
 
     /** Creates a lane whose name never changes. */

@@ -3,6 +3,8 @@ package io.ticketing.app.console.views.timeline;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.analysis.statistics.timeline.ClientSpans;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -25,10 +27,8 @@ final class Lanes {
     /** With more clients, the clients of each host share a lane. Short-lived processes would each get one otherwise. */
     private static final int MAX_CLIENTS = 500;
 
-    /** With more keys, keys that have the same prefix share a lane. */
+    /** With more keys, keys that have the same pattern share a lane. */
     private static final int MAX_KEYS = 40;
-
-    private static final String PREFIX_ENDS = ":/|#=,;";
 
     private final List<Row> rows;
 
@@ -45,7 +45,7 @@ final class Lanes {
         boolean isOfKey = data.subject().filter(Subject.OfKey.class::isInstance).isPresent();
         List<Row> packed = new ArrayList<>();
         Map<String, Long> first = new HashMap<>();
-        (isOfKey ? byClient(data.clients()) : byKey(data.spans())).forEach((lane, bars) -> {
+        (isOfKey ? byClient(data.clients()) : byKey(data.spans(), data.patterns())).forEach((lane, bars) -> {
             List<Row> own = RowPacker.pack(lane, bars);
             packed.addAll(own);
             first.put(
@@ -78,33 +78,24 @@ final class Lanes {
                 : new Lane(Lane.Kind.ADDRESS, id, client.address());
     }
 
-    private static Map<Lane, List<LockSpan>> byKey(List<LockSpan> bars) {
+    private static Map<Lane, List<LockSpan>> byKey(List<LockSpan> bars, Map<Key, KeyPattern> patterns) {
         Map<Key, List<LockSpan>> ofKey = new HashMap<>();
         bars.forEach(bar -> bar.keys().forEach(key -> ofKey.computeIfAbsent(key, _ -> new ArrayList<>())
                 .add(bar)));
         Map<Lane, List<LockSpan>> lanes = new HashMap<>();
         ofKey.keySet().stream()
-                .collect(Collectors.groupingBy(key -> ofKey.size() > MAX_KEYS ? prefix(key) : key.text()))
-                .forEach((prefix, keys) -> lanes.put(
+                .collect(Collectors.groupingBy(key -> ofKey.size() > MAX_KEYS
+                        ? patterns.getOrDefault(key, PatternTracker.OTHERS).text()
+                        : key.text()))
+                .forEach((pattern, keys) -> lanes.put(
                         keys.size() == 1
                                 ? Lane.named(Lane.Kind.KEY, keys.getFirst().text())
-                                : Lane.named(Lane.Kind.PREFIX, prefix),
+                                : Lane.named(Lane.Kind.PATTERN, pattern),
                         keys.stream()
                                 .flatMap(key -> ofKey.getOrDefault(key, List.of()).stream())
                                 .distinct()
                                 .toList()));
         return lanes;
-    }
-
-    /** Returns the key up to and including its first separator, or an empty string if it has none. */
-    private static String prefix(Key key) {
-        String text = key.text();
-        for (int i = 0; i < text.length(); i++) {
-            if (PREFIX_ENDS.indexOf(text.charAt(i)) >= 0) {
-                return text.substring(0, i + 1);
-            }
-        }
-        return "";
     }
 
     /**

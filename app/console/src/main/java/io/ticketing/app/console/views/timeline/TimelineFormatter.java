@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Gap;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.analysis.statistics.timeline.WallClockJump;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -40,7 +41,10 @@ final class TimelineFormatter {
             case ADDRESS -> lookup.client(lane.name());
             case OWNER -> texts.text("owner", lane.name());
             case KEY -> lookup.key(Key.of(lane.name()));
-            case PREFIX -> lane.name().isEmpty() ? texts.text("lane.others") : KeyText.escaped(lane.name()) + "*";
+            case PATTERN ->
+                lane.name().equals(PatternTracker.OTHERS.text())
+                        ? texts.text("lane.others")
+                        : KeyText.escaped(lane.name());
         };
     }
 
@@ -48,7 +52,7 @@ final class TimelineFormatter {
     List<String> labels(LockSpan bar, Lane lane, long nowNanos) {
         String duration = Formats.duration(Bars.end(bar, nowNanos) - bar.fromNanos());
         String what = texts.text("bar." + bar.kind(), duration);
-        String more = lane.kind() == Lane.Kind.PREFIX ? keys(bar) : remark(bar, nowNanos);
+        String more = lane.kind() == Lane.Kind.PATTERN ? keys(bar) : remark(bar, nowNanos);
         return List.of(joined(what, more), what, duration);
     }
 

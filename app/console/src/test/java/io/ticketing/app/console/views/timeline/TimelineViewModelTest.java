@@ -145,7 +145,7 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void manyKeysOfAClientShareTheLaneOfTheirPrefix() {
+    void manyKeysOfAClientShareTheLaneOfTheirPattern() {
         script.granted(2, 1, "job:nightly");
         for (int i = 2; i < 100; i++) {
             script.after(MILLI).granted(2, i, "order:" + i).after(MILLI).released(MatrixRow.R2, 2, i, 1, "order:" + i);

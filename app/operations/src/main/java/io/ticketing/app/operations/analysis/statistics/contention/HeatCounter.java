@@ -8,6 +8,8 @@ import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,18 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Computes the heat map of waiters per key and time for one time window. Memory is bounded, but no waiting time is
- * lost: when there are too many keys, the less contended half is merged into one row per key prefix. Too many prefixes
+ * lost: when there are too many keys, the less contended half is merged into one row per pattern. Too many patterns
  * are likewise merged into one row for all other keys.
  */
 public final class HeatCounter implements LockListener {
-    private static final String ALL_OTHERS = "";
-    private static final String SEPARATORS = ":/.-_|#";
 
     /**
      * When there are too many keys for each to have a row in the heat map, a key keeps its own row if it has at least
@@ -36,36 +36,23 @@ public final class HeatCounter implements LockListener {
     private static final double HOT_SHARE = 0.02;
 
     private final Map<Key, HeatRow> byKey = new HashMap<>();
-    private final Map<String, HeatRow> byPrefix = new HashMap<>();
+    private final Map<KeyPattern, HeatRow> byPattern = new HashMap<>();
     private final TimeWindow window;
     private final int limit;
     private final Coverage coverage;
+    private final PatternTracker patterns;
+    private int regroupings;
 
     /**
      * Creates a counter.
      *
-     * @param limit the maximum number of keys, and also of prefixes
+     * @param limit the maximum number of keys, and also of patterns
      */
-    public HeatCounter(TimeWindow window, int limit, Coverage coverage) {
+    public HeatCounter(TimeWindow window, int limit, Coverage coverage, PatternTracker patterns) {
         this.window = window;
         this.limit = limit;
         this.coverage = coverage;
-    }
-
-    /**
-     * Returns the key up to the last separator before its first digit, for example {@code shop:order:} for
-     * {@code shop:order:17:lines}. If no separator precedes the digit, the prefix ends just before the digit.
-     */
-    public static String prefixOf(Key key) {
-        String text = key.text();
-        int end = 0;
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isDigit(text.charAt(i))) {
-                return text.substring(0, end > 0 ? end : i);
-            }
-            end = SEPARATORS.indexOf(text.charAt(i)) >= 0 ? i + 1 : end;
-        }
-        return text.substring(0, end);
+        this.patterns = patterns;
     }
 
     @Override
@@ -81,10 +68,10 @@ public final class HeatCounter implements LockListener {
     }
 
     private void add(WaiterGroup group, long atNanos) {
-        row(byKey, group.key()).add(group, atNanos, coverage);
+        byKey.computeIfAbsent(group.key(), this::newRow).add(group, atNanos, coverage);
         if (byKey.size() > limit) {
             for (Key key : hottestFirst(totals(byKey, atNanos)).skip(limit / 2).toList()) {
-                prefixRow(byPrefix, prefixOf(key), atNanos).add(Objects.requireNonNull(byKey.remove(key)), atNanos);
+                addToPattern(Objects.requireNonNull(byKey.remove(key)), atNanos);
             }
         }
     }
@@ -100,8 +87,11 @@ public final class HeatCounter implements LockListener {
 
     /** Returns the length of one key's queue over time. */
     public Series queue(Key key, OpenWaits open, long nowNanos) {
-        HeatRow row = new HeatRow(window);
-        row.add(byKey.getOrDefault(key, new HeatRow(window)), nowNanos);
+        HeatRow row = newRow(key);
+        HeatRow ended = byKey.get(key);
+        if (ended != null) {
+            row.add(ended, nowNanos);
+        }
         open.of(new Subject.OfKey(key), nowNanos)
                 .forEach(group -> row.add(group, coverage.toNanos(nowNanos), coverage));
         return row.waiters(coverage, nowNanos);
@@ -109,62 +99,93 @@ public final class HeatCounter implements LockListener {
 
     public HeatMap read(List<WaiterGroup> open, long nowNanos) {
         byKey.values().removeIf(row -> row.totalNanos(nowNanos) == 0);
-        byPrefix.values().removeIf(row -> row.totalNanos(nowNanos) == 0);
+        byPattern.values().removeIf(row -> row.totalNanos(nowNanos) == 0);
+        followRegrouping(nowNanos);
         Set<Key> single = keysWithOwnRow(open, nowNanos);
         Map<Key, HeatRow> keys = new HashMap<>();
-        Map<String, HeatRow> prefixes = new HashMap<>();
-        Function<Key, HeatRow> rowOf =
-                key -> single.contains(key) ? row(keys, key) : prefixRow(prefixes, prefixOf(key), nowNanos);
-        byPrefix.forEach((prefix, row) -> row(prefixes, prefix).add(row, nowNanos));
-        byKey.forEach((key, row) -> rowOf.apply(key).add(row, nowNanos));
-        open.forEach(group -> rowOf.apply(group.key()).add(group, coverage.toNanos(nowNanos), coverage));
-        shrink(prefixes, HeatMap.MAX_ROWS - keys.size(), nowNanos);
+        Map<KeyPattern, HeatRow> groups = new HashMap<>();
+        BiFunction<Key, KeyPattern, HeatRow> rowOf = (key, pattern) -> single.contains(key)
+                ? keys.computeIfAbsent(key, this::newRow)
+                : patternRow(groups, pattern, key, nowNanos);
+        byPattern.forEach((pattern, row) -> {
+            // A pattern without an id is a single key, which must not get two rows.
+            HeatRow shown = pattern.hasId()
+                    ? patternRow(groups, pattern, row.example(), nowNanos)
+                    : rowOf.apply(row.example(), pattern);
+            shown.add(row, nowNanos);
+        });
+        byKey.forEach((key, row) -> rowOf.apply(key, row.pattern()).add(row, nowNanos));
+        open.forEach(group -> rowOf.apply(group.key(), patterns.groupOf(group.key()))
+                .add(group, coverage.toNanos(nowNanos), coverage));
+        shrink(groups, HeatMap.MAX_ROWS - keys.size(), nowNanos);
 
         List<HeatMap.Row> rows = new ArrayList<>();
         keys.forEach((key, row) -> rows.add(finished(key.text(), false, row, nowNanos)));
-        prefixes.forEach((prefix, row) -> rows.add(finished(prefix, true, row, nowNanos)));
+        groups.forEach((pattern, row) -> rows.add(
+                finished(pattern.equals(PatternTracker.OTHERS) ? "" : pattern.text(), pattern.hasId(), row, nowNanos)));
         rows.sort(
                 Comparator.comparing((HeatMap.Row row) -> row.name().isEmpty()).thenComparing(HeatMap.Row::name));
         return new HeatMap(List.copyOf(rows));
     }
 
-    private HeatMap.Row finished(String name, boolean isPrefix, HeatRow row, long nowNanos) {
-        return new HeatMap.Row(name, isPrefix, row.waiters(coverage, nowNanos), row.hottest(nowNanos));
+    private HeatMap.Row finished(String name, boolean isPattern, HeatRow row, long nowNanos) {
+        return new HeatMap.Row(name, isPattern, row.waiters(coverage, nowNanos), row.hottest(nowNanos));
     }
 
     private Set<Key> keysWithOwnRow(List<WaiterGroup> open, long nowNanos) {
         Map<Key, Long> totals = totals(byKey, nowNanos);
         open.forEach(
                 group -> totals.merge(group.key(), group.waitedNanos(nowNanos - window.nanos(), nowNanos), Long::sum));
-        if (totals.size() + byPrefix.size() <= HeatMap.MAX_ROWS) {
+        if (totals.size() + byPattern.size() <= HeatMap.MAX_ROWS) {
             return totals.keySet();
         }
-        long all = Stream.concat(totals.values().stream(), totals(byPrefix, nowNanos).values().stream())
+        long all = Stream.concat(totals.values().stream(), totals(byPattern, nowNanos).values().stream())
                 .reduce(0L, Long::sum);
         totals.values().removeIf(nanos -> nanos < HOT_SHARE * all);
         return hottestFirst(totals).limit(HeatMap.MAX_ROWS / 2).collect(Collectors.toSet());
     }
 
-    private HeatRow prefixRow(Map<String, HeatRow> prefixes, String prefix, long nowNanos) {
-        if (prefixes.size() > limit) {
-            shrink(prefixes, limit / 2, nowNanos);
+    private void followRegrouping(long nowNanos) {
+        if (regroupings == patterns.regroupings()) {
+            return;
         }
-        return row(prefixes, prefix);
-    }
-
-    private void shrink(Map<String, HeatRow> prefixes, int size, long nowNanos) {
-        if (prefixes.size() > size) {
-            Map<String, Long> totals = totals(prefixes, nowNanos);
-            totals.remove(ALL_OTHERS);
-            HeatRow others = row(prefixes, ALL_OTHERS);
-            hottestFirst(totals)
-                    .skip(size - 1L)
-                    .forEach(prefix -> others.add(Objects.requireNonNull(prefixes.remove(prefix)), nowNanos));
+        regroupings = patterns.regroupings();
+        byKey.forEach((key, row) -> row.moveTo(patterns.groupOf(key)));
+        List<HeatRow> before = List.copyOf(byPattern.values());
+        byPattern.clear();
+        for (HeatRow row : before) {
+            if (!row.pattern().equals(PatternTracker.OTHERS)) {
+                row.moveTo(patterns.groupOf(row.example()));
+            }
+            addToPattern(row, nowNanos);
         }
     }
 
-    private <N> HeatRow row(Map<N, HeatRow> rows, N name) {
-        return rows.computeIfAbsent(name, _ -> new HeatRow(window));
+    private void addToPattern(HeatRow row, long nowNanos) {
+        patternRow(byPattern, row.pattern(), row.example(), nowNanos).add(row, nowNanos);
+    }
+
+    private HeatRow patternRow(Map<KeyPattern, HeatRow> groups, KeyPattern pattern, Key example, long nowNanos) {
+        if (groups.size() > limit) {
+            shrink(groups, limit / 2, nowNanos);
+        }
+        return groups.computeIfAbsent(pattern, _ -> new HeatRow(window, example, pattern));
+    }
+
+    private void shrink(Map<KeyPattern, HeatRow> groups, int size, long nowNanos) {
+        if (groups.size() > size) {
+            Map<KeyPattern, Long> totals = totals(groups, nowNanos);
+            totals.remove(PatternTracker.OTHERS);
+            hottestFirst(totals).skip(size - 1L).forEach(pattern -> {
+                HeatRow row = Objects.requireNonNull(groups.remove(pattern));
+                groups.computeIfAbsent(PatternTracker.OTHERS, others -> new HeatRow(window, row.example(), others))
+                        .add(row, nowNanos);
+            });
+        }
+    }
+
+    private HeatRow newRow(Key key) {
+        return new HeatRow(window, key, patterns.groupOf(key));
     }
 
     private static <N> Map<N, Long> totals(Map<N, HeatRow> rows, long nowNanos) {

@@ -12,17 +12,17 @@ import java.util.Optional;
  * @param rows at most {@value #MAX_ROWS} rows, sorted by name
  */
 public record HeatMap(List<Row> rows) {
-    /** The maximum number of rows. If more keys had waiters, all but the most contended keys are grouped by prefix. */
+    /** The maximum number of rows. If more keys had waiters, all but the most contended keys are grouped by pattern. */
     public static final int MAX_ROWS = 24;
 
     public static final HeatMap NONE = new HeatMap(List.of());
 
     /**
-     * A row of the heat map for one key, or for all keys of a prefix that have no row of their own.
+     * A row of the heat map for one key, or for all keys of a pattern that have no row of their own.
      *
-     * @param name the key or the prefix, unescaped; the empty prefix means all other keys
+     * @param name the key or the pattern, unescaped; an empty name means all other keys
      * @param waiters the average number of waiters in each time interval
      * @param hottest the key with the most waiting time in each interval; empty for intervals without waiters
      */
-    public record Row(String name, boolean isPrefix, Series waiters, List<Optional<Key>> hottest) {}
+    public record Row(String name, boolean isPattern, Series waiters, List<Optional<Key>> hottest) {}
 }

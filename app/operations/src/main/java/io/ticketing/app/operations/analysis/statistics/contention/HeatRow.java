@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.SlidingWindow;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,8 @@ final class HeatRow {
 
     private final SlidingWindow<Slot> slots;
     private final long slotNanos;
+    private final Key example;
+    private KeyPattern pattern;
 
     private static final class Slot {
         long nanos;
@@ -41,9 +44,24 @@ final class HeatRow {
         }
     }
 
-    HeatRow(TimeWindow window) {
+    HeatRow(TimeWindow window, Key example, KeyPattern pattern) {
+        this.example = example;
+        this.pattern = pattern;
         this.slotNanos = window.nanos() / SLOTS;
         this.slots = new SlidingWindow<>(window.nanos(), SLOTS, Slot::new);
+    }
+
+    /** Returns one of the row's keys, from which its pattern can be found again after patterns have merged. */
+    Key example() {
+        return example;
+    }
+
+    KeyPattern pattern() {
+        return pattern;
+    }
+
+    void moveTo(KeyPattern next) {
+        pattern = next;
     }
 
     /** Adds the time that these waiters have waited until {@code toNanos}, excluding time before observation began. */

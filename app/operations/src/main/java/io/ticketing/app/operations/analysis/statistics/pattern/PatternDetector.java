@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects the pattern of a key without configuration, by replacing the ids in the key with stars. A word is an id if it
@@ -27,6 +28,8 @@ final class PatternDetector {
     private List<String> prefixes = List.of();
     private int nodes;
     private int version;
+    private @Nullable Key lastKey;
+    private KeyPattern lastPattern = root.pattern;
 
     private static final class Node {
         final KeyPattern pattern;
@@ -54,12 +57,21 @@ final class PatternDetector {
                 .toList();
         if (!longestFirst.equals(prefixes)) {
             prefixes = longestFirst;
+            lastKey = null;
             version++;
         }
     }
 
+    /** Returns the key's pattern. The last result is kept, because several listeners ask about the key of one event. */
     KeyPattern of(Key key) {
-        String text = key.text();
+        if (!key.equals(lastKey)) {
+            lastPattern = detect(key.text());
+            lastKey = key;
+        }
+        return lastPattern;
+    }
+
+    private KeyPattern detect(String text) {
         KeyPattern pattern = walk(root, text, 0);
         if (!pattern.hasId()) {
             for (String prefix : prefixes) {

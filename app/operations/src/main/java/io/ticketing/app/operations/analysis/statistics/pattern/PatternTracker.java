@@ -36,6 +36,7 @@ public final class PatternTracker implements LockListener {
     private final PatternDetector detector = new PatternDetector();
     private Map<KeyPattern, PatternActivity> activities = new HashMap<>();
     private int groupedVersion;
+    private int regroupings;
     private long groupedNanos = Long.MIN_VALUE;
 
     public PatternTracker(LockTracker tracker) {
@@ -51,15 +52,24 @@ public final class PatternTracker implements LockListener {
         return detector.of(key);
     }
 
+    /** Returns the group under which all views list a key: its pattern, or {@link #OTHERS} if there is no room for that. */
+    public KeyPattern groupOf(Key key) {
+        KeyPattern pattern = detector.of(key);
+        return activities.size() < MAX_PATTERNS || activities.containsKey(pattern) ? pattern : OTHERS;
+    }
+
+    /** Returns how often the keys were regrouped. A stored result of {@link #groupOf} is stale once this number changes. */
+    public int regroupings() {
+        return regroupings;
+    }
+
     /** Returns the counters of a key's pattern, and creates them if necessary. */
     public PatternActivity of(Key key) {
-        KeyPattern pattern = detector.of(key);
-        PatternActivity known = activities.get(pattern);
+        KeyPattern group = groupOf(key);
+        PatternActivity known = activities.get(group);
         return known != null
                 ? known
-                : activities.computeIfAbsent(
-                        activities.size() < MAX_PATTERNS ? pattern : OTHERS,
-                        own -> new PatternActivity(own, key, tracker.coverage()));
+                : activities.computeIfAbsent(group, own -> new PatternActivity(own, key, tracker.coverage()));
     }
 
     /** Returns a view of the counters of all patterns, in no particular order. */
@@ -159,6 +169,7 @@ public final class PatternTracker implements LockListener {
     private void regroup(long nowNanos) {
         groupedVersion = detector.version();
         groupedNanos = nowNanos;
+        regroupings++;
         Map<KeyPattern, PatternActivity> before = activities;
         activities = new HashMap<>();
         if (before.size() >= MAX_PATTERNS) {

@@ -4,7 +4,10 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.analysis.series.Gap;
+import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,6 +16,7 @@ import java.util.Optional;
  * @param subject the key, owner id, connection or host; empty until one is selected
  * @param spans the holds and waits in order of their end, followed by those still in progress
  * @param clients the same holds and waits, grouped by client
+ * @param patterns the pattern of each key in the holds and waits
  * @param unseen the waiters of the key that have no bar because their request was not seen
  * @param gaps the periods whose events were missed, in order; they are the same for every timeline
  * @param leftOut how many older holds and waits were evicted, on any timeline
@@ -25,6 +29,7 @@ public record TimelineSnapshot(
         Optional<Subject> subject,
         List<LockSpan> spans,
         List<ClientSpans> clients,
+        Map<Key, KeyPattern> patterns,
         List<WaiterGroup> unseen,
         List<Gap> gaps,
         long leftOut,
@@ -33,5 +38,5 @@ public record TimelineSnapshot(
         long wallMillis,
         Optional<WallClockJump> clockJump) {
     public static final TimelineSnapshot NONE = new TimelineSnapshot(
-            Optional.empty(), List.of(), List.of(), List.of(), List.of(), 0, 0, 0, 0, Optional.empty());
+            Optional.empty(), List.of(), List.of(), Map.of(), List.of(), List.of(), 0, 0, 0, 0, Optional.empty());
 }

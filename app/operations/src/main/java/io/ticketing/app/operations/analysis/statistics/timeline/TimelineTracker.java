@@ -7,6 +7,8 @@ import io.ticketing.app.operations.analysis.locks.LateRelease;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
@@ -14,6 +16,8 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +41,9 @@ public final class TimelineTracker implements LockListener {
     private final Map<Long, LateRelease> lateReleases = new BoundedMap<>(MAX_LATE_RELEASES, false);
     private final ServerClock clock = new ServerClock();
     private final LockTracker tracker;
+    private final PatternTracker patterns;
+    private Map<Key, KeyPattern> shownPatterns = Map.of();
+    private int regroupings;
     private @Nullable Subject focus;
     private long leftOut;
     private long keptSinceNanos = Long.MIN_VALUE;
@@ -51,8 +58,9 @@ public final class TimelineTracker implements LockListener {
      * @param focusLimit how many are kept for the key or client that is shown, even after they have left the common
      *     list
      */
-    public TimelineTracker(LockTracker tracker, int limit, int focusLimit) {
+    public TimelineTracker(LockTracker tracker, PatternTracker patterns, int limit, int focusLimit) {
         this.tracker = tracker;
+        this.patterns = patterns;
         this.limit = limit;
         this.focusLimit = focusLimit;
     }
@@ -123,6 +131,7 @@ public final class TimelineTracker implements LockListener {
         if (!wanted.equals(Optional.ofNullable(focus))) {
             focus = wanted.orElse(null);
             ofFocus.clear();
+            shownPatterns = Map.of();
             focusKeptSinceNanos = keptSinceNanos;
             wanted.ifPresent(this::readAgain);
         }
@@ -143,6 +152,7 @@ public final class TimelineTracker implements LockListener {
                 Optional.of(focus),
                 entries.stream().map(Entry::span).toList(),
                 byClient(entries),
+                patternsOf(entries),
                 tracker.openWaits().unseen(focus, nowNanos),
                 tracker.coverage().gaps(),
                 leftOut,
@@ -150,6 +160,21 @@ public final class TimelineTracker implements LockListener {
                 nowNanos,
                 clock.wallAt(nowNanos),
                 clock.lastJump());
+    }
+
+    /** Reuses the patterns of the previous snapshot, which had nearly the same keys. */
+    private Map<Key, KeyPattern> patternsOf(List<Entry> entries) {
+        Map<Key, KeyPattern> before = regroupings == patterns.regroupings() ? shownPatterns : Map.of();
+        Map<Key, KeyPattern> next = new HashMap<>();
+        for (Entry entry : entries) {
+            for (Key key : entry.span().keys()) {
+                KeyPattern known = before.get(key);
+                next.put(key, known != null ? known : patterns.groupOf(key));
+            }
+        }
+        regroupings = patterns.regroupings();
+        shownPatterns = Collections.unmodifiableMap(next);
+        return shownPatterns;
     }
 
     private static List<ClientSpans> byClient(List<Entry> entries) {
