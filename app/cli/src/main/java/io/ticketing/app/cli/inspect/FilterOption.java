@@ -2,7 +2,7 @@ package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.arguments.EscapedOption;
-import io.ticketing.app.operations.action.release.HolderStates;
+import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.FirstFew;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;

@@ -1,9 +1,9 @@
 package io.ticketing.app.cli.inspect;
 
-import io.ticketing.app.operations.action.release.HolderClient;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
@@ -32,24 +32,32 @@ final class ReleaseHint {
         if (!(finding.nextStep() instanceof NextStep.Release release)) {
             return List.of();
         }
-        List<ReportedKey> keys =
-                release.keys().stream().filter(key -> key.holder() != null).toList();
         // Suggest releasing all of a client's keys only if that client is dead. With other problems the holder is alive
         // and may need its other keys.
-        if (finding.kind() == FindingKind.DEAD_HOLDER && keys.size() > 1 && areOfOneClient(keys)) {
-            return List.of(command(keys.getFirst(), List.of("--same-client"), serverArguments));
-        }
-        List<String> lines = new ArrayList<>();
-        keys.stream().limit(MAX_COMMANDS).forEach(key -> lines.add(command(key, List.of(), serverArguments)));
-        if (keys.size() > MAX_COMMANDS) {
-            lines.add(
-                    "# and " + (keys.size() - MAX_COMMANDS) + " more; force-release --help shows how to release many");
+        boolean isByClient = finding.kind() == FindingKind.DEAD_HOLDER;
+        List<String> lines = new ArrayList<>(linesFor(release.keys(), isByClient, "", serverArguments));
+        if (!release.probable().isEmpty()) {
+            lines.add("# These locks only probably belong to the same process. Check before you release them:");
+            lines.addAll(linesFor(release.probable(), isByClient, "# ", serverArguments));
         }
         return lines;
     }
 
-    private static boolean areOfOneClient(List<ReportedKey> keys) {
-        return keys.stream().allMatch(HolderClient.of(holderOf(keys.getFirst()))::holds);
+    private static List<String> linesFor(
+            List<ReportedKey> keys, boolean isByClient, String start, List<String> serverArguments) {
+        List<ReportedKey> left = new ArrayList<>(keys);
+        left.removeIf(key -> key.holder() == null);
+        List<String> lines = new ArrayList<>();
+        while (!left.isEmpty() && lines.size() < MAX_COMMANDS) {
+            ReportedKey first = left.removeFirst();
+            ClientId client = ClientId.of(holderOf(first));
+            boolean coversMore = isByClient && left.removeIf(key -> client.isSurely(ClientId.of(holderOf(key))));
+            lines.add(start + command(first, coversMore ? List.of("--same-client") : List.of(), serverArguments));
+        }
+        if (!left.isEmpty()) {
+            lines.add("# and " + left.size() + " more; force-release --help shows how to release many");
+        }
+        return lines;
     }
 
     private static ObservedHolder holderOf(ReportedKey key) {

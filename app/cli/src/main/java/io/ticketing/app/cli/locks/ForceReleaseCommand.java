@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
             "A key is released only if it is still held with the fencing token that you were shown or that you gave."
         },
         customSynopsis = {
-            "ticketing force-release [OPTIONS] KEY [--same-client]",
+            "ticketing force-release [OPTIONS] KEY [--same-client [--probable]]",
             "   or: ticketing force-release [OPTIONS] [--gone] [--prefix=TEXT]",
             "   or: ticketing force-release [OPTIONS] --from=FILE"
         },
@@ -119,6 +119,10 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
                             + " a file.");
         }
         options.read(named, Optional.ofNullable(seenToken), keyArgument::readLikeKey);
+        if (yes && !dryRun && options.includesProbable()) {
+            throw usageError("--probable may select the locks of other processes, so it cannot be combined with --yes."
+                    + " Save the output of --dry-run to a file, check it, and pass it to --from.");
+        }
         if (yes && !dryRun && seenToken == null && !options.isListed()) {
             return fail(
                     ExitCode.USAGE,
@@ -149,7 +153,7 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
                 warn(observed.problem());
             }
             RelayNotice.print(observed.nodes(), errors());
-            List<SeenLock> locks = options.selectFrom(keys.get());
+            List<SeenLock> locks = options.selectFrom(keys.get(), observed.nodes());
             if (locks.isEmpty()) {
                 return fail(ExitCode.NOT_CURRENT, options.noMatchMessage() + " Nothing was released.");
             }

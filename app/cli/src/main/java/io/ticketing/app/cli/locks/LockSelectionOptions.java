@@ -1,9 +1,14 @@
 package io.ticketing.app.cli.locks;
 
 import io.ticketing.app.cli.base.CommandPart;
-import io.ticketing.app.operations.action.release.HolderClient;
-import io.ticketing.app.operations.action.release.HolderStates;
 import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.state.InheritedHolders;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.clients.ClientId;
+import io.ticketing.app.operations.state.clients.ClientLocks;
+import io.ticketing.app.operations.state.clients.HolderState;
+import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -14,13 +19,23 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select the locks for {@code force-release}, as a picocli mixin. */
 final class LockSelectionOptions extends CommandPart {
-    @Option(names = "--same-client", description = "Release all keys of the client that holds KEY.")
+    @Option(
+            names = "--same-client",
+            description =
+                    "Release all keys that surely belong to the client that holds KEY: those of the same connection.")
     private boolean sameClient;
+
+    @Option(
+            names = "--probable",
+            description = "With --same-client, also release the keys that only probably belong to that client. They may"
+                    + " be those of other workers that were forked from the same process.")
+    private boolean probable;
 
     @Option(names = "--gone", description = "Instead of KEY, release the keys whose holder has disconnected.")
     private boolean gone;
@@ -61,6 +76,9 @@ final class LockSelectionOptions extends CommandPart {
         if (isGiven("--prefix") && prefix.isEmpty()) {
             throw usageError("--prefix is empty, which would match every key. Give the text that the keys start with.");
         }
+        if (probable && !sameClient) {
+            throw usageError("--probable needs --same-client.");
+        }
         if (isListed() && (key.isPresent() || isFiltered || sameClient)) {
             throw usageError("--from lists the exact locks, so it cannot be combined with KEY, --same-client, --gone or"
                     + " --prefix.");
@@ -80,6 +98,10 @@ final class LockSelectionOptions extends CommandPart {
         return key.isPresent() && !sameClient;
     }
 
+    boolean includesProbable() {
+        return probable;
+    }
+
     boolean isListed() {
         return from != null;
     }
@@ -97,7 +119,7 @@ final class LockSelectionOptions extends CommandPart {
      * Returns the selected locks. Locks from a file keep the file's order and tokens, even if their keys have other
      * holders by now.
      */
-    List<SeenLock> selectFrom(List<ReportedKey> keys) {
+    List<SeenLock> selectFrom(List<ReportedKey> keys, Nodes nodes) {
         if (isListed()) {
             Map<Key, ReportedKey> byKey = keys.stream().collect(Collectors.toMap(ReportedKey::key, state -> state));
             return SeenLock.distinct(listed.stream().map(lock -> Optional.ofNullable(byKey.get(lock.key()))
@@ -105,30 +127,68 @@ final class LockSelectionOptions extends CommandPart {
                     .filter(now -> now.fencingToken() == lock.fencingToken())
                     .orElse(lock)));
         }
-        return SeenLock.allOf(keys.stream()
-                .filter(state -> state.key().text().startsWith(beginning))
-                .filter(gone ? HolderStates.among(keys::stream)::isGone : _ -> true)
-                .filter(key.map(named -> chosenBy(named, keys)).orElse(_ -> true))
-                .sorted(Comparator.comparing(ReportedKey::key)));
+        Predicate<ReportedKey> hasPrefix = state -> state.key().text().startsWith(beginning);
+        List<ReportedKey> chosen = key.map(named -> chosenBy(named, keys, hasPrefix, nodes)).orElse(keys).stream()
+                .filter(hasPrefix)
+                .toList();
+        return sorted(gone ? onlyGone(chosen, HolderStates.among(keys::stream)) : chosen.stream());
     }
 
-    private Predicate<ReportedKey> chosenBy(Key named, List<ReportedKey> keys) {
+    private static List<SeenLock> sorted(Stream<ReportedKey> keys) {
+        return SeenLock.allOf(keys.sorted(Comparator.comparing(ReportedKey::key)));
+    }
+
+    private Stream<ReportedKey> onlyGone(List<ReportedKey> chosen, HolderStates states) {
+        warnLeftOut(
+                chosen.stream().filter(state -> {
+                    ObservedHolder holder = state.holder();
+                    return holder != null && states.of(holder) == HolderState.CONNECTED_ELSEWHERE;
+                }),
+                "whose connection has closed, but whose client may still be connected",
+                "If you know that the process has ended, name one of its keys with --same-client instead of --gone.");
+        return chosen.stream().filter(states::isGone);
+    }
+
+    private void warnLeftOut(Stream<ReportedKey> keys, String why, String advice) {
+        List<SeenLock> locks = sorted(keys);
+        if (!locks.isEmpty()) {
+            warn("this leaves out " + Formats.counted(locks.size(), "lock") + " " + why + " ("
+                    + SeenLock.firstKeysOf(locks) + "). " + advice);
+        }
+    }
+
+    private List<ReportedKey> chosenBy(
+            Key named, List<ReportedKey> keys, Predicate<ReportedKey> hasPrefix, Nodes nodes) {
         Optional<ObservedHolder> holder = keys.stream()
                 .filter(state -> state.key().equals(named))
                 .findAny()
                 .map(ReportedKey::holder)
                 .filter(found -> token.isEmpty() || token.get() == found.fencingToken());
         if (holder.isEmpty()) {
-            return _ -> false;
+            return List.of();
         }
-        if (sameClient && holder.get().address().isEmpty()) {
+        if (!sameClient) {
+            return keys.stream().filter(state -> state.key().equals(named)).toList();
+        }
+        if (holder.get().address().isEmpty()) {
             warn("the server has not seen the holder of " + named
                     + " since a change of leader or a restart, so its other keys cannot be identified."
                     + " Choose them with --prefix instead.");
         }
-        return sameClient
-                ? HolderClient.of(holder.get())::holds
-                : state -> state.key().equals(named);
+        long inheritedUntilNanos = InheritedHolders.inheritedUntilNanos(nodes);
+        ClientLocks locks = ClientLocks.of(
+                ClientId.of(holder.get(), inheritedUntilNanos),
+                keys.stream().filter(hasPrefix),
+                (_, other) -> ClientId.of(other, inheritedUntilNanos));
+        if (probable) {
+            return locks.all();
+        }
+        warnLeftOut(
+                locks.probable().stream(),
+                "that the same client only probably holds",
+                "Another process on its host, such as a forked worker, can look the same. Add --probable to list"
+                        + " these locks too and release them after a confirmation.");
+        return locks.sure();
     }
 
     /** Returns a message that explains why {@link #selectFrom} found no lock. */

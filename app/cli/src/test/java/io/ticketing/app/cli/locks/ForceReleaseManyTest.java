@@ -110,6 +110,61 @@ class ForceReleaseManyTest {
     }
 
     @Test
+    void programsWithSmallOwnersAreNotOneClient() {
+        try (TicketingClient one = client();
+                TicketingClient other = client()) {
+            acquire(one, "a", 1);
+            acquire(one, "a2", 3);
+            acquire(other, "b", 2);
+            acquire(other, "b2", 1);
+
+            assertThat(run("force-release", "a", "--same-client", "--yes", "--token", "5"))
+                    .isZero();
+
+            assertThat(out.toString().lines()).containsExactly("a 5  released", "a2 6  released");
+            assertThat(err.toString()).doesNotContain("probably");
+        }
+    }
+
+    @Test
+    void theLivingSiblingsOfAKilledForkedWorkerKeepTheirLocksUnlessTheyAreAskedFor() {
+        try (TicketingClient first = client();
+                TicketingClient second = client();
+                TicketingClient third = client()) {
+            acquire(first, "render:1", 1L << 32);
+            acquire(second, "render:2", 1L << 32);
+            acquire(third, "render:3", 1L << 32);
+
+            assertThat(run("force-release", "--gone", "--dry-run")).isEqualTo(ExitCode.NOT_CURRENT.number());
+            assertThat(err.toString()).contains("may still be connected (shard:0, shard:1, shard:2)");
+            assertThat(run("force-release", "shard:0", "--same-client", "--probable", "--dry-run"))
+                    .isZero();
+            assertThat(out.toString().lines()).hasSize(6);
+
+            assertThat(run("force-release", "shard:0", "--same-client", "--yes", "--token", "1"))
+                    .isZero();
+            assertThat(err.toString()).contains("only probably holds (render:1, render:2, render:3)", "--probable");
+            assertThat(heldKeys()).containsExactly("render:1", "render:2", "render:3", "shard:9");
+        }
+    }
+
+    @Test
+    void theDiagnosisSuggestsOneConnectionOfADeadClientAndNamesTheOther() {
+        try (TicketingClient second = client()) {
+            acquire(second, "shard:3", (1L << 32) + 3);
+        }
+
+        await().untilAsserted(() -> {
+            run("diagnose");
+            assertThat(out.toString())
+                    .contains(
+                            " ticketing force-release shard:0 --same-client --token 1",
+                            "# ticketing force-release shard:3 --token 5")
+                    .doesNotContain("# ticketing force-release shard:0");
+        });
+    }
+
+    @Test
     void theListFromADryRunDoesNotReleaseLaterHolders() {
         assertThat(run("force-release", "--gone", "--dry-run")).isZero();
         String list = out.toString();
@@ -140,6 +195,8 @@ class ForceReleaseManyTest {
                 "--same-client",
                 "shard:0 --gone",
                 "--prefix=",
+                "shard:0 --probable",
+                "shard:0 --same-client --probable --yes --token 1",
                 "--from -",
                 "--from - --yes")) {
             assertThat(run(("force-release " + options).split(" "))).as(options).isEqualTo(ExitCode.USAGE.number());

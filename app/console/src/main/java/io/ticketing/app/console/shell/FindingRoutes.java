@@ -26,7 +26,7 @@ record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel mod
     private void take(NextStep step) {
         Views views = navigation.views();
         switch (step) {
-            case NextStep.Release release -> keys.actions().forceReleaseAll(release.keys());
+            case NextStep.Release release -> keys.actions().forceReleaseAll(release.keys(), release.probable());
             case NextStep.ShowKeys _ -> views.open(Views.KEYS);
             case NextStep.ShowTimeline(Key key) -> navigation.showTimeline(new Subject.OfKey(key));
             case NextStep.ShowPattern(KeyPattern pattern) -> navigation.showPattern(pattern);

@@ -11,6 +11,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -171,10 +172,10 @@ final class KeyActions {
         }
     }
 
-    /** Asks whether to release exactly these keys, each only with the token that holds it in {@code seen}. */
-    void forceReleaseAll(List<ReportedKey> seen) {
+    /** Asks whether to release the keys in {@code seen} with their tokens, and offers to add those in {@code probable}. */
+    void forceReleaseAll(List<ReportedKey> seen, List<ReportedKey> probable) {
         if (!isReplay) {
-            dialogs.askAboutAll(List.copyOf(seen).stream());
+            dialogs.askAboutLocks(new ClientLocks(List.copyOf(seen), List.copyOf(probable)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.learn.classroom;
 
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
@@ -102,7 +103,7 @@ public final class ClassRoster {
                     .ifPresent(name -> assign(event.fencingToken(), name));
         } else if (event.kind() == ObservedEvent.Kind.ACQUIRE_REQUESTED && key.startsWith(NAME_PREFIX)) {
             LearnerNames.parse(key.substring(NAME_PREFIX.length()).replace('_', ' '))
-                    .flatMap(wanted -> nameFor(new Announcement(wanted, hostOf(event))))
+                    .flatMap(wanted -> nameFor(new Announcement(wanted, ClientId.hostOf(event.address()))))
                     .ifPresent(name -> assign(event.owner(), name));
         }
     }
@@ -149,10 +150,6 @@ public final class ClassRoster {
 
     private String nameOf(long owner) {
         return namesByClient.getOrDefault(clientOf(owner), UNNAMED);
-    }
-
-    private static String hostOf(ReportedEvent event) {
-        return event.address().replaceFirst(":[0-9]+$", "");
     }
 
     private static long clientOf(long owner) {

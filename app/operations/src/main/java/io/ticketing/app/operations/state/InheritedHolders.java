@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.state;
 
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ public final class InheritedHolders {
 
     private static final int MAX_HOLDERS = 250_000;
 
+    /** An inherited lock can seem younger than it is, by the time that it took to load the log and to send the keys. */
+    private static final long DATING_MARGIN_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final Map<Key, Grant> grants = new ConcurrentHashMap<>();
 
     /**
@@ -34,6 +39,21 @@ public final class InheritedHolders {
     private record Grant(long fencingToken, String address) {}
 
     InheritedHolders() {}
+
+    /** Returns the time after which all grants are surely those of the current leader or server process. */
+    public static long inheritedUntilNanos(Nodes nodes) {
+        ServerFacts facts = nodes.facts();
+        if (!nodes.isCluster() && !facts.welcome().getKeepsLocks()) {
+            return Long.MIN_VALUE;
+        }
+        if (facts.statisticsNanos() == 0) {
+            return Long.MAX_VALUE;
+        }
+        long servedMillis = nodes.isCluster()
+                ? facts.figures().getLeaderClaimMillis()
+                : facts.figures().getUptimeMillis();
+        return facts.statisticsNanos() - TimeUnit.MILLISECONDS.toNanos(servedMillis) + DATING_MARGIN_NANOS;
+    }
 
     /**
      * Returns the holder's last known address if the server now reports no address for the holder, or an address on
@@ -107,7 +127,6 @@ public final class InheritedHolders {
     }
 
     private static boolean isSameHost(String one, String other) {
-        int colon = one.lastIndexOf(':');
-        return colon == other.lastIndexOf(':') && one.regionMatches(0, other, 0, colon);
+        return one.equals(other) || ClientId.hostOf(one).equals(ClientId.hostOf(other));
     }
 }

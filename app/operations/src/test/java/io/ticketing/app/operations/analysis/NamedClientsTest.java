@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientRegistry;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
@@ -16,6 +17,7 @@ import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.MessageDecoder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.proto.Event;
@@ -50,9 +52,9 @@ class NamedClientsTest {
         ClientRegistry registry = new ClientRegistry();
         long owner = 7L << 32;
 
-        assertThat(registry.of("billing@10.0.0.1:4000", 1, owner))
-                .isSameAs(registry.of("billing@10.0.0.1:4001", 2, owner + 1))
-                .isNotSameAs(registry.of("search@10.0.0.1:4002", 3, owner + 2));
+        assertThat(registry.of(new ClientId("billing@10.0.0.1:4000", 1, owner, 0, false)))
+                .isSameAs(registry.of(new ClientId("billing@10.0.0.1:4001", 2, owner + 1, 0, false)))
+                .isNotSameAs(registry.of(new ClientId("search@10.0.0.1:4002", 3, owner + 2, 0, false)));
     }
 
     @Test
@@ -122,5 +124,16 @@ class NamedClientsTest {
                 .setForced(forced)
                 .build();
         return MessageDecoder.event(event, 0, 0);
+    }
+
+    @Test
+    void aClosedConnectionIsNotTheClientThatHasItsPortNow() {
+        ClientRegistry registry = new ClientRegistry();
+        ClientId open = new ClientId("10.0.0.1:4000", 9, 1, 0, false);
+        Client successor = registry.of(open);
+
+        assertThat(registry.of(new ClientId("10.0.0.1:4000", 0, 7L << 32, 5, false)))
+                .isNotSameAs(successor);
+        assertThat(registry.of(open)).isSameAs(successor);
     }
 }

@@ -222,10 +222,13 @@ class WaitGraphTest {
     @Test
     void holdersWithoutAConnectionAreNotOneClient() {
         hold("a", 1, 0, 5, 30);
-        hold("b", 2, 0, 6, 30);
+        hold("b", 1, 0, 6, 30);
         script.queued(3, "a").queued(4, "b");
         WaitGraph graph = graph();
-        assertThat(graph.links()).extracting(link -> link.holder().number()).doesNotHaveDuplicates();
+        assertThat(graph.links())
+                .extracting(link -> link.holder().number())
+                .hasSize(2)
+                .doesNotHaveDuplicates();
     }
 
     private void holds(String key, long owner, long token, long leaseSeconds) {

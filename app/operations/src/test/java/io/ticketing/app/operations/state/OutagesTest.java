@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
@@ -145,6 +146,30 @@ class OutagesTest {
         single(Observations.snapshot(heldFrom(1, "10.0.4.11:4711")));
 
         assertThat(lastAddress()).isEmpty();
+    }
+
+    @Test
+    void aSingleServerInheritsLocksOnlyIfItKeepsThemAndOnlyAtItsStart() {
+        single("first", false);
+        assertThat(inheritedUntilNanos()).isEqualTo(Long.MIN_VALUE);
+
+        single("second", true);
+        assertThat(inheritedUntilNanos()).as("its start is not known yet").isEqualTo(Long.MAX_VALUE);
+
+        single(statisticsSignal(NodeFigures.newBuilder().setUptimeMillis(90_000), now));
+        assertThat(inheritedUntilNanos()).isBetween(now - 31 * SECOND, now - 30 * SECOND);
+    }
+
+    @Test
+    void aLeaderInheritsLocksAtTheStartOfItsTerm() {
+        ledByTheFirstNode();
+        node(1, statisticsSignal(leads(1, 6, 10).setUptimeMillis(900_000).setLeaderClaimMillis(90_000), now));
+
+        assertThat(inheritedUntilNanos()).isBetween(now - 31 * SECOND, now - 30 * SECOND);
+    }
+
+    private long inheritedUntilNanos() {
+        return InheritedHolders.inheritedUntilNanos(store.state().nodes());
     }
 
     private static ReportedKey heldFrom(long token, String address) {

@@ -59,8 +59,8 @@ final class BlockersPane extends BorderPane implements View {
     private final EmptyView empty = new EmptyView(MaterialDesignL.LOCK_CLOCK, texts, "empty.none");
     private final ContactPane contact;
     private final Label client = Labels.of("", Labels.CUT_IN_MIDDLE);
-    private final Button release =
-            Buttons.of("blocker-release", "", MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, this::release);
+    private final Button release = Buttons.of(
+            "blocker-release", texts.text("release"), MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, this::release);
     private final HBox selectionBar;
     private final Label leftOut = Labels.paragraph("", "hint", "left-out");
     private boolean mayRelease;
@@ -209,7 +209,6 @@ final class BlockersPane extends BorderPane implements View {
                 convoy.map(turns -> texts.text("convoy.why", turns.turns(), Formats.duration(turns.meanTurnNanos())))
                         .orElseGet(() -> row.snapshot().name(NameTable.EMPTY)));
         contact.show(convoy.isPresent() ? "" : row.snapshot().address(), row.key());
-        release.setText(texts.text("release", row.blocker().heldKeys()));
         release.setVisible(mayRelease && row.isHolder());
     }
 

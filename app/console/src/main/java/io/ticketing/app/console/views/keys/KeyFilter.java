@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.keys;
 
-import io.ticketing.app.operations.action.release.HolderStates;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;

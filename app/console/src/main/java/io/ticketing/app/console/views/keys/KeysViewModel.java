@@ -8,6 +8,7 @@ import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.InheritedHolders;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.problem.ProblemException;
@@ -269,7 +270,7 @@ public final class KeysViewModel {
 
     /** Returns a view of the keys for single lookups. Use {@link #examine} for work that reads all keys. */
     public LiveKeys liveKeys() {
-        return new LiveKeys(rows, state.inherited());
+        return new LiveKeys(rows, state.inherited(), InheritedHolders.inheritedUntilNanos(state.nodes()));
     }
 
     /**

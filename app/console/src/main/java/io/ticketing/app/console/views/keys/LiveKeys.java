@@ -1,7 +1,8 @@
 package io.ticketing.app.console.views.keys;
 
-import io.ticketing.app.operations.action.release.HolderClient;
 import io.ticketing.app.operations.state.InheritedHolders;
+import io.ticketing.app.operations.state.clients.ClientId;
+import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -17,10 +18,12 @@ import java.util.stream.Stream;
 public final class LiveKeys {
     private final KeyRows rows;
     private final InheritedHolders inherited;
+    private final long inheritedUntilNanos;
 
-    LiveKeys(KeyRows rows, InheritedHolders inherited) {
+    LiveKeys(KeyRows rows, InheritedHolders inherited, long inheritedUntilNanos) {
         this.rows = rows;
         this.inherited = inherited;
+        this.inheritedUntilNanos = inheritedUntilNanos;
     }
 
     /** Returns the key's state, or empty if the server has no such key. */
@@ -59,15 +62,15 @@ public final class LiveKeys {
     }
 
     /** Returns the holder's client, identified by its current or last known address. */
-    public HolderClient clientOf(Key key, ObservedHolder holder) {
-        return HolderClient.at(addressOf(key, holder), holder);
+    public ClientId clientOf(Key key, ObservedHolder holder) {
+        return inherited
+                .lastAddress(key, holder)
+                .map(address -> ClientId.lastSeenAt(address, holder))
+                .orElseGet(() -> ClientId.of(holder, inheritedUntilNanos));
     }
 
-    /** Returns the keys that the client holds, in no particular order. */
-    public Stream<ReportedKey> heldBy(HolderClient client) {
-        return states().filter(key -> {
-            ObservedHolder holder = key.holder();
-            return holder != null && clientOf(key.key(), holder).equals(client);
-        });
+    /** Returns the keys that the client surely or probably holds. */
+    public ClientLocks heldBy(ClientId client) {
+        return ClientLocks.of(client, states(), this::clientOf);
     }
 }

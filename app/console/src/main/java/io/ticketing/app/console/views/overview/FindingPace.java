@@ -61,8 +61,10 @@ final class FindingPace {
                 Stream.concat(finding.summary().stream(), Stream.of(finding.advice()))
                         .map(FindingMessage::name)
                         .toList(),
-                finding.nextStep() instanceof NextStep.Release(List<ReportedKey> keys)
-                        ? keys.stream().map(FindingPace::grantOf).toList()
+                finding.nextStep() instanceof NextStep.Release(List<ReportedKey> keys, List<ReportedKey> probable)
+                        ? Stream.concat(keys.stream(), probable.stream())
+                                .map(FindingPace::grantOf)
+                                .toList()
                         : finding.nextStep());
     }
 

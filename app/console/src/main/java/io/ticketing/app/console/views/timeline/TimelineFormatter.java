@@ -11,6 +11,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NamedFields;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -69,7 +70,7 @@ final class TimelineFormatter {
     /** Returns the possible labels of a hold in the line of all holders, longest first. */
     List<String> holderLabels(LockSpan hold) {
         String client = client(hold);
-        String host = KeyText.escaped(Subject.hostOf(hold.address()).host());
+        String host = KeyText.escaped(ClientId.hostOf(hold.address()));
         return List.of(
                 joined(client, token(hold)),
                 client,

@@ -74,7 +74,7 @@ class BlockingUiTest extends ConsoleTestBase {
     @Test
     void theReleaseButtonOfAHolderOffersItsKeys() {
         robot.clickOn("settlement (10.0.3.1:4000)");
-        await().until(() -> isShown(robot, "Force release 1 key…"));
+        await().until(() -> isShown(robot, "Force release its keys…"));
 
         robot.clickOn("#blocker-release");
         assertThat(console.network.releases).isEmpty();

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Steps;
+import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
@@ -50,9 +51,9 @@ class LiveKeysTest {
         observe(heldBy("a", 1, "10.0.0.1:4100", BASE + 1, 0, V0_3), b1, heldBy("b2", 3, "", BASE + 3, 0, V0_3));
         LiveKeys keys = model.liveKeys();
 
-        assertThat(keys.heldBy(keys.clientOf(b1.key(), Objects.requireNonNull(b1.holder()))))
-                .extracting(key -> key.key().text())
-                .containsExactlyInAnyOrder("b1", "b2");
+        ClientLocks held = keys.heldBy(keys.clientOf(b1.key(), Objects.requireNonNull(b1.holder())));
+        assertThat(held.sure()).extracting(key -> key.key().text()).containsExactly("b1");
+        assertThat(held.probable()).extracting(key -> key.key().text()).containsExactly("b2");
         model.filterProperty().set(new KeyFilter("", false, false, false, true));
         assertThat(model.shown()).extracting(row -> row.key().text()).containsExactly("a");
     }

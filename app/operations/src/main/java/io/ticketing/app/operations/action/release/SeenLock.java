@@ -5,10 +5,12 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.KeyText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,8 @@ import java.util.stream.Stream;
  * @param fencingToken the grant's token, unsigned
  */
 public record SeenLock(Key key, KeySet keys, long fencingToken) {
+    private static final int MAX_NAMED = 5;
+
     /** Creates a lock that is not known to cover other keys. */
     public SeenLock(Key key, long fencingToken) {
         this(key, KeySet.of(key), fencingToken);
@@ -44,6 +48,14 @@ public record SeenLock(Key key, KeySet keys, long fencingToken) {
         Map<ReleaseRequest, SeenLock> byGrant = new LinkedHashMap<>();
         locks.forEachOrdered(lock -> byGrant.putIfAbsent(lock.request(), lock));
         return List.copyOf(byGrant.values());
+    }
+
+    /** Returns the escaped keys of the first few locks, for a message. */
+    public static String firstKeysOf(List<SeenLock> locks) {
+        return locks.stream()
+                .limit(MAX_NAMED)
+                .map(lock -> KeyText.escaped(lock.key()))
+                .collect(Collectors.joining(", ", "", locks.size() > MAX_NAMED ? ", ..." : ""));
     }
 
     /** Returns the key's holder in this state, or empty if the key is not held with this lock's fencing token. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.client;
 
+import io.ticketing.app.operations.state.clients.ClientId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ public final class Client {
 
     Client(int number, String address, long owner) {
         this.number = number;
-        this.host = Subject.hostOf(address).host();
+        this.host = ClientId.hostOf(address);
         this.address = address;
         this.owner = owner;
     }

@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.client;
 
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedWaiter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,9 +33,7 @@ public record ClientSnapshot(int number, String address, long connection, long o
      * because one program uses several ports.
      */
     public String host() {
-        return address.isEmpty()
-                ? SubjectNames.name(new Subject.OfOwner(owner))
-                : Subject.hostOf(address).host();
+        return address.isEmpty() ? SubjectNames.name(new Subject.OfOwner(owner)) : ClientId.hostOf(address);
     }
 
     /** Groups the waiters of a queue by client, keeping the order of the queue. */
@@ -42,9 +41,7 @@ public record ClientSnapshot(int number, String address, long connection, long o
         ClientRegistry registry = new ClientRegistry();
         return List.copyOf(queue.stream()
                 .collect(Collectors.groupingBy(
-                        waiter -> registry.of(waiter.address(), waiter.connection(), waiter.owner()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
+                        waiter -> registry.of(ClientId.of(waiter)), LinkedHashMap::new, Collectors.toList()))
                 .values());
     }
 }

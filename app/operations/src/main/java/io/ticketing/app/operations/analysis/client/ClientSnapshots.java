@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.client;
 
+import io.ticketing.app.operations.state.clients.ClientId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -26,7 +27,7 @@ public final class ClientSnapshots {
         return named.computeIfAbsent(client, _ -> {
             // A new leader has no address for a holder from an earlier term, or may guess the address of a forked
             // process on another host. Use the client's own address then.
-            String own = Subject.hostOf(address).host().equals(client.host()) ? address : client.address();
+            String own = ClientId.hostOf(address).equals(client.host()) ? address : client.address();
             return new ClientSnapshot(
                     client.number(),
                     own,

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.client;
 
+import io.ticketing.app.operations.state.clients.ClientId;
+import io.ticketing.app.operations.state.clients.OwnerSeries;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
@@ -13,31 +15,14 @@ import java.util.List;
 public sealed interface Subject {
     record OfKey(Key key) implements Subject {}
 
-    /**
-     * An owner id: the unsigned 64-bit number that a client sends with an acquire. The published clients use a new id
-     * for each acquire, changing only its lower 32 bits. All ids of such a series are represented by one id whose lower
-     * 32 bits are 0. See {@code docs/wire.md}.
-     */
+    /** An owner, or a whole {@link OwnerSeries}, which its first owner represents. */
     record OfOwner(long owner) implements Subject {
-        /**
-         * Clears the lower 32 bits, so that all owner ids of one client are equal. An id that fits into 32 bits is
-         * kept.
-         */
         public OfOwner {
-            owner = seriesOf(owner);
+            owner = OwnerSeries.firstOf(owner);
         }
 
-        /**
-         * Returns whether the upper 32 bits of the owner id identify a client. If they are 0, the id is a small number
-         * that was chosen by hand.
-         */
         public boolean isSeries() {
-            return owner >>> Integer.SIZE != 0;
-        }
-
-        private static long seriesOf(long owner) {
-            long upperHalf = owner >>> Integer.SIZE;
-            return upperHalf == 0 ? owner : upperHalf << Integer.SIZE;
+            return OwnerSeries.isInSeries(owner);
         }
     }
 
@@ -48,22 +33,13 @@ public sealed interface Subject {
      */
     record OfConnection(long number, String address) implements Subject {}
 
-    /**
-     * A client's machine, identified by the host part of its address. The name of the client's token stays before the
-     * host, as in {@code billing@10.0.3.7}, so that clients behind one NAT gateway count as different machines.
-     */
+    /** A client's {@linkplain ClientId#hostOf host}. */
     record OfAddress(String host) implements Subject {
         /** Returns whether the address is on this host. A host without a token name includes the clients of all names. */
         public boolean includes(String address) {
-            String other = hostOf(address).host();
+            String other = ClientId.hostOf(address);
             return host.equals(other) || host.equals(ClientAddress.withoutName(other));
         }
-    }
-
-    /** Returns the address without its port. The name of the client's token is kept. */
-    static OfAddress hostOf(String address) {
-        int colon = address.lastIndexOf(':');
-        return new OfAddress(colon < 0 ? address : address.substring(0, colon));
     }
 
     /** Returns whether this is a key, an owner id, a connection or a host. */
@@ -86,7 +62,7 @@ public sealed interface Subject {
         all.add(new OfOwner(request.owner()));
         if (!request.address().isEmpty()) {
             all.add(new OfConnection(request.connection(), request.address()));
-            all.add(hostOf(request.address()));
+            all.add(new OfAddress(ClientId.hostOf(request.address())));
         }
         return all;
     }

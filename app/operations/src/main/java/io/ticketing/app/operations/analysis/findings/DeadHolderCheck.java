@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Finds a client that has disconnected and still holds keys. A holder that has not yet connected to a new leader is not
@@ -98,6 +100,7 @@ final class DeadHolderCheck implements Check {
                 .mapToLong(key -> holder(key).leaseEndsNanos() - now.nanos())
                 .max()
                 .orElseThrow();
+        NextStep.Release release = releaseOf(held, blocked);
         Symptom symptom = new Symptom(
                         kind(), client, isWanted ? Severity.WARNING : Severity.NOTICE, client.disconnectedNanos())
                 .withSubject(now.subjectOf(keys))
@@ -113,7 +116,12 @@ final class DeadHolderCheck implements Check {
                         FindingMessage.span(leftNanos))
                 .count("keys", count)
                 .seconds("leaseLeftSeconds", leftNanos)
-                .withAdvice(new NextStep.Release(held), "dead.advice", count)
+                .withAdvice(
+                        release,
+                        release.probable().isEmpty() ? "dead.advice" : "dead.advice.probable",
+                        release.probable().isEmpty()
+                                ? count
+                                : release.probable().size())
                 .chart(() -> isWanted
                         ? now.demandChart(CheckRound.keysOf(blocked))
                         : new EvidenceChart(
@@ -123,6 +131,20 @@ final class DeadHolderCheck implements Check {
                                         .of(keys.getFirst())
                                         .held(now.nanos())));
         now.reportCause(isWanted ? clients.describe(symptom) : symptom.addSentence("dead.unwanted", count));
+    }
+
+    /** Selects the keys that surely have one holder, and prefers a holder that blocks other clients. */
+    private static NextStep.Release releaseOf(List<ReportedKey> held, List<BlockedGrant> blocked) {
+        Set<Key> wanted = Set.copyOf(CheckRound.keysOf(blocked));
+        ReportedKey first = held.stream()
+                .filter(key -> wanted.contains(key.key()))
+                .findFirst()
+                .orElseGet(held::getFirst);
+        ClientId client = ClientId.of(holder(first));
+        Predicate<ReportedKey> isSure = key -> client.isSurely(ClientId.of(holder(key)));
+        return new NextStep.Release(
+                held.stream().filter(isSure).toList(),
+                held.stream().filter(isSure.negate()).toList());
     }
 
     private static boolean areLeftToExpire(List<Key> keys, CheckRound now) {

@@ -11,8 +11,13 @@ public sealed interface NextStep {
      * Suggests force-releasing keys.
      *
      * @param keys the keys, each with the holder and fencing token that cause the problem; at most 10,000
+     * @param probable further keys that are only probably those of the same client; the operator must ask for them
      */
-    record Release(List<ReportedKey> keys) implements NextStep {}
+    record Release(List<ReportedKey> keys, List<ReportedKey> probable) implements NextStep {
+        public Release(List<ReportedKey> keys) {
+            this(keys, List.of());
+        }
+    }
 
     /** Suggests looking at the keys that the problem {@linkplain Finding#concerns affects}. */
     record ShowKeys() implements NextStep {}

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.clients.OwnerSeries;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
@@ -135,7 +136,7 @@ final class OrphanedGrantCheck implements Check {
         Client retrier = retriesByToken.get(grant.holder().fencingToken());
         if (retrier == null
                 || forked.contains(retrier)
-                || !new Subject.OfOwner(grant.holder().owner()).isSeries()) {
+                || !OwnerSeries.isInSeries(grant.holder().owner())) {
             return false;
         }
         Hold hold = tracker.holds().get(grant.holder().fencingToken());

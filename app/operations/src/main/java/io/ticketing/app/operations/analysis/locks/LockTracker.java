@@ -2,13 +2,13 @@ package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientRegistry;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.WaitStart;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
@@ -150,7 +150,7 @@ public final class LockTracker {
             disconnected(holds.clientOf(after), isChange, nowNanos);
         } else if (before != null && before.connection() != 0 && before.grantedNanos() < termSinceNanos) {
             Client client = holds.clientOf(before);
-            if (client.host().equals(Subject.hostOf(before.address()).host())) {
+            if (client.host().equals(ClientId.hostOf(before.address()))) {
                 disconnected(client, true, nowNanos);
             }
         }
@@ -382,7 +382,7 @@ public final class LockTracker {
     static boolean isFromOtherHost(ReportedEvent release, Client holder) {
         return !release.address().isEmpty()
                 && !holder.host().isEmpty()
-                && !holder.host().equals(Subject.hostOf(release.address()).host());
+                && !holder.host().equals(ClientId.hostOf(release.address()));
     }
 
     private EndedSpan holdEnded(ReportedEvent event, Function<Client, LockSpan.SpanOutcome> outcome) {
@@ -396,8 +396,7 @@ public final class LockTracker {
             ObservedHolder shown = keys.token(event.keys().getFirst()) == event.fencingToken()
                     ? keys.holder(event.keys().getFirst())
                     : former;
-            Client client =
-                    shown == null ? registry.of(event.holderAddress(), 0, event.owner()) : holds.clientOf(shown);
+            Client client = shown == null ? registry.of(ClientId.ofFormerHolder(event)) : holds.clientOf(shown);
             LockSpan span = LockSpan.until(event, LockSpan.Kind.HOLD, held, outcome.apply(client));
             ended = new EndedSpan(
                     span, client, event, event, held, shown == null ? 0 : shown.leaseMillis() * NANOS_PER_MILLI);

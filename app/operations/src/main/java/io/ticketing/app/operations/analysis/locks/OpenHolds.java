@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.locks;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientRegistry;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedHolder;
 import java.util.Collection;
 import java.util.Collections;
@@ -31,7 +32,7 @@ public final class OpenHolds {
         Hold hold = byToken.get(holder.fencingToken());
         return hold != null && hold.grant().owner() == holder.owner()
                 ? hold.client()
-                : registry.of(holder.address(), holder.connection(), holder.owner());
+                : registry.of(ClientId.of(holder));
     }
 
     /** Returns a view of all holds, oldest first. */

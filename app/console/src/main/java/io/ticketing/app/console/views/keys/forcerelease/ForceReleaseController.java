@@ -12,6 +12,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.problem.Problem;
@@ -41,6 +42,21 @@ public final class ForceReleaseController {
     private @Nullable LiveReleaseDialog dialog;
     private Optional<Target> dialogTarget = Optional.empty();
 
+    /** The locks that a dialog lists, and those that it only offers to add. */
+    private record Choice(List<SeenLock> locks, List<SeenLock> probable) {
+        static Choice of(ClientLocks held) {
+            return new Choice(SeenLock.allOf(held.sure().stream()), SeenLock.allOf(held.probable().stream()));
+        }
+
+        Choice widened() {
+            return new Choice(
+                    Stream.concat(locks.stream(), probable.stream())
+                            .sorted(Comparator.comparing(SeenLock::key))
+                            .toList(),
+                    List.of());
+        }
+    }
+
     public ForceReleaseController(
             KeysViewModel keys,
             Supplier<ConsoleState> state,
@@ -68,10 +84,15 @@ public final class ForceReleaseController {
      * {@code seen}. The stream is consumed on the worker thread.
      */
     public void askAboutAll(Stream<ReportedKey> seen) {
-        prepare(_ -> SeenLock.allOf(seen), ReleaseListDialog.Origin.SEEN);
+        prepare(_ -> new Choice(SeenLock.allOf(seen), List.of()), ReleaseListDialog.Origin.SEEN);
     }
 
-    /** Opens the dialog for all keys of the client that holds the given key. */
+    /** Opens the dialog for the sure locks. It offers to add the probable ones. */
+    public void askAboutLocks(ClientLocks seen) {
+        prepare(_ -> Choice.of(seen), ReleaseListDialog.Origin.SEEN);
+    }
+
+    /** Opens the dialog for the keys of the client that holds the given key, as {@link #askAboutLocks} does. */
     public void askAboutClientOf(ReportedKey seen) {
         ObservedHolder then = seen.holder();
         if (then == null) {
@@ -83,8 +104,7 @@ public final class ForceReleaseController {
                     ObservedHolder holder = SeenLock.of(seen)
                             .flatMap(lock -> lock.holderIn(now.state(lock.key())))
                             .orElse(then);
-                    return SeenLock.allOf(now.heldBy(now.clientOf(seen.key(), holder))
-                            .sorted(Comparator.comparing(ReportedKey::key)));
+                    return Choice.of(now.heldBy(now.clientOf(seen.key(), holder)));
                 },
                 ReleaseListDialog.Origin.SEEN);
     }
@@ -101,11 +121,11 @@ public final class ForceReleaseController {
         if (state.get().link().isLive() && typed.holderIn(seen).isPresent()) {
             askAbout(seen.orElseThrow());
         } else {
-            prepare(_ -> List.of(typed), ReleaseListDialog.Origin.TYPED);
+            prepare(_ -> new Choice(List.of(typed), List.of()), ReleaseListDialog.Origin.TYPED);
         }
     }
 
-    private void prepare(Function<LiveKeys, List<SeenLock>> choice, ReleaseListDialog.Origin origin) {
+    private void prepare(Function<LiveKeys, Choice> choice, ReleaseListDialog.Origin origin) {
         context()
                 .ifPresent(context -> keys.examine(now -> {
                     Runnable opening = opening(choice.apply(now), now, origin, context);
@@ -122,8 +142,8 @@ public final class ForceReleaseController {
      * Builds the list of locks on the worker thread. Returns a task for the JavaFX thread that opens the dialog or, if
      * there are no locks or too many, shows an error.
      */
-    private Runnable opening(
-            List<SeenLock> locks, LiveKeys now, ReleaseListDialog.Origin origin, ReleaseContext context) {
+    private Runnable opening(Choice choice, LiveKeys now, ReleaseListDialog.Origin origin, ReleaseContext context) {
+        List<SeenLock> locks = choice.locks();
         Optional<Problem> tooMany = ForceReleaseRequest.checkLimit(locks.size());
         if (tooMany.isPresent()) {
             return () -> refuse(Texts.localized(tooMany.get()));
@@ -132,7 +152,13 @@ public final class ForceReleaseController {
             return () -> refuse(texts.text(state.get().link().isLive() ? "list.none" : "list.stale"));
         }
         ReleaseList list = ReleaseList.of(locks, now);
-        return () -> open(new ReleaseListDialog(list, origin, context));
+        return () -> {
+            ReleaseListDialog next = new ReleaseListDialog(list, origin, context);
+            if (!choice.probable().isEmpty()) {
+                next.offer(choice.probable(), () -> prepare(_ -> choice.widened(), ReleaseListDialog.Origin.PROBABLE));
+            }
+            open(next);
+        };
     }
 
     private void refuse(String why) {

@@ -7,11 +7,12 @@ import io.ticketing.app.console.pages.names.ContactPane;
 import io.ticketing.app.console.views.keys.LiveKeys;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
-import io.ticketing.app.operations.action.release.HolderState;
-import io.ticketing.app.operations.action.release.HolderStates;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.clients.ClientLocks;
+import io.ticketing.app.operations.state.clients.HolderState;
+import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
@@ -119,16 +120,17 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
         ObservedHolder now =
                 opened.lock().holderIn(keys.state(opened.lock().key())).orElse(opened.seen());
         HolderState state = HolderStates.among(keys::states).of(now);
-        long locks = keys.heldBy(keys.clientOf(opened.lock().key(), now))
+        ClientLocks held = keys.heldBy(keys.clientOf(opened.lock().key(), now));
+        long locks = Stream.concat(held.sure().stream(), held.probable().stream())
                 .filter(key -> key.key().equals(key.grantedKeys().first()))
                 .count();
-        return () -> showClient(state, locks);
+        return () -> showClient(state, locks, held.probable().isEmpty());
     }
 
-    private void showClient(HolderState state, long locks) {
+    private void showClient(HolderState state, long locks, boolean areAllSure) {
         boolean changesSize = state != holderState || wholeClient.isVisible() != (locks > 1);
         holderState = state;
-        wholeClient.setText(texts.text("client.all", locks));
+        wholeClient.setText(areAllSure ? texts.text("client.all", locks) : texts.text("client.more"));
         wholeClient.setVisible(locks > 1);
         if (changesSize) {
             render();

@@ -1,10 +1,11 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.console.views.keys.LiveKeys;
-import io.ticketing.app.operations.action.release.HolderClient;
-import io.ticketing.app.operations.action.release.HolderState;
-import io.ticketing.app.operations.action.release.HolderStates;
 import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.ClientRegistry;
+import io.ticketing.app.operations.state.clients.HolderState;
+import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -45,7 +46,8 @@ record ReleaseList(List<Row> rows, Map<HolderState, Long> counts, long clients, 
 
     private static ReleaseList of(Stream<Row> before, LiveKeys now) {
         HolderStates states = HolderStates.among(now::states);
-        Set<HolderClient> clients = new HashSet<>();
+        ClientRegistry registry = new ClientRegistry();
+        Set<Client> clients = new HashSet<>();
         List<Row> rows = new ArrayList<>();
         before.forEachOrdered(row -> {
             Optional<ObservedHolder> holder =
@@ -53,7 +55,7 @@ record ReleaseList(List<Row> rows, Map<HolderState, Long> counts, long clients, 
             Key key = row.lock().key();
             Optional<ObservedHolder> located =
                     holder.filter(known -> !now.addressOf(key, known).isEmpty());
-            located.ifPresent(known -> clients.add(now.clientOf(key, known)));
+            located.ifPresent(known -> clients.add(registry.of(now.clientOf(key, known))));
             String address = located.map(known -> now.addressOf(key, known)).orElse(row.address());
             rows.add(new Row(row.lock(), address, holder.map(states::of)));
         });

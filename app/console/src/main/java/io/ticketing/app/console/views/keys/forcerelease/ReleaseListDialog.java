@@ -8,17 +8,19 @@ import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
 import io.ticketing.app.console.views.keys.LiveKeys;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
-import io.ticketing.app.operations.action.release.HolderState;
+import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.app.operations.state.clients.HolderState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.collections.FXCollections;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,8 @@ final class ReleaseListDialog implements LiveReleaseDialog {
          * current data.
          */
         SEEN,
+        /** As {@link #SEEN}, but the operator has added locks that only probably belong to the client. */
+        PROBABLE,
         /** The operator typed the tokens. This must also work for a server whose keys cannot be observed. */
         TYPED
     }
@@ -46,6 +50,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
     private final ReleaseListFormatter formatter = new ReleaseListFormatter();
     private final Label sentence = Labels.note("force-sentence");
     private final Label holders = Labels.note("force-holder");
+    private final Label doubt = Labels.note("force-probable");
     private final Label warning = Labels.note("force-standing", "problem", "force-standing");
     private final ReleaseContext context;
     private final Origin origin;
@@ -53,6 +58,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
     private final LiveTable<Integer> table;
     private volatile ReleaseList list;
     private boolean isLive;
+    private Optional<Button> addProbable = Optional.empty();
 
     /** The id of the newest request before the release button was pressed. */
     private long lastIdBefore;
@@ -72,6 +78,20 @@ final class ReleaseListDialog implements LiveReleaseDialog {
                         rowIndexes().sorted(Comparator.comparing(this::riskAt)).toList()),
                 this::line,
                 () -> 0);
+        doubt.setText(origin == Origin.PROBABLE ? texts.text("probable.added") : "");
+        // An emptied label keeps its place when the dialog shrinks, and would then cover the Close button.
+        doubt.visibleProperty().bind(doubt.textProperty().isNotEmpty());
+    }
+
+    /** Names the locks that were left out because they only probably belong to the client, with a button that adds them. */
+    void offer(List<SeenLock> probable, Runnable askAgain) {
+        doubt.setText(texts.text("probable.left", probable.size(), SeenLock.firstKeysOf(probable)));
+        Button button = confirmation.addButton("force-add-probable", () -> {
+            confirmation.close();
+            askAgain.run();
+        });
+        button.setText(texts.text("probable.add", probable.size()));
+        addProbable = Optional.of(button);
     }
 
     private Stream<Integer> rowIndexes() {
@@ -104,6 +124,10 @@ final class ReleaseListDialog implements LiveReleaseDialog {
         }
         outcome = new RequestStatus.Running();
         confirmation.stopAsking();
+        addProbable.ifPresent(button -> button.setVisible(false));
+        if (origin == Origin.PROBABLE) {
+            doubt.setText("");
+        }
         render();
         confirmation.fit();
     }
@@ -124,7 +148,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
             contact.show(first.address(), first.lock().key());
         }
         render();
-        confirmation.show(WIDTH, sentence, holders, contact, table, warning);
+        confirmation.show(WIDTH, sentence, holders, contact, table, doubt, warning);
     }
 
     @SuppressWarnings("ReferenceEquality") // The status is large, and is the same object while unchanged.

@@ -1,8 +1,8 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
-import io.ticketing.app.operations.action.release.HolderState;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.clients.HolderState;
 import java.util.ArrayList;
 import java.util.List;
 

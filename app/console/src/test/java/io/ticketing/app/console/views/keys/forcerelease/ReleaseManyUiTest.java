@@ -72,9 +72,13 @@ class ReleaseManyUiTest extends ConsoleTestBase {
     void allLocksOfAClientAreReleasedWithOneReasonAndProductionRequiresTheirCount() throws IOException {
         connect(new Safeguards(true, false), 300);
         robot.clickOn("shard:10001").type(KeyCode.F);
-        awaitText("#force-client", "All 300 locks");
+        awaitText("#force-client", "More locks of this client");
         UiRobot.settle();
         robot.clickOn("#force-client");
+        awaitText("#force-sentence", "Release 150 locks");
+        awaitText("#force-probable", "150 locks that the same client only probably holds (shard:10000, shard:10002,");
+        UiRobot.settle();
+        robot.clickOn("#force-add-probable");
         awaitText("#force-sentence", "Release 300 locks on prod-eu (10.0.3.1:5225)?");
         awaitText("#force-holder", "The holder is gone");
         assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
@@ -93,6 +97,22 @@ class ReleaseManyUiTest extends ConsoleTestBase {
                 .hasSize(300);
         robot.clickOn("#force-cancel").clickOn("#rail-actions");
         await().until(() -> isShown(robot, "shard:10000 and 299 more"));
+    }
+
+    @Test
+    void theLocksOfAKilledWorkersSiblingAreLeftOut() {
+        connect(Safeguards.NONE, 3);
+        console.network.change(heldBy("shard:10001", 101, "10.0.4.10:4001", (1L << 40) + 1, 8, WireVersion.V0_3));
+        robot.clickOn("shard:10000").type(KeyCode.F);
+        awaitText("#force-holder", "its client may still be connected");
+        UiRobot.settle();
+        robot.clickOn("#force-client");
+        awaitText("#force-probable", "(shard:10001)");
+        UiRobot.settle();
+        robot.clickOn("#force-release");
+
+        awaitText("#force-sentence", "2 of 2 locks were released.");
+        assertThat(releasedTokens()).containsExactlyInAnyOrder(100L, 102L);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.action.release;
+package io.ticketing.app.operations.state.clients;
 
 import static io.ticketing.app.operations.testing.Observed.heldBy;
 import static io.ticketing.protocol.WireVersion.V0_3;
@@ -20,7 +20,7 @@ class HolderStatesTest {
     }
 
     private static boolean areOneClient(ReportedKey one, ReportedKey other) {
-        return HolderClient.of(holder(one)).holds(other);
+        return ClientId.of(holder(one)).isProbably(ClientId.of(holder(other)));
     }
 
     private static HolderState stateOf(ReportedKey key, ReportedKey other) {
@@ -28,7 +28,7 @@ class HolderStatesTest {
     }
 
     @Test
-    void onWire03AClientIsOneHostWithOneUpperHalfOfTheOwner() {
+    void onWire03AClientIsProbablyOneHostWithOneUpperHalfOfTheOwner() {
         assertThat(areOneClient(CLOSED, heldBy("b", 2, "10.0.0.1:4001", BASE + 77, 9, V0_3)))
                 .isTrue();
         assertThat(areOneClient(CLOSED, heldBy("b", 2, "10.0.0.2:4000", BASE + 1, 0, V0_3)))
@@ -62,5 +62,15 @@ class HolderStatesTest {
                 .isEqualTo(HolderState.CONNECTED_ELSEWHERE);
         assertThat(stateOf(CLOSED, heldBy("b", 2, "10.0.0.2:4001", BASE + 2, 9, V0_3)))
                 .isEqualTo(HolderState.GONE);
+    }
+
+    @Test
+    void theSameSmallOwnerOnTheSameHostJoinsNothingButLeavesADoubt() {
+        ReportedKey closed = heldBy("a", 1, "10.0.0.1:4000", 7, 0, V0_3);
+        ReportedKey open = heldBy("b", 2, "10.0.0.1:4001", 7, 9, V0_3);
+
+        assertThat(areOneClient(closed, open)).isFalse();
+        assertThat(stateOf(closed, open)).isEqualTo(HolderState.CONNECTED_ELSEWHERE);
+        assertThat(stateOf(closed, heldBy("b", 2, "10.0.0.1:4001", 8, 9, V0_3))).isEqualTo(HolderState.GONE);
     }
 }

@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.action.release;
+package io.ticketing.app.operations.state.clients;
 
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -9,25 +9,26 @@ import java.util.stream.Stream;
 
 /**
  * Determines which holders are gone. A closed connection alone does not prove that, because a client that uses protocol
- * version 0.3 has several connections and replaces those that break. Instances are immutable.
+ * version 0.3 has several connections and replaces those that break. Any doubt counts against "gone", even an
+ * open connection from the same host that only has the same hand-chosen owner. Instances are immutable.
  */
 public final class HolderStates {
-    private final Set<HolderClient> stillConnected;
+    private final Set<ClientId.Origin> stillConnected;
 
-    private HolderStates(Set<HolderClient> stillConnected) {
+    private HolderStates(Set<ClientId.Origin> stillConnected) {
         this.stillConnected = stillConnected;
     }
 
     /** Examines the holders of these keys. It reads the keys twice, so use a worker thread for a large table. */
     public static HolderStates among(Supplier<Stream<ReportedKey>> keys) {
-        // Filter by the upper half of the owner id first, to avoid creating a HolderClient for each of up to a million
+        // Filter by the upper half of the owner id first, to avoid creating an origin for each of up to a million
         // connected holders.
         Set<Long> closed = holders(keys, ObservedHolder.Presence.GONE)
-                .map(HolderClient::ownerBase)
+                .map(holder -> OwnerSeries.firstOf(holder.owner()))
                 .collect(Collectors.toSet());
         return new HolderStates(holders(keys, ObservedHolder.Presence.CONNECTED)
-                .filter(holder -> closed.contains(HolderClient.ownerBase(holder)))
-                .map(HolderClient::of)
+                .filter(holder -> closed.contains(OwnerSeries.firstOf(holder.owner())))
+                .map(holder -> ClientId.of(holder).origin())
                 .collect(Collectors.toSet()));
     }
 
@@ -47,7 +48,9 @@ public final class HolderStates {
             case CONNECTED -> HolderState.CONNECTED;
             case NOT_SEEN -> HolderState.NOT_SEEN;
             case GONE ->
-                stillConnected.contains(HolderClient.of(holder)) ? HolderState.CONNECTED_ELSEWHERE : HolderState.GONE;
+                stillConnected.contains(ClientId.of(holder).origin())
+                        ? HolderState.CONNECTED_ELSEWHERE
+                        : HolderState.GONE;
         };
     }
 

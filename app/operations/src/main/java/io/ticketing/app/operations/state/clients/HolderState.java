@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.action.release;
+package io.ticketing.app.operations.state.clients;
 
 /**
  * The liveness of a lock's holder according to the server's lock table. The constants are ordered from most to least
@@ -7,7 +7,7 @@ package io.ticketing.app.operations.action.release;
 public enum HolderState {
     /** The connection on which the lock was granted is open. */
     CONNECTED,
-    /** The grant's connection has closed, but the same client holds another lock on an open connection. */
+    /** The grant's connection has closed, but an open connection that holds another lock may be the same client's. */
     CONNECTED_ELSEWHERE,
     /**
      * The server has not recognised the client since a change of leader or a restart. The client may still be alive.

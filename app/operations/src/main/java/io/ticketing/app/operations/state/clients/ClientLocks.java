@@ -1,0 +1,47 @@
+package io.ticketing.app.operations.state.clients;
+
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * The keys that one client holds. Both lists are sorted by key.
+ *
+ * @param sure the keys that a force release may select for the client
+ * @param probable the further keys that are only probably the client's, and that the operator must ask for
+ */
+public record ClientLocks(List<ReportedKey> sure, List<ReportedKey> probable) {
+
+    /** Finds the client's keys among these. */
+    public static ClientLocks of(
+            ClientId client, Stream<ReportedKey> keys, BiFunction<Key, ObservedHolder, ClientId> identify) {
+        List<ReportedKey> sure = new ArrayList<>();
+        List<ReportedKey> probable = new ArrayList<>();
+        keys.forEachOrdered(key -> {
+            ObservedHolder holder = key.holder();
+            if (holder != null) {
+                ClientId other = identify.apply(key.key(), holder);
+                if (client.isSurely(other)) {
+                    sure.add(key);
+                } else if (client.isProbably(other)) {
+                    probable.add(key);
+                }
+            }
+        });
+        return new ClientLocks(sorted(sure.stream()), sorted(probable.stream()));
+    }
+
+    /** Returns the sure and the probable keys together, sorted by key. */
+    public List<ReportedKey> all() {
+        return sorted(Stream.concat(sure.stream(), probable.stream()));
+    }
+
+    private static List<ReportedKey> sorted(Stream<ReportedKey> keys) {
+        return keys.sorted(Comparator.comparing(ReportedKey::key)).toList();
+    }
+}
