@@ -59,6 +59,14 @@ final class FairnessPane extends BorderPane {
         Retranslation.onLanguageChange(this, () -> shown = null);
     }
 
+    /** A split pane asks without a width. The head would then count as unwrapped, and push the list out of the pane. */
+    @Override
+    protected double computeMinHeight(double width) {
+        return getCenter().isManaged() && getWidth() > 0
+                ? getTop().prefHeight(getWidth()) + MIN_LIST_PIXELS
+                : super.computeMinHeight(width);
+    }
+
     void tick() {
         FairnessReport report = model.fairness();
         if (report.equals(shown)) {
