@@ -1,13 +1,12 @@
 package io.ticketing.app.console.shell;
 
+import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.support.bundle.SupportBundle;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +36,7 @@ final class SupportBundleAction {
 
     /** Opens a file chooser over the given window, and writes the bundle to the chosen file. */
     void ask(@Nullable Window over) {
-        FileChooser chooser = new FileChooser();
-        chooser.setInitialFileName("ticketing-support.zip");
-        File chosen = chooser.showSaveDialog(over);
-        if (chosen != null) {
-            writeTo(chosen.toPath());
-        }
+        new FileDialog(over).suggesting("ticketing-support.zip").askToSave().ifPresent(this::writeTo);
     }
 
     /** Writes the bundle and overwrites an existing file, which the file chooser has already asked about. */

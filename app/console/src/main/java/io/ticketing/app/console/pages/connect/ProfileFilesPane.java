@@ -1,5 +1,6 @@
 package io.ticketing.app.console.pages.connect;
 
+import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.platform.words.AppProblem;
@@ -10,7 +11,6 @@ import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +19,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
 
 /** Exports saved servers to a file and imports them from one. File I/O runs on a worker thread. */
 final class ProfileFilesPane extends VBox {
@@ -43,20 +42,17 @@ final class ProfileFilesPane extends VBox {
     }
 
     private void exportProfiles() {
-        FileChooser chooser = new FileChooser();
-        chooser.setInitialFileName("ticketing-profiles.json");
-        File to = chooser.showSaveDialog(getScene().getWindow());
-        if (to != null) {
-            List<Profile> profiles = model.profilesProperty().get().all();
-            worker.execute(() -> write(profiles, to.toPath()));
-        }
+        new FileDialog(getScene().getWindow())
+                .suggesting("ticketing-profiles.json")
+                .askToSave()
+                .ifPresent(to -> {
+                    List<Profile> profiles = model.profilesProperty().get().all();
+                    worker.execute(() -> write(profiles, to));
+                });
     }
 
     private void importProfiles() {
-        File from = new FileChooser().showOpenDialog(getScene().getWindow());
-        if (from != null) {
-            worker.execute(() -> read(from.toPath()));
-        }
+        new FileDialog(getScene().getWindow()).askToOpen().ifPresent(from -> worker.execute(() -> read(from)));
     }
 
     private void write(List<Profile> profiles, Path to) {

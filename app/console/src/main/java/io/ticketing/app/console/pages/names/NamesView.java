@@ -4,6 +4,7 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Card;
 import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.kit.Ems;
+import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LiveTable;
@@ -14,14 +15,10 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameField;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NamesFile;
-import java.io.File;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.collections.FXCollections;
@@ -37,8 +34,6 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
-import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
@@ -91,19 +86,18 @@ public final class NamesView extends BorderPane implements View {
         lookup.setId("names-lookup");
         lookup.setOnAction(_ -> model.allowLookup(lookup.isSelected()));
         return List.of(
-                Buttons.of("names-open", texts.text("open"), () -> choose(FileChooser::showOpenDialog)
+                Buttons.of("names-open", texts.text("open"), () -> fileDialog()
+                        .askToOpen()
                         .ifPresent(model::open)),
-                Buttons.of("names-save-as", texts.text("save"), () -> choose(FileChooser::showSaveDialog)
+                Buttons.of("names-save-as", texts.text("save"), () -> fileDialog()
+                        .askToSave()
                         .ifPresent(model::saveAs)),
                 Panes.spacer(),
                 lookup);
     }
 
-    private Optional<Path> choose(BiFunction<FileChooser, Window, @Nullable File> dialog) {
-        FileChooser chooser = new FileChooser();
-        chooser.setInitialFileName("names.yaml");
-        return Optional.ofNullable(dialog.apply(chooser, getScene().getWindow()))
-                .map(File::toPath);
+    private FileDialog fileDialog() {
+        return new FileDialog(getScene().getWindow()).suggesting("names.yaml");
     }
 
     private Node form() {

@@ -1,10 +1,10 @@
 package io.ticketing.app.console.pages.recordings;
 
 import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.file.PathText;
-import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import javafx.beans.binding.Bindings;
@@ -14,7 +14,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.stage.FileChooser;
 
 /** A row in which the user types or chooses a recording file.  */
 final class FileRow extends HBox {
@@ -44,17 +43,10 @@ final class FileRow extends HBox {
     }
 
     private void choose() {
-        FileChooser chooser = new FileChooser();
-        chooser.getExtensionFilters()
-                .addAll(
-                        new FileChooser.ExtensionFilter(texts.text("files"), "*.rec", "*.rec.1"),
-                        new FileChooser.ExtensionFilter(texts.text("files.all"), "*"));
-        File chosen = isNew
-                ? chooser.showSaveDialog(getScene().getWindow())
-                : chooser.showOpenDialog(getScene().getWindow());
-        if (chosen != null) {
-            set(chosen.toPath());
-        }
+        FileDialog dialog = new FileDialog(getScene().getWindow())
+                .offering(texts.text("files"), "*.rec", "*.rec.1")
+                .offering(texts.text("files.all"), "*");
+        (isNew ? dialog.askToSave() : dialog.askToOpen()).ifPresent(this::set);
     }
 
     void set(Path file) {

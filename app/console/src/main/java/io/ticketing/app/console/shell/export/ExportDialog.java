@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Dialogs;
 import io.ticketing.app.console.kit.Ems;
 import io.ticketing.app.console.kit.EnumToggleBar;
+import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Painter;
@@ -18,7 +19,6 @@ import io.ticketing.app.operations.output.export.PictureFormat;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.problem.Problem;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -37,7 +37,6 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
-import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -157,17 +156,11 @@ public final class ExportDialog {
 
     /** Opens the system's file chooser, which itself asks before a file is overwritten. */
     private void choose() {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle(texts.text("title"));
-        File now = new File(model.fileProperty().get());
-        chooser.setInitialFileName(now.getName());
-        if (now.getParentFile() != null && now.getParentFile().isDirectory()) {
-            chooser.setInitialDirectory(now.getParentFile());
-        }
-        File chosen = chooser.showSaveDialog(dialog.window());
-        if (chosen != null) {
-            model.fileProperty().set(chosen.getPath());
-        }
+        new FileDialog(dialog.window())
+                .titled(texts.text("title"))
+                .suggesting(model.fileProperty().get())
+                .askToSave()
+                .ifPresent(file -> model.fileProperty().set(file.toString()));
     }
 
     private void showNote(ExportStatus said, Button export) {

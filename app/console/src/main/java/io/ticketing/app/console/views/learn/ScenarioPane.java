@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.learn;
 
 import io.ticketing.app.console.fx.Browser;
 import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
@@ -9,7 +10,6 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.learn.handout.Handout;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.MatrixRow;
-import java.io.File;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
@@ -20,7 +20,6 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.stage.FileChooser;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
@@ -62,13 +61,10 @@ final class ScenarioPane extends StoryPane {
     }
 
     private void savePage(Handout handout) {
-        FileChooser chooser = new FileChooser();
-        chooser.setInitialFileName(handout == Handout.STUDENTS ? "lessons.html" : "teacher.html");
-        File chosen = chooser.showSaveDialog(getScene().getWindow());
-        if (chosen != null) {
-            catalog.savePage(
-                    handout, chosen.toPath(), () -> Browser.open(chosen.toPath().toUri()));
-        }
+        new FileDialog(getScene().getWindow())
+                .suggesting(handout == Handout.STUDENTS ? "lessons.html" : "teacher.html")
+                .askToSave()
+                .ifPresent(file -> catalog.savePage(handout, file, () -> Browser.open(file.toUri())));
     }
 
     /** Takes the next step or, at the end of a scenario, moves to the next scenario. */
@@ -87,13 +83,10 @@ final class ScenarioPane extends StoryPane {
     }
 
     private void chooseFile() {
-        FileChooser chooser = new FileChooser();
-        chooser.getExtensionFilters()
-                .add(new FileChooser.ExtensionFilter(texts.text("scenario.files"), "*.yaml", "*.yml"));
-        File chosen = chooser.showOpenDialog(getScene().getWindow());
-        if (chosen != null) {
-            catalog.open(chosen.toPath());
-        }
+        new FileDialog(getScene().getWindow())
+                .offering(texts.text("scenario.files"), "*.yaml", "*.yml")
+                .askToOpen()
+                .ifPresent(catalog::open);
     }
 
     /**

@@ -1,16 +1,15 @@
 package io.ticketing.app.console.views.cluster.drills;
 
 import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.operations.platform.words.Texts;
-import java.io.File;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
 
 /** Offers to save the faults that were clicked in the local cluster as a plan for {@code ticketing drill --plan}. */
 public final class PlanButtons extends VBox {
@@ -41,12 +40,10 @@ public final class PlanButtons extends VBox {
     private void save() {
         // The plan is taken before the dialog opens, so that choosing a file does not lengthen the faults that last.
         FaultPlan plan = model.clickedPlan(System.nanoTime());
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle(texts.text("plan.save"));
-        chooser.setInitialFileName("plan.yaml");
-        File chosen = chooser.showSaveDialog(getScene().getWindow());
-        if (chosen != null) {
-            model.save(plan, chosen.toPath());
-        }
+        new FileDialog(getScene().getWindow())
+                .titled(texts.text("plan.save"))
+                .suggesting("plan.yaml")
+                .askToSave()
+                .ifPresent(file -> model.save(plan, file));
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.cluster.drills;
 
 import io.ticketing.app.console.kit.DrawingPane;
 import io.ticketing.app.console.kit.Ems;
+import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
@@ -13,7 +14,6 @@ import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.results.DrillVerdict;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.history.Violation;
-import java.io.File;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,7 +32,6 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -177,13 +176,11 @@ final class ResultPage extends ScrollPane {
     }
 
     private void save(DrillRecord kept, ReportFormat format) {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle(texts.text("save." + format));
-        chooser.setInitialFileName("drill." + format.name().toLowerCase(Locale.ROOT));
-        File chosen = chooser.showSaveDialog(getScene().getWindow());
-        if (chosen != null) {
-            model.save(kept, format, chosen.toPath());
-        }
+        new FileDialog(getScene().getWindow())
+                .titled(texts.text("save." + format))
+                .suggesting("drill." + format.name().toLowerCase(Locale.ROOT))
+                .askToSave()
+                .ifPresent(file -> model.save(kept, format, file));
     }
 
     /** Shows the drill that is chosen for comparison. Its summary may be cut, because the chart's legend repeats it. */

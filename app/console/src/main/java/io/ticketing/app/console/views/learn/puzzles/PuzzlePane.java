@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.learn.puzzles;
 
 import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
@@ -14,7 +15,6 @@ import io.ticketing.app.learn.puzzles.Game;
 import io.ticketing.app.learn.puzzles.PuzzleFiles;
 import io.ticketing.app.learn.stage.TransitionPlayer;
 import io.ticketing.app.operations.platform.words.Texts;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -30,7 +30,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
@@ -143,12 +142,10 @@ public final class PuzzlePane extends BorderPane implements View {
     }
 
     private void chooseFile() {
-        FileChooser chooser = new FileChooser();
-        chooser.getExtensionFilters().add(new FileChooser.ExtensionFilter(texts.text("files"), "*.yaml", "*.yml"));
-        File chosen = chooser.showOpenDialog(getScene().getWindow());
-        if (chosen != null) {
-            open(chosen.toPath());
-        }
+        new FileDialog(getScene().getWindow())
+                .offering(texts.text("files"), "*.yaml", "*.yml")
+                .askToOpen()
+                .ifPresent(this::open);
     }
 
     /** Reads a puzzle in the background, and then shows it or its errors. */
