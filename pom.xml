@@ -37,6 +37,8 @@
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <javafx.version>25.0.4</javafx.version>
+    <!-- The tests take only the headless platform from this version. See docs/adr/0032-window-tests-need-no-display.md. -->
+    <javafx.headless.version>26.0.2</javafx.headless.version>
     <ikonli.version>12.4.0</ikonli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jackson.version>3.3.1</jackson.version>
@@ -52,12 +54,14 @@
     <program.directory>../target</program.directory>
 
     <!-- Tests with these tags run only on request. See docs/testing.md. -->
-    <test.left.out>pictures,clusters,clients,slow,fuzz,failures,manual</test.left.out>
+    <test.left.out>window,pictures,clusters,clients,slow,fuzz,failures,manual</test.left.out>
     <!-- Tests are short-lived, so using only the quick JIT compiler halves their processor time. The serial collector is faster
          when two test JVMs share two cores. VirtualScreen needs java.util opened in order to set DISPLAY. -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto --add-opens=java.base/java.util=ALL-UNNAMED</test.jvm.flags>
     <!-- Set this to false, with forkCount=1, to watch the window tests on the real display. -->
     <ticketing.virtual.screen>true</ticketing.virtual.screen>
+    <!-- Set this to false to run the window tests on a real window system, which on Linux is GTK with Xvfb. -->
+    <ticketing.headless>true</ticketing.headless>
     <!-- Each test JVM of each build gets a new home directory, so that tests never touch the user's settings or state. -->
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <test.home>${maven.multiModuleProjectDirectory}/target/test-home/${maven.build.timestamp}/${project.artifactId}-${surefire.forkNumber}</test.home>
@@ -411,6 +415,7 @@
               <user.home>${test.home}</user.home>
               <!-- The first window of a test run builds all views. On a busy machine that takes longer than TestFX's default of 30 s. -->
               <testfx.setup.timeout>180000</testfx.setup.timeout>
+              <ticketing.headless>${ticketing.headless}</ticketing.headless>
             </systemPropertyVariables>
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
           </configuration>

@@ -7,21 +7,25 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
+import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Gives each test JVM on Linux its own Xvfb screen, if the JVM has JavaFX. Window tests can then run without a display and in two
- * JVMs at once, and they leave the user's pointer and keyboard alone. Without Xvfb, the tests use the real display.
+ * Keeps the tests of a JVM that has JavaFX away from the user's screen, pointer and keyboard. If {@code ticketing.headless} is true,
+ * the JVM's own windows need no display. On Linux, all other windows, including those of child programs, go to an Xvfb screen of this
+ * JVM. Without Xvfb, they go to the real display.
  *
  * <p>JUnit finds this extension in every module that has these test classes. It acts only if {@code ticketing.virtual.screen} is
  * true, which the root pom sets together with the JVM flags that this class needs.
  */
 public final class VirtualScreen implements BeforeAllCallback {
+    private static final boolean HEADLESS = Boolean.getBoolean("ticketing.headless");
     private static final int XVFB_MISSING = 127;
 
     /**
@@ -44,7 +48,6 @@ public final class VirtualScreen implements BeforeAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
         if (Boolean.getBoolean("ticketing.virtual.screen")
-                && System.getProperty("os.name").equals("Linux")
                 && ClassLoader.getSystemResource("javafx/application/Application.class") != null) {
             prepareOnce();
         }
@@ -55,13 +58,39 @@ public final class VirtualScreen implements BeforeAllCallback {
         if (prepared) {
             return;
         }
+        if (HEADLESS) {
+            System.setProperty("glass.platform", "Offscreen");
+            System.setProperty("prism.order", "sw");
+            // Tests wait for several pulses at each click, and no monitor limits their rate.
+            System.setProperty("javafx.animation.pulse", "200");
+        }
+        if (OS.LINUX.isCurrentOs()) {
+            requireTextLibraries();
+            startXvfb();
+        }
+        prepared = true;
+    }
+
+    /** JavaFX needs Pango, FreeType and Fontconfig even without a display. This library depends on all three. */
+    @SuppressWarnings("restricted")
+    private static void requireTextLibraries() {
+        try {
+            SymbolLookup.libraryLookup("libpangoft2-1.0.so.0", Arena.global());
+        } catch (IllegalArgumentException missing) {
+            throw new IllegalStateException(
+                    "The tests of this module need Pango to draw text. On Debian and Ubuntu, run: apt install libpangoft2-1.0-0",
+                    missing);
+        }
+    }
+
+    private static void startXvfb() throws IOException, InterruptedException, ReflectiveOperationException {
         String jvm = Long.toString(ProcessHandle.current().pid());
         Process starter = new ProcessBuilder("/bin/sh", "-c", START_XVFB, "sh", jvm)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         String number = new String(starter.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
         if (starter.waitFor() == XVFB_MISSING) {
-            if (System.getenv().getOrDefault("DISPLAY", "").isBlank()) {
+            if (!HEADLESS && System.getenv().getOrDefault("DISPLAY", "").isBlank()) {
                 throw new IllegalStateException(
                         "The tests of this module need a display or Xvfb, and this machine has neither."
                                 + " On Debian and Ubuntu, run: apt install xvfb libgtk-3-0");
@@ -72,7 +101,6 @@ public final class VirtualScreen implements BeforeAllCallback {
             setNativeVariable("DISPLAY", ":" + number);
             javaEnvironment().put("DISPLAY", ":" + number);
         }
-        prepared = true;
     }
 
     /** Calls the C library's {@code setenv}, because GTK reads the environment of the process and not Java's copy of it. */

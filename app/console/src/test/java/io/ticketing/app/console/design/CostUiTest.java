@@ -25,9 +25,11 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the whole window where it saves work or time. {@code ./bench idle} measures the savings. */
+@Tag("window")
 class CostUiTest extends ConsoleTestBase {
 
     @BeforeEach

@@ -23,9 +23,11 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the language can be switched without a restart, and that nothing else changes. */
+@Tag("window")
 class LanguageUiTest extends ConsoleTestBase {
 
     @BeforeEach
@@ -91,6 +93,8 @@ class LanguageUiTest extends ConsoleTestBase {
     void noViewKeepsAWordOfTheOtherLanguage() throws Exception {
         Bundles english = Bundles.english();
         Bundles german = Bundles.german();
+        assertThat(shown()).anyMatch(text -> english.matches(text) && !german.matches(text));
+        assertThat(german.matches("Überblick")).isTrue();
         TreeSet<String> left = new TreeSet<>();
         for (String view : console.viewIds()) {
             console.open(view);

@@ -31,9 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * {@link LayoutFaults layout fault}. {@code -Dticketing.views=keys,events} limits it to some views. Screenshots go to
  * {@code target/screenshots}.
  */
+@Tag("window")
 class LayoutUiTest extends ConsoleTestBase {
-    /** Showing a table, measuring its cells and hiding a column each take a pulse. */
-    private static final int PULSES_TO_SETTLE = 4;
 
     private final List<String> faults = new ArrayList<>();
 
@@ -111,9 +110,7 @@ class LayoutUiTest extends ConsoleTestBase {
     }
 
     private void check(String name) throws IOException {
-        for (int pulse = 0; pulse < PULSES_TO_SETTLE; pulse++) {
-            UiRobot.settle();
-        }
+        UiRobot.settleTables();
         onFx(() -> {
             console.window.applyCss();
             console.window.layout();

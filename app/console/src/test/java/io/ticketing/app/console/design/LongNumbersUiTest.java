@@ -21,9 +21,11 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that long numbers and notices are fully visible in a small window. */
+@Tag("window")
 class LongNumbersUiTest extends ConsoleTestBase {
     private static final long NUMBER = 1_030_931_200_005_012L;
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Tests sizes from 100 to 200 percent, in German because its words are longer. Screenshots go to target/screenshots.
  */
+@Tag("window")
 class TextSizeUiTest extends ConsoleTestBase {
 
     @BeforeEach

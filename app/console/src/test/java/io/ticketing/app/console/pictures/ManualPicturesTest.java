@@ -46,6 +46,7 @@ import javafx.stage.Stage;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -53,6 +54,10 @@ import org.junit.jupiter.api.io.TempDir;
  * incidents take minutes. {@code docs/update-images} runs this class.
  */
 @Tag("manual")
+@DisabledIfSystemProperty(
+        named = "ticketing.headless",
+        matches = "true",
+        disabledReason = "It captures the screen, so it needs -Dticketing.headless=false")
 class ManualPicturesTest extends ConsoleTestBase {
     private static final Path PICTURES = Path.of("target", "manual-pictures");
     private static final Key STUCK = Key.of("payment:settle");

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Records a server and navigates through the recording. A screenshot of each step goes to target/screenshots. */
+@Tag("window")
 class RecordingScreenshotsTest extends ConsoleTestBase {
 
     @ParameterizedTest
@@ -96,10 +97,7 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
     }
 
     private static List<String> faultsOf(ConsoleWindow window, String name) throws IOException {
-        // Showing a table, measuring its cells and hiding a column each take a pulse.
-        for (int pulse = 0; pulse < 4; pulse++) {
-            UiRobot.settle();
-        }
+        UiRobot.settleTables();
         Screenshots.save("layout-replay-" + name, window);
         return onFx(() -> LayoutFaults.in(window)).stream()
                 .map(fault -> name + ": " + fault)

@@ -33,6 +33,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the console with a screen reader and without a mouse: every control must have a name and a role, and must be
  * reachable with Tab.
  */
+@Tag("window")
 class AccessibilityUiTest extends ConsoleTestBase {
     private static final int MORE_THAN_ANY_VIEW_HAS = 200;
 
@@ -138,6 +140,7 @@ class AccessibilityUiTest extends ConsoleTestBase {
 
     private static Set<String> nameless(Parent root) {
         List<Node> nodes = ShownTexts.nodes(root).toList();
+        assertThat(nodes).anyMatch(node -> node.isFocusTraversable() && isShown(node));
         Set<String> found = new TreeSet<>();
         nodes.stream()
                 .filter(node -> node instanceof ButtonBase || node.isFocusTraversable())
@@ -180,6 +183,7 @@ class AccessibilityUiTest extends ConsoleTestBase {
                 .filter(Node::isFocusTraversable)
                 .filter(node -> isShown(node) && !node.isDisabled())
                 .toList();
+        assertThat(wanted).contains(console.window.lookup("#server-menu"));
         List<Node> missing = new ArrayList<>(wanted);
         Set<Node> reached = reached();
         missing.removeIf(node -> reached.contains(node) || isBesideReached(node, reached));

@@ -21,9 +21,11 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the console on the demo's server, which has an hour of simulated history. */
+@Tag("window")
 class DemoUiTest extends ConsoleTestBase {
     private final Sandbox sandbox = new DemoSandbox(Story.EVERYDAY, 0, _ -> {});
 

@@ -35,9 +35,11 @@ import java.util.Map;
 import java.util.Optional;
 import javafx.scene.Node;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Watches a real server whose clients all come from one host and differ only in the names of their tokens. */
+@Tag("window")
 class NamedTokensUiTest extends ConsoleTestBase {
     private static final KeySet KEYS = KeySet.of(Key.of("invoice:7"));
 

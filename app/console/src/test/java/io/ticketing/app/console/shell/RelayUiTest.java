@@ -23,10 +23,12 @@ import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import java.util.Objects;
 import javafx.scene.control.Labeled;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what the console says about a cluster that it sees through a relay. */
+@Tag("window")
 class RelayUiTest extends ConsoleTestBase {
     private static final Key KEY = Key.of("order:42");
 

@@ -19,9 +19,11 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the settings, links and view names of release 0.1 keep working. */
+@Tag("window")
 class ReleasedConsoleUiTest extends ConsoleTestBase {
     private static final String SETTINGS =
             """

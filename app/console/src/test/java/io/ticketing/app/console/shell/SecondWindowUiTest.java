@@ -24,9 +24,11 @@ import java.nio.file.Path;
 import java.util.List;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the real application against a real server. */
+@Tag("window")
 public class SecondWindowUiTest extends ConsoleTestBase {
 
     /** Writes a settings file that has these saved servers. */

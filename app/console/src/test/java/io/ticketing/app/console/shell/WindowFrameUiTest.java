@@ -29,9 +29,11 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the bars around the views, and the window's own dialogs, in the smallest window. */
+@Tag("window")
 class WindowFrameUiTest extends ConsoleTestBase {
 
     @BeforeEach

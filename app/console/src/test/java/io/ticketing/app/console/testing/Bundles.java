@@ -6,7 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +19,7 @@ public final class Bundles {
     private static final Pattern WORDS = Pattern.compile("\\p{L}{3,}");
 
     private final List<Pattern> languagePatterns = new ArrayList<>();
+    private final Map<String, Boolean> matched = new HashMap<>();
 
     private Bundles(String suffix) {
         files("strings" + suffix).forEach(this::read);
@@ -76,6 +79,7 @@ public final class Bundles {
 
     /** Returns whether the displayed text matches a string of this language. */
     public boolean matches(String shown) {
-        return languagePatterns.stream().anyMatch(text -> text.matcher(shown).matches());
+        return matched.computeIfAbsent(shown, _ -> languagePatterns.stream()
+                .anyMatch(text -> text.matcher(shown).matches()));
     }
 }

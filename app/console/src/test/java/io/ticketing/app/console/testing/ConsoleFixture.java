@@ -119,8 +119,10 @@ public final class ConsoleFixture {
     public List<String> viewIds() {
         Stream<String> onRail = UiRobot.onFx(() -> window.lookupAll(".rail .toggle-button")).stream()
                 .map(button -> button.getId().substring("rail-".length()));
-        return Stream.concat(onRail, Stream.concat(Stream.of("audit"), ServerMenuViews.IDS.stream()))
+        List<String> ids = Stream.concat(onRail, Stream.concat(Stream.of("audit"), ServerMenuViews.IDS.stream()))
                 .toList();
+        assertThat(ids).contains("overview", "keys", "learn");
+        return ids;
     }
 
     /** Opens a view and waits until it is laid out. Do not call it on the JavaFX thread. */

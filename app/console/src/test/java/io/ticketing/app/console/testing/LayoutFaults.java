@@ -53,6 +53,9 @@ public final class LayoutFaults {
         nodes.forEach(found::checkText);
         nodes.forEach(found::checkWidths);
         List<Node> controls = nodes.stream().filter(LayoutFaults::isControl).toList();
+        if (controls.isEmpty()) {
+            found.faults.add("nothing to check: " + describe(root));
+        }
         controls.forEach(found::checkClipping);
         found.checkOverlaps(controls.stream()
                 .filter(control -> ancestors(control).noneMatch(LayoutFaults::isControl))

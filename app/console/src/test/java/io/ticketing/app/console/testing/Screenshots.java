@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.shell.ConsoleWindow;
-import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +13,10 @@ import java.util.stream.IntStream;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.scene.Node;
 import javafx.scene.control.DialogPane;
+import javafx.scene.image.Image;
+import javafx.scene.image.PixelFormat;
 import javax.imageio.ImageIO;
 import org.awaitility.core.ConditionFactory;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Saves screenshots in {@code target/screenshots}, and checks that the view under test is drawn in them. */
 public final class Screenshots {
@@ -24,6 +24,10 @@ public final class Screenshots {
 
     /** Backgrounds and borders have a few colours. The smoothed edges of even one word of text have more than this. */
     private static final int MIN_COLOURS = 21;
+
+    /** Encoding a picture takes longer than drawing it, so a run whose pictures nobody looks at can leave it out. */
+    private static final boolean WRITES_FILES =
+            Boolean.parseBoolean(System.getProperty("ticketing.screenshots", "true"));
 
     private Screenshots() {}
 
@@ -37,7 +41,7 @@ public final class Screenshots {
 
     /** Does the same as {@link #take(String, Node)}, and waits as long as {@code waiting} allows. */
     public static void take(String name, Node node, ConditionFactory waiting) throws IOException {
-        WaitForAsyncUtils.waitForFxEvents(10);
+        UiRobot.settleTables();
         waiting.untilAsserted(() -> {
             long colours = onFx(() -> coloursDrawnBy(contentOf(node)));
             assertThat(colours).as("colours that the view in %s draws", name).isGreaterThanOrEqualTo(MIN_COLOURS);
@@ -47,11 +51,14 @@ public final class Screenshots {
 
     /** Saves a screenshot of the node's window as it is now, without any check. */
     public static void save(String name, Node node) throws IOException {
-        Files.createDirectories(DIRECTORY);
-        ImageIO.write(
-                onFx(() -> windowOf(node)),
-                "png",
-                DIRECTORY.resolve(name + ".png").toFile());
+        Image picture = onFx(() -> node.getScene().snapshot(null));
+        if (WRITES_FILES) {
+            Files.createDirectories(DIRECTORY);
+            ImageIO.write(
+                    SwingFXUtils.fromFXImage(picture, null),
+                    "png",
+                    DIRECTORY.resolve(name + ".png").toFile());
+        }
     }
 
     private static Node contentOf(Node node) {
@@ -67,23 +74,25 @@ public final class Screenshots {
      * covered or outside the window changes none.
      */
     private static long coloursDrawnBy(Node node) {
-        int[] with = pixels(windowOf(node));
+        int[] with = pixelsOfWindow(node);
         double opacity = node.getOpacity();
         node.setOpacity(0);
-        int[] without = pixels(windowOf(node));
+        int[] without = pixelsOfWindow(node);
         node.setOpacity(opacity);
         return IntStream.range(0, with.length)
                 .filter(i -> with[i] != without[i])
                 .map(i -> with[i])
                 .distinct()
+                .limit(MIN_COLOURS)
                 .count();
     }
 
-    private static BufferedImage windowOf(Node node) {
-        return SwingFXUtils.fromFXImage(node.getScene().snapshot(null), null);
-    }
-
-    private static int[] pixels(BufferedImage image) {
-        return image.getRGB(0, 0, image.getWidth(), image.getHeight(), null, 0, image.getWidth());
+    private static int[] pixelsOfWindow(Node node) {
+        Image picture = node.getScene().snapshot(null);
+        int width = (int) picture.getWidth();
+        int height = (int) picture.getHeight();
+        int[] pixels = new int[width * height];
+        picture.getPixelReader().getPixels(0, 0, width, height, PixelFormat.getIntArgbPreInstance(), pixels, 0, width);
+        return pixels;
     }
 }

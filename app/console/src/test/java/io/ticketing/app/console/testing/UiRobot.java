@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -68,6 +69,13 @@ public final class UiRobot extends ApplicationExtension {
         pulsed.orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
     }
 
+    /** Waits until new tables have their final columns. Showing a table, measuring its cells and hiding a column each take a pulse. */
+    public static void settleTables() {
+        for (int pulse = 0; pulse < 4; pulse++) {
+            settle();
+        }
+    }
+
     /** Triggers the console's periodic refresh, so that tests do not depend on when the next regular one happens. */
     private static void tick() {
         Window.getWindows().stream().limit(1).forEach(window -> {
@@ -115,6 +123,19 @@ public final class UiRobot extends ApplicationExtension {
                 .orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
         onFx(() -> null);
+    }
+
+    /** Waits for the layout, where TestFX would sleep. */
+    @Override
+    public FxRobot interact(Runnable action) {
+        return interact(Executors.callable(action));
+    }
+
+    @Override
+    public <T> FxRobot interact(Callable<T> action) {
+        onFx(action);
+        settle();
+        return this;
     }
 
     @Override

@@ -45,6 +45,7 @@ class HandoutTest {
             assertThat(lesson.steps().stream()
                             .flatMap(step ->
                                     Stream.of(step.note().ask(), step.note().say())))
+                    .anyMatch(text -> !text.isBlank())
                     .allMatch(text -> page.contains(Markup.escaped(text)));
         }
         assertThat(page.length()).isLessThan(4_000_000);

@@ -101,6 +101,7 @@ class LegibilityUiTest {
                     .forEach(other -> faults.add("%s: '%s' covers '%s'".formatted(where, text.text(), other.text())));
             earlier.add(text);
         }
+        assertThat(earlier).as("the texts of %s", where).isNotEmpty();
     }
 
     private Area areaOf(DrawingElement.CentredText text) {

@@ -36,9 +36,11 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Drives the Connect view, the start page and the settings dialog in the smallest window, in German. */
+@Tag("window")
 class ConnectUiTest extends ConsoleTestBase {
 
     @BeforeEach

@@ -441,7 +441,9 @@ class ConnectViewModelTest {
         model.confirmTunnel();
         model.connectToShown(imported);
         assertThat(intents).hasSize(2);
-        assertThat(settings.current().profiles().all()).allMatch(Profile::mayStartTunnel);
+        assertThat(settings.current().profiles().all())
+                .extracting(Profile::mayStartTunnel)
+                .containsOnly(true);
     }
 
     @Test

@@ -21,9 +21,10 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.testfx.util.WaitForAsyncUtils;
 
+@Tag("window")
 class ProfilesUiTest extends ConsoleTestBase {
     private static final Tokens CLIENT = Tokens.of("client-secret", "");
 
@@ -33,15 +34,10 @@ class ProfilesUiTest extends ConsoleTestBase {
         console.open("connect");
     }
 
-    private static void onFx(Runnable work) throws Exception {
-        WaitForAsyncUtils.asyncFx(work).get();
-        UiRobot.settle();
-    }
-
     private void save(String name, String place, ProfileMarks marks) throws Exception {
         HostPort client = new HostPort(name + ".example", 5225);
         Target target = new Target(name, client, client.observerByConvention());
-        onFx(() -> console.servers.save(Profile.of(target, place, marks, TokenStorage.NONE), Tokens.NONE));
+        robot.interact(() -> console.servers.save(Profile.of(target, place, marks, TokenStorage.NONE), Tokens.NONE));
     }
 
     private void connectedTo(int count) {
@@ -59,7 +55,7 @@ class ProfilesUiTest extends ConsoleTestBase {
         write("#connect-name", "mine");
         robot.clickOn("#connect-security");
         write("#connect-client-token", "client-secret");
-        onFx(() -> robot.lookup("#connect-token-place")
+        robot.interact(() -> robot.lookup("#connect-token-place")
                 .<ChoiceBox<TokenStorage>>query()
                 .setValue(TokenStorage.KEY_RING));
         robot.clickOn("#connect-button");
@@ -110,7 +106,7 @@ class ProfilesUiTest extends ConsoleTestBase {
         console.keyring.problem = Optional.of(AppProblem.of("keyring.silent"));
         HostPort client = new HostPort("db7", 5225);
         Target target = new Target("mine", client, client.observerByConvention());
-        onFx(() ->
+        robot.interact(() ->
                 console.servers.connect(Profile.of(target, "", ProfileMarks.NONE, TokenStorage.KEY_RING), Tokens.NONE));
 
         await().until(() -> robot.lookup("#connect-standing-words")

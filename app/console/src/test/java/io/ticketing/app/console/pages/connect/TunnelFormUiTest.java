@@ -30,9 +30,11 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Drives the tunnel's fields, its confirmation and its dialogs in the smallest window. No tunnel is started. */
+@Tag("window")
 class TunnelFormUiTest extends ConsoleTestBase {
     private static final String COMMAND = "kubectl --context prod-eu -n locks port-forward pod/{name} {local}:{port}";
 
@@ -145,12 +147,12 @@ class TunnelFormUiTest extends ConsoleTestBase {
         assertThatItFits("tunnel-confirm", console.window);
 
         robot.type(KeyCode.ENTER);
-        assertThat(saved()).noneMatch(Profile::mayStartTunnel);
+        assertThat(saved()).extracting(Profile::mayStartTunnel).containsExactly(false);
         assertThat(console.network.targets).isEmpty();
 
         robot.clickOn("#connect-button").clickOn("#connect-allow-tunnel");
         await().until(() -> !console.network.targets.isEmpty());
-        assertThat(saved()).allMatch(Profile::mayStartTunnel);
+        assertThat(saved()).extracting(Profile::mayStartTunnel).containsExactly(true);
     }
 
     @Test

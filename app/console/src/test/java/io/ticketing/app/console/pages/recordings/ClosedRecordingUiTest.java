@@ -18,8 +18,10 @@ import java.util.List;
 import javafx.scene.Parent;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("window")
 class ClosedRecordingUiTest extends ConsoleTestBase {
 
     @BeforeEach

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
  * Tests going back in time against a real server that was restarted, so that everything from its first run can only
  * come from its stored history.
  */
+@Tag("window")
 class GoingBackUiTest extends ConsoleTestBase {
     private static final Key KEY = Key.of("payment:settle");
 

@@ -27,9 +27,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests against a real server that has more keys than its stored history can keep. */
+@Tag("window")
 class PartialHistoryUiTest extends ConsoleTestBase {
     private static final int KEYS = 2_000;
 

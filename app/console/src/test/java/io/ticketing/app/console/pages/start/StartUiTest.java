@@ -30,8 +30,10 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("window")
 class StartUiTest extends ConsoleTestBase {
     private static final List<ServerStatus> STATUSES = List.of(
             answered(3, 3),

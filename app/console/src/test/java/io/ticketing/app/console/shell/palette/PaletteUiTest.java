@@ -23,9 +23,11 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the command palette. */
+@Tag("window")
 class PaletteUiTest extends ConsoleTestBase {
 
     @BeforeEach

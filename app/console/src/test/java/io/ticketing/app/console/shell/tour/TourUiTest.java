@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a new user's first minutes: what an empty console offers, and the guided tour by keyboard. */
+@Tag("window")
 class TourUiTest extends ConsoleTestBase {
     private static final int STEPS = 13;
 

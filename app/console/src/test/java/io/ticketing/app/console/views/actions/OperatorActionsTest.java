@@ -21,9 +21,11 @@ import io.ticketing.protocol.KeySet;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the operator's manual actions, and that an accidental key press releases nothing. */
+@Tag("window")
 class OperatorActionsTest extends ConsoleTestBase {
 
     private static final ReleaseRequest FORCED = new ReleaseRequest(KeySet.of(Key.of("order:1")), 12);

@@ -19,9 +19,11 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that each pane of the Blocking view navigates to its details. */
+@Tag("window")
 class BlockingUiTest extends ConsoleTestBase {
 
     @BeforeEach

@@ -53,6 +53,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Fails on any {@link LayoutFaults layout fault} in the Cluster view of three nodes with IPv6 addresses and long terms,
  * and in the result of a drill. Screenshots go to {@code target/screenshots}.
  */
+@Tag("window")
 class ClusterLayoutUiTest extends ConsoleTestBase {
     /** Showing a table, measuring its cells and hiding a column each take a pulse. */
     private static final int PULSES_TO_SETTLE = 4;

@@ -28,9 +28,11 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a cluster of three nodes in which the leader dies, the nodes disagree, or one node's state differs. */
+@Tag("window")
 class ClusterUiTest extends ConsoleTestBase {
 
     private FakeNetwork network;

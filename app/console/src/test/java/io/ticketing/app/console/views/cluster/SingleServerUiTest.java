@@ -23,9 +23,11 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the Cluster view against a real single server. */
+@Tag("window")
 class SingleServerUiTest extends ConsoleTestBase {
     private final TicketingServer server =
             Servers.start(ServerConfig.sandbox().withLimits(new LockLimits(10, 500, 2_000, 40, 64)));

@@ -25,10 +25,12 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Tests searching events in memory and on disk, and exporting them to a file. */
+@Tag("window")
 class EventsUiTest extends ConsoleTestBase {
 
     @BeforeEach

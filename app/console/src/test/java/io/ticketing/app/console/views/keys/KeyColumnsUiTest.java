@@ -38,9 +38,11 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
 import javafx.scene.text.Text;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the key table, the details and the force-release dialogs show in the space that they have. */
+@Tag("window")
 class KeyColumnsUiTest extends ConsoleTestBase {
     private static final long SECOND = 1_000_000_000L;
     private static final String UUID = BusyServer.UUID_KEY;

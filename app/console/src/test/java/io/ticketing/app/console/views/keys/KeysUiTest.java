@@ -46,12 +46,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the Keys view with the keyboard, with service names, and in a small window. */
+@Tag("window")
 class KeysUiTest extends ConsoleTestBase {
     private static final Key SETTLE = Key.of("payment:settle");
-
-    private void open(Settings.Theme theme, int width, int height) {
-        openConsole(theme, width, height);
-    }
 
     private void fill() {
         console.connect();
@@ -110,7 +107,7 @@ class KeysUiTest extends ConsoleTestBase {
 
     @Test
     void letterShortcutsActOnTheFoundKeyWithoutBeingTypedAndTheNextServerStartsClean() {
-        open(Settings.Theme.LIGHT, 1_280, 800);
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
         fill();
         robot.type(KeyCode.SLASH);
         TextField filter = robot.lookup("#key-filter").query();
@@ -138,7 +135,7 @@ class KeysUiTest extends ConsoleTestBase {
 
     @Test
     void theSameAddressBehindAnotherTunnelStartsClean() {
-        open(Settings.Theme.LIGHT, 1_280, 800);
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
         fill();
         goToKey();
         robot.type(KeyCode.A);
@@ -152,7 +149,7 @@ class KeysUiTest extends ConsoleTestBase {
 
     @Test
     void theRowUnderThePointerStaysThereWhenAKeyComesBeforeIt() {
-        open(Settings.Theme.LIGHT, 1_280, 800);
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
         fill();
         robot.clickOn("job:nightly");
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
@@ -164,7 +161,7 @@ class KeysUiTest extends ConsoleTestBase {
 
     @Test
     void aTypedNameAppearsBesideKeysAndClientsWithItsContact() {
-        open(Settings.Theme.LIGHT, 1_280, 800);
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
         fill();
         addName();
         goToKey();
@@ -181,7 +178,7 @@ class KeysUiTest extends ConsoleTestBase {
 
     @Test
     void eventsAreFoundByTeamAndCopiedWithTheirService() {
-        open(Settings.Theme.LIGHT, 1_280, 800);
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
         fill();
         console.names.use(new NameTable(List.of(new NameRow("payment:", "", new Service("billing", "Money", "", "")))));
         console.network.script(Observed.granted(1, "order:1042", 11), Observed.granted(2, SETTLE.text(), 12));
@@ -201,7 +198,7 @@ class KeysUiTest extends ConsoleTestBase {
     @Test
     void aConsoleStartsInItsSavedSizeAndForceReleaseIsVisibleInASmallWindow() throws Exception {
         Files.writeString(settings(), "{version: 3, comfort: {percent: 200}}");
-        open(Settings.Theme.DARK, 1_024, 700);
+        openConsole(Settings.Theme.DARK, 1_024, 700);
         switchLanguage(Settings.Language.GERMAN);
         fill();
         assertThat(robot.lookup(".keys-table").queryTableView().getFixedCellSize())
@@ -242,7 +239,7 @@ class KeysUiTest extends ConsoleTestBase {
     @CsvSource({"LIGHT, 1280, 800", "DARK, 1024, 700", "DARK, 1280, 800", "LIGHT, 1024, 700"})
     @Tag("pictures")
     void startPageNamesKeysAndActionsDraw(Settings.Theme theme, int width, int height) throws Exception {
-        open(theme, width, height);
+        openConsole(theme, width, height);
         String suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
         UiRobot.settle();
         Screenshots.take("start" + suffix, console.window);
@@ -262,7 +259,7 @@ class KeysUiTest extends ConsoleTestBase {
     @Tag("pictures")
     void theWarningsOfAFileAreShownAboveTheNamesThatWereRead(Settings.Theme theme, int width, int height)
             throws Exception {
-        open(theme, width, height);
+        openConsole(theme, width, height);
         fill();
         addName();
         try (Stream<Path> own = Files.list(folder.resolve("names"))) {

@@ -25,9 +25,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A short version of the memory leak check that {@code ./bench soak} runs for half an hour. */
+@Tag("slow")
 class ShortLivedKeysTest {
     private static final Target SERVER = Target.at(new HostPort("10.0.3.1", 5_225));
     private static final int AT_A_TIME = 100;

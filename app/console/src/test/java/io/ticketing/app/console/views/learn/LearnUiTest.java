@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the Learn view, and takes its screenshots for the manual. */
+@Tag("window")
 class LearnUiTest extends ConsoleTestBase {
 
     @BeforeEach

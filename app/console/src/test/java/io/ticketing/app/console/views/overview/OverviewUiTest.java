@@ -47,6 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a console that is opened 100 seconds into the demo's simulated incident in a payment service. */
+@Tag("window")
 class OverviewUiTest extends ConsoleTestBase {
     private final PaymentsServer server;
 
@@ -163,6 +164,7 @@ class OverviewUiTest extends ConsoleTestBase {
                 .anyMatch(sentence -> sentence.contains("has held payment:settle"))
                 .anyMatch(sentence -> sentence.contains("wait for each other")));
         assertThat(onFx(() -> ShownTexts.of(past.lookup("#findings-standing"))))
+                .anyMatch(text -> text.contains("has held payment:settle"))
                 .noneMatch(text -> text.startsWith("Force release "));
         Screenshots.take("overview-past", past);
     }

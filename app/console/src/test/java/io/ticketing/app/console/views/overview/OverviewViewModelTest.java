@@ -198,6 +198,7 @@ class OverviewViewModelTest {
                 .doesNotContain("force");
         assertThat(charts.notes())
                 .extracting(ActivityCharts.Note::description)
+                .hasSize(2)
                 .noneMatch(words -> words.contains("force"));
     }
 

@@ -14,8 +14,10 @@ import io.ticketing.app.operations.settings.names.Service;
 import java.util.List;
 import javafx.scene.control.ScrollBar;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("window")
 class PatternsUiTest extends ConsoleTestBase {
 
     @BeforeEach

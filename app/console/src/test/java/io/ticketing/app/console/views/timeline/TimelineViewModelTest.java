@@ -360,6 +360,7 @@ class TimelineViewModelTest {
         Span minute = new Span(START, 60 * SECOND);
         assertThat(Ticks.of(minute.lengthNanos() / 1_000_000, 1_764_590_465_250L, 10))
                 .extracting(Ticks.Tick::wallMillis)
+                .hasSize(6)
                 .allMatch(wall -> wall % 10_000 == 0);
         assertThat(Ticks.of(Span.MIN_NANOS / 1_000_000, 1_764_590_465_250L, 10))
                 .hasSize(11)

@@ -23,11 +23,13 @@ import java.util.stream.Stream;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that many locks can be released with one confirmation, and that no other client's lock is released without one.
  */
+@Tag("window")
 class ReleaseManyUiTest extends ConsoleTestBase {
 
     @BeforeEach

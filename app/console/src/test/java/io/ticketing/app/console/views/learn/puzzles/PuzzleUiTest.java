@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plays the puzzles in the real window. Screenshots go to {@code target/screenshots}. */
+@Tag("window")
 class PuzzleUiTest extends ConsoleTestBase {
     private void openPuzzles(Theme theme, int width, int height) {
         openConsole(theme, width, height);

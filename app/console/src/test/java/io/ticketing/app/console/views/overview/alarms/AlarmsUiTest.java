@@ -20,6 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Follows an alarm from typing its threshold to opening the key that exceeded it, using the badge, the mouse and the
  * keyboard.
  */
+@Tag("window")
 class AlarmsUiTest extends ConsoleTestBase {
 
     private final BlockingQueue<String> onDesktop = new LinkedBlockingQueue<>();

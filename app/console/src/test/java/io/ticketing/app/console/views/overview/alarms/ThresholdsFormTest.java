@@ -119,10 +119,14 @@ class ThresholdsFormTest {
     @Test
     void aServersOwnThresholdsAreKeptWhileTheSharedOnesApply() {
         show(HERE);
+        List<String> shared = List.copyOf(alarms.watchedTexts());
         form.scopeProperty().set(Scope.HERE);
         add("waiters>2");
         form.scopeProperty().set(Scope.EVERYWHERE);
-        assertThat(alarms.watchedTexts()).doesNotContain("waiters>2");
+        assertThat(alarms.watchedTexts())
+                .containsExactlyElementsOf(shared)
+                .isNotEmpty()
+                .doesNotContain("waiters>2");
 
         form.scopeProperty().set(Scope.HERE);
         assertThat(alarms.watchedTexts()).contains("waiters>2");
