@@ -55,6 +55,7 @@
 
     <!-- Tests with these tags run only on request. See docs/testing.md. -->
     <test.left.out>window,pictures,clusters,clients,slow,fuzz,failures,manual</test.left.out>
+    <forkCount>2</forkCount>
     <!-- Tests are short-lived, so using only the quick JIT compiler halves their processor time. The serial collector is faster
          when two test JVMs share two cores. VirtualScreen needs java.util opened in order to set DISPLAY. -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto --add-opens=java.base/java.util=ALL-UNNAMED</test.jvm.flags>
@@ -650,18 +651,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- Runs two test JVMs at once if each can have its own screen. See VirtualScreen in the tests of protocol-client. -->
-    <profile>
-      <id>two-test-jvms</id>
-      <activation>
-        <file>
-          <exists>/usr/bin/Xvfb</exists>
-        </file>
-      </activation>
-      <properties>
-        <forkCount>2</forkCount>
-      </properties>
     </profile>
     <!-- If Maven runs on an older JDK, this profile finds an installed JDK 25 to compile and test with. The scripts run Maven on JDK 25. -->
     <profile>

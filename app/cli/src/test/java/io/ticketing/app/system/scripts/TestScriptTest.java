@@ -19,7 +19,7 @@ class TestScriptTest {
         shell.run("mkdir .mvn; cp '%1$s/test' .; cp -R '%1$s/.mvn/bin' .mvn"
                 .formatted(Path.of("../..").toAbsolutePath()));
         shell.program("mvnw", "echo mvnw $*");
-        shell.run("for tool in dirname readlink uname grep; do cp $(command -v $tool) .; done");
+        shell.run("for tool in dirname readlink uname grep mkdir tee sed tail; do cp $(command -v $tool) .; done");
     }
 
     private String test(String arguments) throws Exception {
@@ -34,10 +34,39 @@ class TestScriptTest {
     }
 
     @Test
-    void itRunsMavensVerifyEvenWithoutSbinOnThePath() throws Exception {
-        installDisplayTools();
+    void theQuickTestsNeedNoDisplayAndPrintOnlyASummary() throws Exception {
+        report("<testcase classname='a.GoodTest' name='works'><system-out>noise</system-out></testcase>", 0);
 
-        assertThat(test("")).isEqualTo("mvnw -B -ntp verify\n0\n");
+        assertThat(test("")).matches("1 passed, 0 failed and 0 were skipped in .* s.\n0\n");
+        assertThat(shell.run("cat target/test.log")).startsWith("mvnw -B -ntp verify");
+    }
+
+    @Test
+    void aFailedTestPrintsItsOwnLogAndASkippedOneItsReason() throws Exception {
+        report(
+                """
+                <testcase classname='a.BadTest' name='works'><system-out>noise</system-out></testcase>
+                <testcase classname='a.BadTest' name='breaks'><failure>expected 7</failure><system-out>the cause</system-out></testcase>
+                <testcase classname='a.BadTest' name='browses'><skipped message='no browser'/></testcase>
+                """,
+                1);
+
+        assertThat(test(""))
+                .containsSubsequence(
+                        "FAILED BadTest#breaks",
+                        "expected 7",
+                        "the cause",
+                        "no browser",
+                        "1 passed, 1 failed and 1 were",
+                        "test.log")
+                .doesNotContain("noise")
+                .endsWith("\n1\n");
+    }
+
+    private void report(String cases, int exitCode) throws Exception {
+        shell.program(
+                "mvnw",
+                "echo mvnw $*; echo \"<testsuite>%s</testsuite>\" >TEST-a.xml; exit %d".formatted(cases, exitCode));
     }
 
     @ParameterizedTest
@@ -68,7 +97,8 @@ class TestScriptTest {
         shell.program("xvfb-run", "");
         shell.program("ldconfig", "echo libc.so.6");
 
-        assertThat(test(""))
+        assertThat(test("")).contains("missing: libpangoft2-1.0.so.0.").endsWith("\n2\n");
+        assertThat(test("--all"))
                 .contains(": Xvfb, xauth, libgtk-3.so.0.", "apt install xvfb xauth libgtk-3-0")
                 .endsWith("\n2\n");
     }
