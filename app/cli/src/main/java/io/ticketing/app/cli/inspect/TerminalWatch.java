@@ -9,6 +9,7 @@ import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ObservedRelay;
+import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,6 +40,11 @@ final class TerminalWatch {
         this.observed = observed;
         this.filter = filter;
         this.err = err;
+    }
+
+    /** Returns what the table must observe. It needs the events to follow waits across a failover. */
+    static ObserverSubscription subscription(FilterOption filter) {
+        return filter.subscription(true);
     }
 
     /** Puts the server's name at the start of the title, because the table hides what was printed before. */
@@ -130,7 +136,7 @@ final class TerminalWatch {
      */
     private void resubscribe() {
         if (filter.isLimited() && filter.problem().isEmpty()) {
-            observed.subscribe(filter.subscription(true));
+            observed.subscribe(subscription(filter));
         }
     }
 
@@ -149,7 +155,7 @@ final class TerminalWatch {
         FilterOption.Page page = filter.page(keys, Math.max(0, height - 3 - lines.size()));
 
         lines.add(styled(title(page.total()), AttributedStyle.BOLD, width));
-        List<ReportedKey> shown = page.keys();
+        List<ReportedKey> shown = observed.state().inherited().withLastAddresses(page.keys());
         KeyTable table = KeyTable.fitting(shown, width - 1, lookup);
         lines.add(styled(table.header(), AttributedStyle.DEFAULT.faint(), width));
         shown.forEach(key -> lines.add(styled(table.line(key, now), styleOf(key, now), width)));

@@ -83,10 +83,9 @@ public final class WatchCommand extends BaseCommand {
         }
         boolean asLines = events || json || csv || !StandardStreams.isTerminal();
         // Printing events needs no keys, but the server counts as connected only once a snapshot of keys has arrived.
-        // Asking only for keys with waiters makes that snapshot smallest. The table needs the events to
-        // follow waits across a failover.
+        // Asking only for keys with waiters makes that snapshot smallest.
         ObserverSubscription wanted =
-                asLines ? filter.subscription(true).withContendedOnly() : filter.subscription(true);
+                asLines ? filter.subscription(true).withContendedOnly() : TerminalWatch.subscription(filter);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted)) {
             return asLines
                     ? eventPrinter().follow(observed, endAfter.seconds(), errors())

@@ -4,74 +4,43 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.base.ExitCode;
-import io.ticketing.app.cli.base.connection.ObservedTable;
-import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.TicketingServer;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jline.terminal.Size;
-import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
-import picocli.CommandLine.Mixin;
 
 class TerminalWatchTest {
     private static final String SHOW_CURSOR = "\u001b[?25h";
     private static final String LEAVE_SCREEN = "\u001b[?1049l";
 
-    private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
     private final TicketingServer server = Servers.start();
     private final NettyTicketingClient client = Servers.client(server);
-    private LineDisciplineTerminal terminal;
-    private CompletableFuture<ExitCode> running;
+    private WatchScreen screen;
 
     @BeforeEach
     void show() throws IOException {
         acquire("order:42");
         acquire("주문-1042");
-        terminal = new LineDisciplineTerminal("test", "xterm-256color", screen, StandardCharsets.UTF_8);
-        terminal.setSize(new Size(130, 12));
-        running = CompletableFuture.supplyAsync(this::run);
-        awaitOnScreen("order:42");
-    }
-
-    private ExitCode run() {
-        Options options = new Options();
-        new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs();
-        Target target = new Target(
+        screen = new WatchScreen(new Target(
                 "test",
                 server.addresses().getFirst().address(),
-                server.observerAddress().orElseThrow());
-        try (ObservedTable observed = ObservedTable.at(target, options.filter.subscription(false))) {
-            Printer err = new Printer(new PrintWriter(new StringWriter()), false);
-            return new TerminalWatch(observed, options.filter, NameTable.EMPTY, err).run(terminal, 60);
-        } catch (IOException | InterruptedException bug) {
-            throw new AssertionError(bug);
-        }
+                server.observerAddress().orElseThrow()));
+        awaitOnScreen("order:42");
     }
 
     @AfterEach
     void stop() throws Exception {
-        if (!running.isDone()) {
-            terminal.processInputByte(3);
-        }
-        running.get(1, TimeUnit.MINUTES);
+        screen.quit();
         client.close();
         server.close();
     }
@@ -80,28 +49,24 @@ class TerminalWatchTest {
     @ParameterizedTest
     @ValueSource(chars = {'q', 3})
     void exitsWithCode0AndRestoresTheScreen(char key) throws Exception {
-        assertThat(onScreen()).doesNotContain(SHOW_CURSOR, LEAVE_SCREEN);
-        terminal.processInputByte(key);
+        assertThat(screen.written()).doesNotContain(SHOW_CURSOR, LEAVE_SCREEN);
+        screen.type(String.valueOf(key));
 
-        assertThat(running.get(1, TimeUnit.MINUTES)).isEqualTo(ExitCode.OK);
-        assertThat(onScreen()).contains(SHOW_CURSOR, LEAVE_SCREEN);
+        assertThat(screen.running.get(1, TimeUnit.MINUTES)).isEqualTo(ExitCode.OK);
+        assertThat(screen.written()).contains(SHOW_CURSOR, LEAVE_SCREEN);
     }
 
     @Test
     void anIncompleteExpressionIsReportedAndTheTableKeepsUpdating() throws Exception {
-        type("//(/");
+        screen.type("//(/");
         awaitOnScreen("Unclosed group");
-        assertThat(running).isNotDone();
+        assertThat(screen.running).isNotDone();
     }
 
     @Test
     void aKeyPressChangesTheSortOrder() throws Exception {
-        type("s");
+        screen.type("s");
         awaitOnScreen("waiters");
-    }
-
-    private void type(String keys) throws IOException {
-        terminal.processInputBytes(keys.getBytes(StandardCharsets.UTF_8));
     }
 
     private void acquire(String key) {
@@ -109,16 +74,6 @@ class TerminalWatchTest {
     }
 
     private void awaitOnScreen(String text) {
-        await().untilAsserted(() -> assertThat(onScreen()).contains(text));
-    }
-
-    private String onScreen() {
-        return screen.toString(StandardCharsets.UTF_8);
-    }
-
-    @CommandLine.Command
-    private static final class Options {
-        @Mixin
-        private FilterOption filter = new FilterOption();
+        await().untilAsserted(() -> assertThat(screen.written()).contains(text));
     }
 }

@@ -68,6 +68,30 @@ public final class InheritedHolders {
                 : Optional.empty();
     }
 
+    /** Returns the keys with the last known addresses of their holders. Use them for printing only, never to judge a holder. */
+    public List<ReportedKey> withLastAddresses(List<ReportedKey> keys) {
+        return grants.isEmpty()
+                ? keys
+                : keys.stream().map(this::withLastAddress).toList();
+    }
+
+    private ReportedKey withLastAddress(ReportedKey key) {
+        ObservedHolder holder = key.holder();
+        return holder == null
+                ? key
+                : lastAddress(key.key(), holder)
+                        .map(address -> key.withHolder(new ObservedHolder(
+                                holder.fencingToken(),
+                                holder.owner(),
+                                holder.connection(),
+                                address,
+                                holder.leaseMillis(),
+                                holder.leaseEndsNanos(),
+                                holder.grantedNanos(),
+                                holder.wire())))
+                        .orElse(key);
+    }
+
     void serverLostItsLocks() {
         areKeysVoid = true;
         grants.clear();
@@ -118,6 +142,16 @@ public final class InheritedHolders {
         if (holder != null && holder.fencingToken() == grant.fencingToken() && holder.owner() == grant.owner()) {
             remember(key, holder, grant.address());
         }
+    }
+
+    /** Learns the addresses that an observation has remembered which began earlier. */
+    void learn(InheritedHolders past, KeyMirror keys) {
+        past.grants.forEach((key, grant) -> {
+            ObservedHolder holder = keys.holder(key);
+            if (holder != null && holder.fencingToken() == grant.fencingToken()) {
+                remember(key, holder, grant.address());
+            }
+        });
     }
 
     private void remember(Key key, ObservedHolder holder, String address) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.state;
 
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
@@ -29,7 +30,7 @@ final class InterruptedWaits {
     private record Asker(String host, List<Key> keys, long leaseSeconds, OptionalLong owner) {
         Asker(ReportedEvent request) {
             this(
-                    request.address().substring(0, request.address().lastIndexOf(':') + 1),
+                    ClientId.hostOf(request.address()),
                     request.keys(),
                     request.leaseSeconds(),
                     request.wire() == WireVersion.V0_3 ? OptionalLong.of(request.owner()) : OptionalLong.empty());

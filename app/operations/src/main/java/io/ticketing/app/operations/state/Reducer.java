@@ -89,6 +89,7 @@ final class Reducer {
 
     private void learnFrom(Store past) {
         waits.learn(past.reducer().waits);
+        inherited.learn(past.state().inherited(), keys);
     }
 
     private void apply(Changes changes) {

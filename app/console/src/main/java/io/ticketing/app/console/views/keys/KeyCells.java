@@ -1,6 +1,5 @@
 package io.ticketing.app.console.views.keys;
 
-import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 import io.ticketing.app.console.kit.Clipboards;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LeaseBar;
@@ -29,6 +28,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;

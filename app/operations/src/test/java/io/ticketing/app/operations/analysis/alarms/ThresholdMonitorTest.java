@@ -219,7 +219,7 @@ class ThresholdMonitorTest {
         server.seen(400);
         server.script().granted(1, 6, "k");
         server.seen(17);
-server.evaluate();
+        server.evaluate();
         assertThat(server.analysis.alarms().missedEvents()).isEqualTo(17);
     }
 
@@ -350,7 +350,7 @@ server.evaluate();
         server.evaluate();
         server.watch("waiters>1", "wait>1h");
 
-server.evaluate();
+        server.evaluate();
         assertThat(current()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>1");
         assertThat(ended()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>0");
         assertThat(server.evaluate()).isEmpty();

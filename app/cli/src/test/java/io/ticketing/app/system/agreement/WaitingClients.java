@@ -1,0 +1,82 @@
+package io.ticketing.app.system.agreement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.ticketing.client.ClientOptions;
+import io.ticketing.lock.Locks;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One key that a client of the library holds and others wait for. It knows the true ages of the waits. */
+final class WaitingClients implements AutoCloseable {
+    /** Views round to seconds, and statistics are computed once a second. */
+    private static final double TOLERANCE_SECONDS = 1.9;
+
+    private static final Duration LONG = Duration.ofSeconds(240);
+    private static final Pattern SHOWN_AGE = Pattern.compile("(?:(\\d+) min )?([\\d.]+) s");
+
+    final String key;
+    private final ClientOptions options;
+    private final List<Locks> clients = new ArrayList<>();
+    private final List<Long> askedNanos = new ArrayList<>();
+
+    WaitingClients(String key, ClientOptions options) throws InterruptedException {
+        this.key = key;
+        this.options = options;
+        var _ = connect().acquire(key, LONG, LONG);
+    }
+
+    private Locks connect() {
+        clients.add(Locks.connect(options));
+        return clients.getLast();
+    }
+
+    void addWaiter() throws InterruptedException {
+        Locks client = connect();
+        // This proves the connection, so that the next request is queued at once.
+        client.acquire("ready", LONG, LONG).close();
+        askedNanos.add(System.nanoTime());
+        var _ = client.acquireAsync(key, LONG, LONG);
+    }
+
+    /** Returns the true ages in seconds, the longest first. */
+    List<Double> ages() {
+        return askedNanos.stream()
+                .map(asked -> (System.nanoTime() - asked) / 1e9)
+                .toList();
+    }
+
+    void assertLongest(double seconds) {
+        assertThat(seconds).as("the longest wait for %s", key).isCloseTo(ages().getFirst(), within(TOLERANCE_SECONDS));
+    }
+
+    void assertTotal(double seconds) {
+        assertThat(seconds)
+                .as("all waiting for %s", key)
+                .isCloseTo(ages().stream().reduce(0.0, Double::sum), within(2 * TOLERANCE_SECONDS));
+    }
+
+    void assertAges(Stream<String> shown) {
+        assertThat(shown.map(WaitingClients::seconds).sorted(Comparator.reverseOrder()))
+                .as("the waits for %s", key)
+                .zipSatisfy(ages(), (age, truth) -> assertThat(age).isCloseTo(truth, within(TOLERANCE_SECONDS)));
+    }
+
+    /** Reads the first duration in a text of the window or the terminal. */
+    static double seconds(String shown) {
+        Matcher age = SHOWN_AGE.matcher(shown.replace('\u00a0', ' '));
+        assertThat(age.find()).as("a duration in '%s'", shown).isTrue();
+        return (age.group(1) == null ? 0 : 60 * Integer.parseInt(age.group(1))) + Double.parseDouble(age.group(2));
+    }
+
+    @Override
+    public void close() {
+        clients.reversed().forEach(Locks::close);
+    }
+}
