@@ -142,8 +142,12 @@ final class SeenWaits {
         return Optional.ofNullable(open.remove(request));
     }
 
-    /** Removes the open waits that meet the condition, and returns them. */
-    List<SeenWait> removeIf(Predicate<SeenWait> condition) {
+    /** Ends the open waits that meet the condition, but lets them be resumed if an outage follows at once. */
+    void dropIf(Predicate<SeenWait> condition, long nowNanos) {
+        removeIf(condition).forEach(wait -> dropped.put(wait, nowNanos));
+    }
+
+    private List<SeenWait> removeIf(Predicate<SeenWait> condition) {
         List<SeenWait> removed = open.values().stream().filter(condition).toList();
         removed.forEach(wait -> remove(wait.request()));
         return removed;

@@ -42,7 +42,7 @@ final class WaitContinuity {
         queues.apply(changes, nowNanos);
         if (isObserved && nowNanos - sweptNanos > SWEEP_NANOS) {
             sweptNanos = nowNanos;
-            forgetEndedWaits();
+            dropVanishedWaits();
             waits.sweep(nowNanos);
         }
         SeenWaits.News news = waits.takeNews();
@@ -109,7 +109,7 @@ final class WaitContinuity {
     private void loseSight() {
         if (isObserved) {
             isObserved = false;
-            forgetEndedWaits();
+            dropVanishedWaits();
             Map<Key, Long> known = waits.oldestQueued();
             unidentified = queues.lastQueues()
                     .filter(key -> undated.isLowerBound(waits.dated(key))
@@ -120,9 +120,12 @@ final class WaitContinuity {
         }
     }
 
-    /** Forgets the waits whose outcome was missed. The keys may lag behind the events, so the newest waits stay. */
-    private void forgetEndedWaits() {
-        var _ = waits.removeIf(wait -> wait.queuedNanos() + SWEEP_NANOS < observedNanos && !mayBeQueued(wait));
+    /**
+     * Drops the waits that have left their queue without an event, as they do when a server is stopping. The keys may lag
+     * behind the events, so the newest waits stay.
+     */
+    private void dropVanishedWaits() {
+        waits.dropIf(wait -> wait.queuedNanos() + SWEEP_NANOS < observedNanos && !mayBeQueued(wait), observedNanos);
     }
 
     private boolean mayBeQueued(SeenWait wait) {

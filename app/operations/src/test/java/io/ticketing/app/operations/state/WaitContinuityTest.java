@@ -127,6 +127,33 @@ class WaitContinuityTest {
     }
 
     @Test
+    void aWaitContinuesAlthoughTheServerEmptiedItsQueuesSecondsBeforeItStopped() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        emptyQueue();
+        pass(3);
+        failOver();
+        queue(7, ADDRESS);
+
+        assertThat(starts()).containsExactly(FIRST_ASKED);
+    }
+
+    @Test
+    void aClientMayAskAgainWithTheNextOwnerOfItsSeries() {
+        long series = 77L << Integer.SIZE;
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        long asked = now;
+        queue(series + 1, ADDRESS);
+        pass(3);
+        queue(series + 2, ADDRESS);
+        failOver();
+        queue(series + 1, ADDRESS);
+        queue(series + 3, ADDRESS);
+        queue(series + 4, ADDRESS);
+
+        assertThat(starts()).containsExactly(asked, asked + 3 * SECOND, now);
+    }
+
+    @Test
     void withoutOwnersAWaitIsContinuedOnceAndOnlyFromItsHost() {
         aClientWaitsForAMinute(WireVersion.V0_4);
         failOver();
