@@ -36,6 +36,8 @@ public final class FirstRelease {
             %s archive %s protocol-client/src/main/java server/src/main/java app/src/main/java | tar -xf -
             find . -name '*.java' > sources
             %s -nowarn -parameters -d compiled @sources
+            # The texts lie beside the sources, in packages that the current class path lacks.
+            cp -R app/src/main/java/. compiled
             mv compiled classes
             """
                             .formatted(git, COMMIT, ChildJvm.javacShellCommand()));
