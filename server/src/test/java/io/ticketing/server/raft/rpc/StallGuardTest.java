@@ -4,11 +4,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ticketing.testing.VirtualClock;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
-import java.util.Comparator;
-import java.util.PriorityQueue;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,27 +16,18 @@ import org.junit.jupiter.api.Test;
 class StallGuardTest {
     private static final int LIMIT_MILLIS = 3_000;
 
-    private record Planned(long atNanos, Runnable task) {}
-
-    private final PriorityQueue<Planned> planned = new PriorityQueue<>(Comparator.comparingLong(Planned::atNanos));
-    private long nowNanos;
+    private final VirtualClock clock = new VirtualClock(0);
     private int timersSet;
     private boolean isClosed;
-    private final StallGuard guard = new StallGuard(() -> isClosed = true, LIMIT_MILLIS, () -> nowNanos, this::plan);
+    private final StallGuard guard = new StallGuard(() -> isClosed = true, LIMIT_MILLIS, clock::nanos, this::plan);
 
     private void plan(long nanos, Runnable task) {
         timersSet++;
-        planned.add(new Planned(nowNanos + nanos, task));
+        clock.after(nanos, task);
     }
 
     private void pass(long millis) {
-        long endNanos = nowNanos + MILLISECONDS.toNanos(millis);
-        while (!planned.isEmpty() && planned.element().atNanos() <= endNanos) {
-            Planned next = planned.remove();
-            nowNanos = next.atNanos();
-            next.task().run();
-        }
-        nowNanos = endNanos;
+        clock.advance(MILLISECONDS.toNanos(millis));
     }
 
     private void write(int bytes, long millisForEachSlice) throws IOException {
@@ -78,7 +68,7 @@ class StallGuardTest {
         pass(10 * LIMIT_MILLIS);
 
         assertThat(isClosed).isFalse();
-        assertThat(planned).isEmpty();
+        assertThat(clock.timerCount()).isZero();
     }
 
     @Test
