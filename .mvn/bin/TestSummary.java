@@ -3,6 +3,7 @@ import module java.base;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
 
 /**
  * Summarises the test reports below the current directory that are newer than the file in the argument. It prints each
@@ -23,14 +24,22 @@ class TestSummary {
         try (Stream<Path> reports = Files.find(Path.of("."), 6, (path, attributes) ->
                 path.getFileName().toString().matches("TEST-.*\\.xml") && attributes.lastModifiedTime().compareTo(began) >= 0)) {
             for (Path report : reports.sorted().toList()) {
-                Element suite = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile()).getDocumentElement();
-                children(suite, "testcase").forEach(this::count);
+                read(report);
             }
         }
         skipReasons.forEach(IO::println);
         Duration took = Duration.between(began.toInstant(), Instant.now());
         IO.println("%d passed, %d failed and %d were skipped in %d min %d s."
                 .formatted(passed, failed, skipped, took.toMinutes(), took.toSecondsPart()));
+    }
+
+    void read(Path report) throws Exception {
+        try {
+            Element suite = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile()).getDocumentElement();
+            children(suite, "testcase").forEach(this::count);
+        } catch (SAXException damaged) {
+            IO.println("The tests in " + report + " are not counted, because that report is incomplete.");
+        }
     }
 
     void count(Element test) {

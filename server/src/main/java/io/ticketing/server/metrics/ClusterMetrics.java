@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Defines the metrics of a cluster node. A single server with a data directory has only the log and disk metrics. See
- * {@code docs/monitoring.md}.
+ * {@code docs/server-reference.md}.
  */
 final class ClusterMetrics {
     private static final List<Role> ROLES =

@@ -42,9 +42,19 @@ final class TerminalWatch {
         this.err = err;
     }
 
-    /** Returns what the table must observe. It needs the events to follow waits across a failover. */
+    /** Returns what the table must observe. To follow waits across a failover, it needs a new leader's first events. */
     static ObserverSubscription subscription(FilterOption filter) {
-        return filter.subscription(true);
+        ObserverSubscription keys = filter.subscription(false);
+        return new ObserverSubscription(
+                keys.keyPrefix(),
+                keys.contendedOnly(),
+                keys.expiredOnly(),
+                keys.firstCount(),
+                keys.order(),
+                keys.queuesOf(),
+                /* events= */ true,
+                /* eventsFromOldest= */ true,
+                keys.figuresEveryMillis());
     }
 
     /** Puts the server's name at the start of the title, because the table hides what was printed before. */

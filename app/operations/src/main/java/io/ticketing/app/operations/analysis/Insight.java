@@ -11,6 +11,7 @@ import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
@@ -99,9 +100,11 @@ final class Insight {
             Term before = term;
             term = new Term(leader.slot(), leader.term());
             if (!term.equals(before)) {
-                long sinceNanos = Math.min(nowNanos, leader.claimedSinceNanos());
                 statistics.tracker.newLeader(
-                        leader.name(), sinceNanos, before == null || before.slot() != leader.slot(), nowNanos);
+                        leader.name(),
+                        Tenure.ofLeader(leader),
+                        before == null || before.slot() != leader.slot(),
+                        nowNanos);
             }
         });
     }

@@ -1,18 +1,19 @@
 package io.ticketing.app.operations.state;
 
 import io.ticketing.app.operations.state.clients.ClientId;
-import java.util.NavigableSet;
-import java.util.TreeSet;
-import java.util.OptionalLong;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.Comparator;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.List;
-import io.ticketing.protocol.Key;
-import java.util.Optional;
-import io.ticketing.observer.ReportedEvent;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
 /**
  * The waits that ended without an outcome when a server lost its queues, and the rule by which a new request continues
  * one. The request must probably come from the same client, ask for the same keys and lease, and arrive before the
@@ -21,8 +22,8 @@ import java.util.HashMap;
  * the rest of its time. This class is not thread-safe.
  */
 final class InterruptedWaits {
-    private static final Comparator<SeenWait> BY_DEADLINE =
-            Comparator.comparingLong(SeenWait::deadlineNanos).thenComparingLong(wait -> wait.queued().sequence());
+    private static final Comparator<SeenWait> BY_DEADLINE = Comparator.comparingLong(SeenWait::deadlineNanos)
+            .thenComparingLong(wait -> wait.queued().sequence());
 
     private final Map<Asker, Candidates> byAsker = new HashMap<>();
     private int size;
@@ -30,7 +31,8 @@ final class InterruptedWaits {
     private record Asker(String host, OptionalLong series, List<Key> keys, long leaseSeconds) {
         static Asker of(ReportedEvent request) {
             ClientId client = ClientId.of(request);
-            OptionalLong series = request.wire() == WireVersion.V0_3 ? OptionalLong.of(client.firstOwner()) : OptionalLong.empty();
+            OptionalLong series =
+                    request.wire() == WireVersion.V0_3 ? OptionalLong.of(client.firstOwner()) : OptionalLong.empty();
             return new Asker(client.host(), series, request.keys(), request.leaseSeconds());
         }
     }
@@ -46,8 +48,10 @@ final class InterruptedWaits {
 
         Optional<SeenWait> takeFor(SeenWait next) {
             SeenWait same = byOwner.get(next.queued().owner());
-            Stream<SeenWait> fitting = same != null ? Stream.of(same)
-                    : Stream.concat(Stream.ofNullable(byDeadline.floor(next)), Stream.ofNullable(byDeadline.higher(next)));
+            Stream<SeenWait> fitting = same != null
+                    ? Stream.of(same)
+                    : Stream.concat(
+                            Stream.ofNullable(byDeadline.floor(next)), Stream.ofNullable(byDeadline.higher(next)));
             Optional<SeenWait> taken = fitting.filter(earlier -> next.queuedNanos() <= earlier.deadlineNanos())
                     .min(Comparator.comparingLong(earlier -> Math.abs(earlier.deadlineNanos() - next.deadlineNanos())));
             taken.ifPresent(wait -> {
@@ -59,7 +63,9 @@ final class InterruptedWaits {
     }
 
     void add(SeenWait wait) {
-        if (size < SeenWaits.MAX_WAITS && byAsker.computeIfAbsent(Asker.of(wait.queued()), _ -> new Candidates()).add(wait)) {
+        if (size < SeenWaits.MAX_WAITS
+                && byAsker.computeIfAbsent(Asker.of(wait.queued()), _ -> new Candidates())
+                        .add(wait)) {
             size++;
         }
     }

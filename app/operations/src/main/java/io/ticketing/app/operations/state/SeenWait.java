@@ -28,7 +28,7 @@ record SeenWait(String serverId, ReportedEvent queued, long sinceNanos) {
     }
 
     boolean isOf(Tenure tenure) {
-        return serverId.equals(tenure.serverId()) && tenure.hadBegunAt(queued.atNanos());
+        return serverId.equals(tenure.serverId()) && !tenure.beganAfter(queued);
     }
 
     SeenWait continuing(SeenWait earlier) {

@@ -94,7 +94,7 @@ final class SeenWaits {
 
     private void queued(SeenWait wait) {
         Tenure current = tenure;
-        if (current != null && !current.hadBegunAt(wait.queuedNanos())) {
+        if (current != null && current.beganAfter(wait.queued())) {
             // A new leader also sends the events of its earlier terms, which may have been followed already.
             if (wait.queuedNanos() <= followedUntilNanos) {
                 return;

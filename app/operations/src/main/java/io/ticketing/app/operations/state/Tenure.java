@@ -1,26 +1,68 @@
 package io.ticketing.app.operations.state;
 
+import io.ticketing.observer.ReportedEvent;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The life of one set of queues: a single server's process, or a leader's term. Instants use the local monotonic clock.
+ * The life of one set of queues: a single server's process, or a leader's term.
  *
  * @param serverId identifies the process
  * @param term the leader's term, or 0 for a single server
+ * @param sinceNanos the start by the local monotonic clock
+ * @param sinceWallMillis the start by the server's wall clock
  */
-record Tenure(String serverId, long term, long sinceNanos) {
+public record Tenure(String serverId, long term, long sinceNanos, long sinceWallMillis) {
     /** A client that asks later than this after the start begins a new wait. */
     static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The start and the events are dated by separate readings of the server's clock. */
-    private static final long CLOCK_ERROR_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Local instants count from the arrival of a message, and the delays of two messages may differ by this much. */
+    private static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The start and the events are dated by separate readings of the server's clocks. */
+    private static final long READING_ERROR_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    public static Tenure ofLeader(NodeState leader) {
+        return of(leader.facts(), leader.term(), leader.claimedSinceNanos());
+    }
+
+    static Tenure ofSingleServer(ServerFacts facts) {
+        return of(facts, 0, facts.startNanos());
+    }
+
+    private static Tenure of(ServerFacts facts, long term, long sinceNanos) {
+        long wallMillis = facts.figures().getClock().getWallMillis();
+        return new Tenure(facts.welcome().getServerId(), term, facts.statisticsNanos(), wallMillis)
+                .beginningAt(sinceNanos);
+    }
+
+    private Tenure beginningAt(long nanos) {
+        return new Tenure(serverId, term, nanos, sinceWallMillis + TimeUnit.NANOSECONDS.toMillis(nanos - sinceNanos));
+    }
+
+    /** Corrects the start of a leader that was elected again at once, and still reports that of its earlier term. */
+    Tenure after(Tenure earlier, long earlierUntilNanos) {
+        boolean isStale = serverId.equals(earlier.serverId) && sinceNanos + DELAY_NANOS < earlierUntilNanos;
+        return isStale ? beginningAt(earlierUntilNanos) : this;
+    }
 
     boolean isSameAs(Tenure other) {
         return term == other.term && serverId.equals(other.serverId);
     }
 
-    boolean hadBegunAt(long nanos) {
-        return nanos >= sinceNanos - CLOCK_ERROR_NANOS;
+    /**
+     * Returns whether an event of this server belongs to an earlier term. After a handover, clients ask again within
+     * milliseconds. So the server's wall clock decides, unless it has evidently been set in between.
+     */
+    public boolean beganAfter(ReportedEvent event) {
+        long byLocalClock = event.atNanos() - sinceNanos;
+        long byServerClock = TimeUnit.MILLISECONDS.toNanos(event.wallMillis() - sinceWallMillis);
+        return Math.abs(byServerClock - byLocalClock) < 2 * DELAY_NANOS
+                ? byServerClock < -READING_ERROR_NANOS
+                : byLocalClock < 0;
+    }
+
+    boolean mayHaveBegunAt(long nanos) {
+        return nanos >= sinceNanos - DELAY_NANOS;
     }
 
     /** Returns whether a request that was queued at this instant may continue a wait of an earlier tenure. */

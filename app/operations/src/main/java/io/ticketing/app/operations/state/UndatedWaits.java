@@ -11,7 +11,7 @@ import java.util.Set;
  * or the leader had started, and nobody saw who waited before. The server's history may know. This class is immutable.
  */
 public final class UndatedWaits {
-    static final UndatedWaits NONE = of(new Tenure("", 0, 0), Set.of());
+    static final UndatedWaits NONE = of(new Tenure("", 0, 0, 0), Set.of());
 
     private final Tenure tenure;
     private final Optional<Set<Key>> keys;
@@ -42,12 +42,12 @@ public final class UndatedWaits {
         long sinceNanos = key.oldestWaiterSinceNanos();
         return key.waiters() > 0
                 && tenure.allowsReturnAt(sinceNanos)
-                && keys.map(some -> some.contains(key.key())).orElseGet(() -> tenure.hadBegunAt(sinceNanos));
+                && keys.map(some -> some.contains(key.key())).orElseGet(() -> tenure.mayHaveBegunAt(sinceNanos));
     }
 
     /** Returns whether users should be told so. They are not told if this may just as well be the server's first start. */
     public boolean isLowerBound(ReportedKey key) {
         ObservedHolder holder = key.holder();
-        return includes(key) && (followsOutage || (holder != null && !tenure.hadBegunAt(holder.grantedNanos())));
+        return includes(key) && (followsOutage || (holder != null && !tenure.mayHaveBegunAt(holder.grantedNanos())));
     }
 }

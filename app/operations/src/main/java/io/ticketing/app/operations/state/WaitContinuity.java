@@ -80,13 +80,11 @@ final class WaitContinuity {
             staleStatisticsNanos = facts.statisticsNanos();
         }
         if (state.nodes().isCluster()) {
-            return state.nodes()
-                    .leader()
-                    .map(leader -> new Tenure(serverId, leader.term(), leader.claimedSinceNanos()));
+            return state.nodes().leader().map(Tenure::ofLeader);
         }
         return facts.statisticsNanos() == staleStatisticsNanos
                 ? Optional.empty()
-                : Optional.of(new Tenure(serverId, 0, facts.startNanos()));
+                : Optional.of(Tenure.ofSingleServer(facts));
     }
 
     private void enter(Tenure reported) {
@@ -95,10 +93,7 @@ final class WaitContinuity {
             return;
         }
         loseSight();
-        // A leader that was elected again at once may report the start of its earlier term.
-        Tenure next = before != null && before.serverId().equals(reported.serverId())
-                ? new Tenure(reported.serverId(), reported.term(), Math.max(reported.sinceNanos(), observedNanos))
-                : reported;
+        Tenure next = before == null ? reported : reported.after(before, observedNanos);
         tenure = next;
         waits.begin(next, observedNanos);
         undated = observedNanos + Tenure.RETURN_NANOS >= next.sinceNanos()

@@ -18,6 +18,7 @@ import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
@@ -113,6 +114,23 @@ class WaitContinuityTest {
         elect();
 
         assertThat(starts()).containsExactly(FIRST_ASKED);
+    }
+
+    @Test
+    void aDelayedReportOfTheNewTermDoesNotPutItsFirstRequestIntoTheOldOne() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        stepDown();
+        Clock sent = Clock.newBuilder()
+                .setWallMillis(ClusterObservations.NOON_MILLIS + TimeUnit.NANOSECONDS.toMillis(now))
+                .build();
+        queue(7, ADDRESS);
+        now += SECOND / 2;
+        deliver(statisticsSignal(leads(0, term + 1, 10).setClock(sent), now));
+
+        assertThat(starts()).containsExactly(FIRST_ASKED);
+        assertThat(analysis.queueOf(Key.of(KEY)))
+                .extracting(ObservedWaiter::queuedNanos)
+                .containsExactly(FIRST_ASKED);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedEvent;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +57,7 @@ public final class LockTracker {
     private final OpenWaits open;
     private LongPredicate isOwnForcedRelease = _ -> false;
     private @Nullable Client lastReleaser;
-    private boolean hasLeader;
+    private @Nullable Tenure term;
     private long termSinceNanos = Long.MIN_VALUE;
     private boolean hasWaitsOfEarlierTerms;
     private long stateNanos;
@@ -201,12 +203,12 @@ public final class LockTracker {
      * Records a new term. Queues exist only on the leader and end with its term, even if the same node leads again.
      * Holds continue.
      *
-     * @param sinceNanos when the term began
      * @param isOtherNode whether events come from a different node from now on
      */
-    public void newLeader(String node, long sinceNanos, boolean isOtherNode, long nowNanos) {
-        boolean isFirst = !hasLeader && events == 0;
-        hasLeader = true;
+    public void newLeader(String node, Tenure next, boolean isOtherNode, long nowNanos) {
+        long sinceNanos = Math.min(nowNanos, next.sinceNanos());
+        boolean isFirst = term == null && events == 0;
+        term = next;
         termSinceNanos = sinceNanos;
         if (!isFirst) {
             open.unseen(nowNanos)
@@ -216,7 +218,7 @@ public final class LockTracker {
         }
         // End the old waits at the start of the term: their clients have been in the new queues since then, even if
         // this program learns of the term later.
-        endWaitsBefore(isOtherNode ? Long.MAX_VALUE : sinceNanos, sinceNanos);
+        endWaits(queued -> isOtherNode || isOfEarlierTerm(queued), sinceNanos);
         listeners.forEach(listener -> listener.newLeader(node, sinceNanos, isFirst));
     }
 
@@ -245,15 +247,19 @@ public final class LockTracker {
             coverage.add(new Gap(heardNanos, nowNanos, 0));
             coverage.include(nowNanos);
         }
-        endWaitsBefore(Long.MAX_VALUE, heardNanos);
+        endWaits(_ -> true, heardNanos);
         if (!holdsGoOn) {
             List.copyOf(holds.all()).forEach(hold -> endUnseen(hold, heardNanos));
         }
     }
 
-    private void endWaitsBefore(long queuedNanos, long atNanos) {
+    private boolean isOfEarlierTerm(ReportedEvent event) {
+        return term != null && term.beganAfter(event);
+    }
+
+    private void endWaits(Predicate<ReportedEvent> queued, long atNanos) {
         queues.all().stream()
-                .filter(wait -> wait.queuedNanos() < queuedNanos)
+                .filter(wait -> queued.test(wait.queued()))
                 .toList()
                 .forEach(wait -> endUnseen(wait, Math.max(atNanos, wait.queuedNanos())));
     }
@@ -262,9 +268,9 @@ public final class LockTracker {
         if (event.keys().isEmpty()) {
             return;
         }
-        if (hasWaitsOfEarlierTerms && event.atNanos() >= termSinceNanos) {
+        if (hasWaitsOfEarlierTerms && !isOfEarlierTerm(event)) {
             hasWaitsOfEarlierTerms = false;
-            endWaitsBefore(termSinceNanos, termSinceNanos);
+            endWaits(this::isOfEarlierTerm, termSinceNanos);
         }
         coverage.include(event.atNanos());
         events++;
@@ -298,7 +304,7 @@ public final class LockTracker {
     private void queued(ReportedEvent event) {
         Wait wait = new Wait(event, acquiring(event));
         // A node also sends the events of its earlier terms, whose queues may have been discarded without an event.
-        if (event.atNanos() < termSinceNanos) {
+        if (isOfEarlierTerm(event)) {
             wait.markUncertain();
             hasWaitsOfEarlierTerms = true;
         }
