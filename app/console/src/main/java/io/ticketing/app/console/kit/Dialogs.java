@@ -58,7 +58,13 @@ public final class Dialogs {
         Ems.maxWidth(label, width);
         label.setMinHeight(Region.USE_PREF_SIZE);
         label.managedProperty().bind(label.textProperty().isNotEmpty());
-        // An unmanaged label keeps its last bounds, and would catch the clicks on whatever has moved there.
         label.mouseTransparentProperty().bind(label.textProperty().isEmpty());
+        // An unmanaged label keeps its last bounds. They would stretch its parent's bounds, so that the parent would
+        // catch the clicks on whatever has moved there.
+        label.textProperty().addListener((_, _, text) -> {
+            if (text == null || text.isEmpty()) {
+                label.resizeRelocate(0, 0, 0, 0);
+            }
+        });
     }
 }

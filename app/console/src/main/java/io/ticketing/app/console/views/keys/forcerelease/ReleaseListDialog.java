@@ -79,8 +79,6 @@ final class ReleaseListDialog implements LiveReleaseDialog {
                 this::line,
                 () -> 0);
         doubt.setText(origin == Origin.PROBABLE ? texts.text("probable.added") : "");
-        // An emptied label keeps its place when the dialog shrinks, and would then cover the Close button.
-        doubt.visibleProperty().bind(doubt.textProperty().isNotEmpty());
     }
 
     /** Names the locks that were left out because they only probably belong to the client, with a button that adds them. */
