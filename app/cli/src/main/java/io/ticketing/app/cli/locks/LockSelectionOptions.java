@@ -186,8 +186,9 @@ final class LockSelectionOptions extends CommandPart {
         warnLeftOut(
                 locks.probable().stream(),
                 "that the same client only probably holds",
-                "Another process on its host, such as a forked worker, can look the same. Add --probable to list"
-                        + " these locks too and release them after a confirmation.");
+                "Another process on its host, such as a forked worker, can look the same. List them with --probable"
+                        + " --dry-run. For each connection that you know to be this client's, repeat the command with"
+                        + " one of its keys.");
         return locks.sure();
     }
 

@@ -143,7 +143,8 @@ class ForceReleaseManyTest {
 
             assertThat(run("force-release", "shard:0", "--same-client", "--yes", "--token", "1"))
                     .isZero();
-            assertThat(err.toString()).contains("only probably holds (render:1, render:2, render:3)", "--probable");
+            assertThat(err.toString())
+                    .contains("only probably holds (render:1, render:2, render:3)", "--probable --dry-run");
             assertThat(heldKeys()).containsExactly("render:1", "render:2", "render:3", "shard:9");
         }
     }

@@ -38,7 +38,7 @@ record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel mod
 
     private boolean isPossible(NextStep step) {
         return switch (step) {
-            case NextStep.Release _ -> !isReplay && !isReadOnly();
+            case NextStep.Release release -> !release.keys().isEmpty() && !isReplay && !isReadOnly();
             case NextStep.CheckConnection _ -> !isReplay;
             case NextStep.ShowKeys _,
                     NextStep.ShowTimeline _,

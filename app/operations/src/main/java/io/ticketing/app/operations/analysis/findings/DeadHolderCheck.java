@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -100,7 +101,7 @@ final class DeadHolderCheck implements Check {
                 .mapToLong(key -> holder(key).leaseEndsNanos() - now.nanos())
                 .max()
                 .orElseThrow();
-        NextStep.Release release = releaseOf(held, blocked);
+        NextStep.Release release = releaseOf(held, Set.copyOf(CheckRound.keysOf(blocked)));
         Symptom symptom = new Symptom(
                         kind(), client, isWanted ? Severity.WARNING : Severity.NOTICE, client.disconnectedNanos())
                 .withSubject(now.subjectOf(keys))
@@ -118,7 +119,7 @@ final class DeadHolderCheck implements Check {
                 .seconds("leaseLeftSeconds", leftNanos)
                 .withAdvice(
                         release,
-                        release.probable().isEmpty() ? "dead.advice" : "dead.advice.probable",
+                        adviceFor(release),
                         release.probable().isEmpty()
                                 ? count
                                 : release.probable().size())
@@ -133,18 +134,28 @@ final class DeadHolderCheck implements Check {
         now.reportCause(isWanted ? clients.describe(symptom) : symptom.addSentence("dead.unwanted", count));
     }
 
-    /** Selects the keys that surely have one holder, and prefers a holder that blocks other clients. */
-    private static NextStep.Release releaseOf(List<ReportedKey> held, List<BlockedGrant> blocked) {
-        Set<Key> wanted = Set.copyOf(CheckRound.keysOf(blocked));
-        ReportedKey first = held.stream()
-                .filter(key -> wanted.contains(key.key()))
-                .findFirst()
-                .orElseGet(held::getFirst);
-        ClientId client = ClientId.of(holder(first));
-        Predicate<ReportedKey> isSure = key -> client.isSurely(ClientId.of(holder(key)));
+    /**
+     * Selects the keys of one connection that has closed, and prefers one that holds a wanted key. A lock from before a
+     * failover or restart has no such connection, and may belong to a living worker that was forked from the same process.
+     */
+    static NextStep.Release releaseOf(List<ReportedKey> held, Set<Key> wanted) {
+        Optional<ClientId> closed = held.stream()
+                .filter(key -> holder(key).presence() == ObservedHolder.Presence.GONE)
+                .min(Comparator.comparing((ReportedKey key) -> !wanted.contains(key.key()))
+                        .thenComparing(ReportedKey::key))
+                .map(key -> ClientId.of(holder(key)));
+        Predicate<ReportedKey> isSure =
+                key -> closed.isPresent() && closed.get().isSurely(ClientId.of(holder(key)));
         return new NextStep.Release(
                 held.stream().filter(isSure).toList(),
                 held.stream().filter(isSure.negate()).toList());
+    }
+
+    private static String adviceFor(NextStep.Release release) {
+        if (release.keys().isEmpty()) {
+            return "dead.advice.unsure";
+        }
+        return release.probable().isEmpty() ? "dead.advice" : "dead.advice.probable";
     }
 
     private static boolean areLeftToExpire(List<Key> keys, CheckRound now) {

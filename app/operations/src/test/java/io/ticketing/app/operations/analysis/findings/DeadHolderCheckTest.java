@@ -1,0 +1,43 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import static io.ticketing.app.operations.state.Observations.state;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests which locks are offered for release when forked workers share one series of owners. */
+class DeadHolderCheckTest {
+    private static final ReportedKey INHERITED = held("a", 1, "");
+    private static final ReportedKey CLOSED = held("b", 2, "10.0.0.1:4000");
+
+    private static ReportedKey held(String key, long token, String address) {
+        ObservedHolder holder = new ObservedHolder(token, (1L << 32) + token, 0, address, 1, 1, 0, WireVersion.V0_3);
+        return state(Key.of(key), holder, List.of());
+    }
+
+    @Test
+    void aLockFromBeforeARestartIsOnlyProbableEvenIfItIsWanted() {
+        assertThat(DeadHolderCheck.releaseOf(List.of(INHERITED, CLOSED), Set.of(INHERITED.key())))
+                .isEqualTo(new NextStep.Release(List.of(CLOSED), List.of(INHERITED)));
+    }
+
+    @Test
+    void nothingIsSureWithoutAClosedConnection() {
+        assertThat(DeadHolderCheck.releaseOf(List.of(INHERITED), Set.of()))
+                .isEqualTo(new NextStep.Release(List.of(), List.of(INHERITED)));
+    }
+
+    @Test
+    void theConnectionThatHoldsAWantedKeyIsPreferred() {
+        ReportedKey wanted = held("c", 3, "10.0.0.1:4001");
+
+        assertThat(DeadHolderCheck.releaseOf(List.of(CLOSED, wanted), Set.of(wanted.key())))
+                .isEqualTo(new NextStep.Release(List.of(wanted), List.of(CLOSED)));
+    }
+}
