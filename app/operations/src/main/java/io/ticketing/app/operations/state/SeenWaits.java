@@ -87,7 +87,7 @@ final class SeenWaits {
                     end(event);
                 }
             }
-            case WAITER_DROPPED -> end(event).ifPresent(wait -> dropped.put(wait, event.atNanos()));
+            case WAITER_DROPPED -> end(event).ifPresent(wait -> drop(wait, event.atNanos()));
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED, RELEASED, NOT_CURRENT, EXPIRED, GRANT_RETURNED -> {}
         }
     }
@@ -120,6 +120,14 @@ final class SeenWaits {
                     .put(wait.request(), wait));
             news.keys().addAll(wait.queued().keys());
             news.starts().add(new WaitStart(wait.request(), wait.queued().sequence(), wait.sinceNanos()));
+        }
+    }
+
+    /** A client may reconnect more than once until it has settled on the new leader. */
+    private void drop(SeenWait wait, long atNanos) {
+        dropped.put(wait, atNanos);
+        if (wait.isResumed() && atNanos - wait.queuedNanos() <= DROP_NANOS) {
+            interrupted.add(wait);
         }
     }
 

@@ -206,6 +206,20 @@ class WaitContinuityTest {
         assertThat(starts()).containsExactly(isResumed ? FIRST_ASKED : now);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, true", "6, false"})
+    void aResumedWaitSurvivesAnotherReconnectOnlyAtOnce(int seconds, boolean isResumed) {
+        aClientWaitsForAMinute(WireVersion.V0_4);
+        failOver();
+        queue(1, ADDRESS);
+        pass(seconds);
+        report(events().dropped(1, seconds * 1_000, KEY));
+        emptyQueue();
+        queue(2, ADDRESS);
+
+        assertThat(starts()).containsExactly(isResumed ? FIRST_ASKED : now);
+    }
+
     @Test
     void missedEventsDoNotEndAWaitThatTheKeyStillShows() {
         aClientWaitsForAMinute(WireVersion.V0_3);
