@@ -12,6 +12,7 @@ import io.ticketing.protocol.KeyText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -87,6 +88,10 @@ final class FilterOption extends CommandPart {
      * opened.
      */
     ObserverSubscription subscription(boolean events) {
+        return subscription(first, events, false);
+    }
+
+    private ObserverSubscription subscription(int count, boolean events, boolean fromOldest) {
         if (!problem().isEmpty()) {
             throw usageError("--filter is not a valid regular expression: " + problem());
         }
@@ -97,12 +102,31 @@ final class FilterOption extends CommandPart {
                 prefix(),
                 contended,
                 expired,
-                filter.isEmpty() && !gone ? first : 0,
+                filter.isEmpty() && !gone ? count : 0,
                 sort.order,
                 Set.of(),
                 events,
-                false,
+                fromOldest,
                 1_000);
+    }
+
+    /**
+     * Returns the subscription of a live table. It needs the events that queued the current waits, to recognise those
+     * waits after a failover. The server cannot choose the longest waits, because it knows only the newest requests.
+     */
+    ObserverSubscription liveSubscription() {
+        return subscription(sort == Sort.WAIT ? 0 : first, true, true);
+    }
+
+    /**
+     * Returns a subscription to all keys with waiters if the server's answer to {@code asked} may lack the longest
+     * waits. After a failover, the server orders the waits by when their clients asked again.
+     */
+    Optional<ObserverSubscription> widened(ObserverSubscription asked, List<ReportedKey> answer) {
+        boolean isCutOff = sort == Sort.WAIT
+                && asked.firstCount() > 0
+                && answer.stream().filter(key -> key.waiters() > 0).count() >= asked.firstCount();
+        return isCutOff ? Optional.of(subscription(0, false, false).withContendedOnly()) : Optional.empty();
     }
 
     /**

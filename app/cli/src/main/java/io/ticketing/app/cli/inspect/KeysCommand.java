@@ -23,6 +23,7 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -66,9 +67,18 @@ public final class KeysCommand extends BaseCommand {
             return printPatterns();
         }
         ObserverSubscription subscription = filter.subscription(false);
-        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
+        return printKeys(server.observedTarget(), subscription);
+    }
+
+    private ExitCode printKeys(Target target, ObserverSubscription subscription) throws InterruptedException {
+        try (ObservedTable observed = ObservedTable.at(target, subscription)) {
             if (observed.snapshot(TIMEOUT_SECONDS).isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
+            }
+            Optional<ObserverSubscription> wider = filter.widened(subscription, observed.keys());
+            if (wider.isPresent()) {
+                // The first observation stays open, so that a tunnel needs no second login.
+                return printKeys(target, wider.get());
             }
             if (observed.isFromFollower() && subscription.contendedOnly()) {
                 return fail(ExitCode.NO_CONNECTION, "Only the leader knows the waiters. " + observed.problem());

@@ -9,7 +9,6 @@ import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ObservedRelay;
-import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,21 +39,6 @@ final class TerminalWatch {
         this.observed = observed;
         this.filter = filter;
         this.err = err;
-    }
-
-    /** Returns what the table must observe. To follow waits across a failover, it needs a new leader's first events. */
-    static ObserverSubscription subscription(FilterOption filter) {
-        ObserverSubscription keys = filter.subscription(false);
-        return new ObserverSubscription(
-                keys.keyPrefix(),
-                keys.contendedOnly(),
-                keys.expiredOnly(),
-                keys.firstCount(),
-                keys.order(),
-                keys.queuesOf(),
-                /* events= */ true,
-                /* eventsFromOldest= */ true,
-                keys.figuresEveryMillis());
     }
 
     /** Puts the server's name at the start of the title, because the table hides what was printed before. */
@@ -146,7 +130,7 @@ final class TerminalWatch {
      */
     private void resubscribe() {
         if (filter.isLimited() && filter.problem().isEmpty()) {
-            observed.subscribe(subscription(filter));
+            observed.subscribe(filter.liveSubscription());
         }
     }
 

@@ -85,7 +85,7 @@ public final class WatchCommand extends BaseCommand {
         // Printing events needs no keys, but the server counts as connected only once a snapshot of keys has arrived.
         // Asking only for keys with waiters makes that snapshot smallest.
         ObserverSubscription wanted =
-                asLines ? filter.subscription(true).withContendedOnly() : TerminalWatch.subscription(filter);
+                asLines ? filter.subscription(true).withContendedOnly() : filter.liveSubscription();
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted)) {
             return asLines
                     ? eventPrinter().follow(observed, endAfter.seconds(), errors())

@@ -3,11 +3,13 @@ package io.ticketing.app.cli.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -38,9 +40,31 @@ class FilterOptionTest {
         assertThat(page.total()).isEqualTo(total).isEqualTo(filter.apply(KEYS).size());
     }
 
-    private static FilterOption filter(String option) {
+    @Test
+    void theServerDoesNotChooseAmongTheLongestWaits() {
+        FilterOption filter = filter("--sort=wait", "--first=2");
+        ObserverSubscription asked = filter.subscription(false);
+
+        ObserverSubscription wider = filter.widened(asked, KEYS.subList(0, 2)).orElseThrow();
+
+        assertThat(wider.firstCount()).isZero();
+        assertThat(wider.contendedOnly()).isTrue();
+        assertThat(filter.widened(wider, KEYS)).isEmpty();
+        assertThat(filter.widened(asked, KEYS.subList(0, 1))).isEmpty();
+        assertThat(filter.liveSubscription().firstCount()).isZero();
+    }
+
+    @Test
+    void aLiveTableAsksForTheEventsThatQueuedTheCurrentWaits() {
+        ObserverSubscription asked = filter("--first=2").liveSubscription();
+
+        assertThat(asked.eventsFromOldest()).isTrue();
+        assertThat(asked.firstCount()).isEqualTo(2);
+    }
+
+    private static FilterOption filter(String... options) {
         FilterOption filter = new FilterOption();
-        new CommandLine(filter).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(option);
+        new CommandLine(filter).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(options);
         return filter;
     }
 }

@@ -36,7 +36,7 @@ public final class WatchScreen {
     private ExitCode run(Target target) throws IOException, InterruptedException {
         Options options = new Options();
         new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs();
-        try (ObservedTable observed = ObservedTable.at(target, TerminalWatch.subscription(options.filter))) {
+        try (ObservedTable observed = ObservedTable.at(target, options.filter.liveSubscription())) {
             Printer err = new Printer(new PrintWriter(new StringWriter()), false);
             return new TerminalWatch(observed, options.filter, NameTable.EMPTY, err).run(terminal, 0);
         }
