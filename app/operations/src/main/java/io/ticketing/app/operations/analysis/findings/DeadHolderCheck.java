@@ -146,9 +146,7 @@ final class DeadHolderCheck implements Check {
                 .map(key -> ClientId.of(holder(key)));
         Predicate<ReportedKey> isSure =
                 key -> closed.isPresent() && closed.get().isSurely(ClientId.of(holder(key)));
-        return new NextStep.Release(
-                held.stream().filter(isSure).toList(),
-                held.stream().filter(isSure.negate()).toList());
+        return NextStep.Release.split(held, isSure);
     }
 
     private static String adviceFor(NextStep.Release release) {

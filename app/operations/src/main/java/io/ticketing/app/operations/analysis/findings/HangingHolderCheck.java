@@ -2,11 +2,17 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.statistics.pattern.TypicalHold;
+import io.ticketing.app.operations.state.InheritedHolders;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /** Finds a client that has held a key far longer than usual while other clients want the key. */
 final class HangingHolderCheck implements Check {
@@ -76,6 +82,9 @@ final class HangingHolderCheck implements Check {
         List<Key> keys = CheckRound.keysOf(overdue);
         long heldNanos = now.heldNanos(oldest);
         long leaseLeftNanos = oldest.holder().leaseEndsNanos() - now.nanos();
+        NextStep.Release release = releaseOf(
+                CheckRound.release(overdue).keys(),
+                InheritedHolders.inheritedUntilNanos(now.state().nodes()));
         Symptom symptom = new Symptom(
                         kind(), client, isTrouble ? Severity.WARNING : Severity.NOTICE, clients.sinceNanos())
                 .withSubject(now.subjectOf(keys))
@@ -91,7 +100,7 @@ final class HangingHolderCheck implements Check {
                 .seconds("heldSeconds", heldNanos)
                 .seconds("leaseLeftSeconds", leaseLeftNanos)
                 .withAdvice(
-                        CheckRound.release(overdue),
+                        release,
                         isTrouble ? "hanging.advice" : "hanging.advice.unsure",
                         FindingMessage.span(leaseLeftNanos))
                 .chart(() -> now.demandChart(keys));
@@ -105,6 +114,21 @@ final class HangingHolderCheck implements Check {
         } else if (client.openWaits() > 0 && !client.isConcurrent()) {
             symptom.addSentence("hanging.waits");
         }
+        if (!release.probable().isEmpty()) {
+            symptom.addSentence("hanging.several");
+        }
         now.reportCause(symptom);
+    }
+
+    /** Selects the locks of one connection: a closed one if there is any, and otherwise that of the first lock. */
+    static NextStep.Release releaseOf(List<ReportedKey> overdue, long inheritedUntilNanos) {
+        NextStep.Release ofClosed = DeadHolderCheck.releaseOf(overdue, Set.of());
+        if (!ofClosed.keys().isEmpty()) {
+            return ofClosed;
+        }
+        Function<ReportedKey, ClientId> clientOf =
+                key -> ClientId.of(Objects.requireNonNull(key.holder()), inheritedUntilNanos);
+        ClientId first = clientOf.apply(overdue.getFirst());
+        return NextStep.Release.split(overdue, key -> first.isSurely(clientOf.apply(key)));
     }
 }

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The action that is suggested to the operator for a detected problem. Instances are immutable. */
 public sealed interface NextStep {
@@ -16,6 +17,12 @@ public sealed interface NextStep {
     record Release(List<ReportedKey> keys, List<ReportedKey> probable) implements NextStep {
         public Release(List<ReportedKey> keys) {
             this(keys, List.of());
+        }
+
+        static Release split(List<ReportedKey> held, Predicate<ReportedKey> isSure) {
+            return new Release(
+                    held.stream().filter(isSure).toList(),
+                    held.stream().filter(isSure.negate()).toList());
         }
     }
 
