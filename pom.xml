@@ -48,7 +48,10 @@
     <errorprone.version>2.51.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.75.0</palantir.version>
-    <errorprone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*</errorprone.flags>
+    <!-- ./test narrows this expression to the changed files, and then builds in a directory of its own. -->
+    <checked.files>.*</checked.files>
+    <checked.directory>target/checked</checked.directory>
+    <errorprone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*|(?!${checked.files}).*</errorprone.flags>
 
     <!-- The program's jars go here, with their libraries in lib. The path is relative to app/cli. -->
     <program.directory>../target</program.directory>
@@ -498,7 +501,7 @@
       </properties>
       <build>
         <!-- The directory is separate so that Maven never skips a check because it finds classes from an unchecked build. -->
-        <directory>target/checked</directory>
+        <directory>${checked.directory}</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

@@ -19,7 +19,8 @@ class TestScriptTest {
         shell.run("mkdir .mvn; cp '%1$s/test' .; cp -R '%1$s/.mvn/bin' .mvn"
                 .formatted(Path.of("../..").toAbsolutePath()));
         shell.program("mvnw", "echo mvnw $*");
-        shell.run("for tool in dirname readlink uname grep mkdir tee sed tail; do cp $(command -v $tool) .; done");
+        shell.run(
+                "for tool in dirname readlink uname grep mkdir tee sed tail paste; do cp $(command -v $tool) .; done");
     }
 
     private String test(String arguments) throws Exception {
@@ -61,6 +62,20 @@ class TestScriptTest {
                         "test.log")
                 .doesNotContain("noise")
                 .endsWith("\n1\n");
+    }
+
+    @Test
+    void theQuickTestsCheckTheChangedFilesAndAllTestsCheckEveryFile() throws Exception {
+        installDisplayTools();
+        shell.program(
+                "git", "case $1 in diff) echo a/Edited.java; echo docs/page.md ;; ls-files) echo b/New.java ;; esac");
+
+        assertThat(test("")).contains("cover the changed files");
+        assertThat(shell.run("cat target/test.log")).contains("-Dchecked.files=.*[^A-Za-z0-9](Edited|New)[.]java ");
+        assertThat(test("--all")).endsWith("\n0\n");
+        assertThat(shell.run("cat target/test.log"))
+                .contains("verify", "-Dgroups=fuzz")
+                .doesNotContain("checked");
     }
 
     private void report(String cases, int exitCode) throws Exception {
