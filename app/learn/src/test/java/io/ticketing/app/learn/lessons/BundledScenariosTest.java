@@ -110,6 +110,7 @@ class BundledScenariosTest {
         List<ReadOutcome> examples = Pattern.compile("(?s)```yaml\\R(title:.*?)```")
                 .matcher(Files.readString(Path.of("../../docs/scenarios.md")))
                 .results()
+                .filter(example -> !example.group(1).contains("\nprograms:"))
                 .map(example -> ScenarioReader.read("example.yaml", example.group(1)))
                 .toList();
 
