@@ -148,7 +148,8 @@ public final class DemoCommand extends BaseCommand {
         if (!table) {
             filter.warnWithoutTable("events");
         }
-        try (ObservedTable observed = ObservedTable.at(target, table ? filter.liveSubscription() : filter.subscription(true))) {
+        try (ObservedTable observed =
+                ObservedTable.at(target, table ? filter.liveSubscription() : filter.subscription(true))) {
             return table
                     ? new TerminalWatch(observed, filter, NameTable.EMPTY, errors())
                             .named("demo on " + target.client())

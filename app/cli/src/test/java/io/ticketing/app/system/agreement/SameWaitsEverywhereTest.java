@@ -165,7 +165,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
             for (WaitingClients truth : holders.keySet()) {
                 truth.addWaiter();
             }
-            for (WaitingClients truth : holders.keySet()) {
+            for (WaitingClients truth : List.copyOf(holders.keySet())) {
                 holders.put(truth, views.awaitWaiters(truth, count));
                 await("an age that differs clearly from the next")
                         .until(() -> truth.ages().getLast() > 5);

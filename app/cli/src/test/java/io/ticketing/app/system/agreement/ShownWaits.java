@@ -53,6 +53,11 @@ record ShownWaits(ConsoleFixture console) {
             truth.assertAges(texts(".waiter-times"));
             assertThat(texts(".waiter-row")).containsAll(waiters);
         });
+        in(
+                "events",
+                () -> truth.assertAges(rows("events-table", "key", truth).stream()
+                        .filter(row -> "waiting".equals(row.get("outcome")))
+                        .map(row -> row.get("waited"))));
         in("overview", () -> {
             Activity charts = console.window.insights().newest().activity();
             truth.assertLongest(charts.waitSeconds().values().getLast());

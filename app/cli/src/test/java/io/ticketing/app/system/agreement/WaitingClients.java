@@ -18,7 +18,7 @@ final class WaitingClients implements AutoCloseable {
     /** Views round to seconds, and statistics are computed once a second. */
     private static final double TOLERANCE_SECONDS = 1.9;
 
-    private static final Duration LONG = Duration.ofSeconds(240);
+    private static final Duration LONG = Duration.ofMinutes(4);
     private static final Pattern SHOWN_AGE = Pattern.compile("(?:(\\d+) min )?([\\d.]+) s");
 
     final String key;

@@ -3,6 +3,7 @@ package io.ticketing.app.console.fx;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Outage;
+import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param events the events in order; {@code missedEvents} events were lost before the first one
  * @param newSource the cluster node that now supplies the events, if that node has changed
  * @param outages the new lost connections, restarts and leader changes, in order
+ * @param resumed the waits that were found to have begun before the event that queued them
  */
 public record Frame(
         ConsoleState state,
@@ -32,7 +34,8 @@ public record Frame(
         List<ReportedEvent> events,
         long missedEvents,
         Optional<NewSource> newSource,
-        List<PositionedOutage> outages) {
+        List<PositionedOutage> outages,
+        List<WaitStart> resumed) {
     /**
      * A switch to another cluster node as the source of keys and events.
      *
@@ -67,7 +70,8 @@ public record Frame(
                 events,
                 missedEvents,
                 newSource,
-                outages);
+                outages,
+                resumed);
     }
 
     /** Creates a frame that has no snapshot, no switch to another node and no outages. */
@@ -78,6 +82,16 @@ public record Frame(
             Map<Key, Optional<ReportedKey>> keys,
             List<ReportedEvent> events,
             long missedEvents) {
-        this(state, replaceAll, newServer, List.of(), keys, events, missedEvents, Optional.empty(), List.of());
+        this(
+                state,
+                replaceAll,
+                newServer,
+                List.of(),
+                keys,
+                events,
+                missedEvents,
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.app.console.fx;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Outage;
+import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -20,6 +21,7 @@ import java.util.Optional;
 final class FrameCollector {
     private final int maxEvents;
 
+    private final List<WaitStart> resumed = new ArrayList<>();
     private ConsoleState state = ConsoleState.EMPTY;
     private boolean replaceAll;
     private boolean newServer;
@@ -55,6 +57,7 @@ final class FrameCollector {
             newSource = Optional.of(new Frame.NewSource(changes.newSource(), events.size()));
         }
         addEvents(changes);
+        resumed.addAll(changes.resumed().subList(0, Math.min(changes.resumed().size(), maxEvents - resumed.size())));
     }
 
     private void reset() {
@@ -62,6 +65,7 @@ final class FrameCollector {
         newSource = Optional.empty();
         events.clear();
         outages.clear();
+        resumed.clear();
         missedEvents = 0;
     }
 
@@ -97,7 +101,18 @@ final class FrameCollector {
     }
 
     synchronized Frame take() {
-        Frame frame = new Frame(state, replaceAll, newServer, snapshot, keys, events, missedEvents, newSource, outages);
+        Frame frame = new Frame(
+                state,
+                replaceAll,
+                newServer,
+                snapshot,
+                keys,
+                events,
+                missedEvents,
+                newSource,
+                outages,
+                List.copyOf(resumed));
+        resumed.clear();
         outages = new ArrayList<>();
         replaceAll = false;
         newServer = false;

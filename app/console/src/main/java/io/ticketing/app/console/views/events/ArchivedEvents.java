@@ -46,7 +46,7 @@ final class ArchivedEvents extends BorderPane {
     private EventTable createTable(boolean isRaw) {
         EventTable table = isRaw
                 ? EventTable.ofRawEvents(model.rows(true), true)
-                : EventTable.ofRequests(model.rows(false), true, () -> 0);
+                : EventTable.ofRequests(model.rows(false), true, new EarlierWaits(), () -> 0);
         table.setId("archive-table");
         table.setPlaceholder(new EmptyView(MaterialDesignH.HARDDISK, texts, "unmatched"));
         return table;

@@ -72,8 +72,9 @@ final class EventTable extends LiveTable<EventRow> {
      *
      * @param nanoTime the instant up to which running waits are counted
      */
-    static EventTable ofRequests(ObservableList<EventRow> rows, boolean isArchived, LongSupplier nanoTime) {
-        RequestRowColumns columns = new RequestRowColumns(isArchived);
+    static EventTable ofRequests(
+            ObservableList<EventRow> rows, boolean isArchived, EarlierWaits earlier, LongSupplier nanoTime) {
+        RequestRowColumns columns = new RequestRowColumns(isArchived, earlier);
         EventTable table = new EventTable(
                 columns, rows, row -> row, nanoTime, (row, names) -> columns.line(row, nanoTime.getAsLong(), names));
         table.decorate(

@@ -30,6 +30,7 @@ public final class EventsViewModel {
     private final Executor worker;
     private final Executor fx;
     private final EventFilterForm form;
+    private final EarlierWaits earlierWaits = new EarlierWaits();
     private final RecentEvents recent = new RecentEvents(EventLimits.DEFAULT.events());
     private final KeyEventCache last = new KeyEventCache();
     private final BooleanProperty paused = new SimpleBooleanProperty();
@@ -140,12 +141,17 @@ public final class EventsViewModel {
             clear();
         }
         recent.add(frame);
+        earlierWaits.accept(frame);
         if (!earlier.equals(state.earlier())) {
             earlier = state.earlier();
             if (!earlier.batches().isEmpty()) {
                 recent.addEarlier(state);
             }
         }
+    }
+
+    EarlierWaits earlierWaits() {
+        return earlierWaits;
     }
 
     /** Removes all events from memory. */

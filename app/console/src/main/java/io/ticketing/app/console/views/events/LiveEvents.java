@@ -64,7 +64,8 @@ final class LiveEvents extends StackPane {
     private EventTable createTable(boolean isRaw) {
         EventTable table = isRaw
                 ? EventTable.ofRawEvents(rawEvents.rows(), false)
-                : EventTable.ofRequests(requests.rows(), false, () -> model.knownUntilNanos(nowNanos));
+                : EventTable.ofRequests(
+                        requests.rows(), false, model.earlierWaits(), () -> model.knownUntilNanos(nowNanos));
         EmptyView empty = new EmptyView(MaterialDesignF.FORMAT_LIST_BULLETED, texts, "empty");
         model.form()
                 .filterProperty()

@@ -262,7 +262,8 @@ final class RequestPairing {
             // The console may notice a new leader only after that leader has queued its first requests.
             case NEW_LEADER ->
                 doubtIf(
-                        latest -> outage.wallMillis() == 0 || latest.wallMillis() < outage.wallMillis(),
+                        latest -> outage.wallMillis() == 0
+                                || latest.wallMillis() + TOLERANCE_MILLIS < outage.wallMillis(),
                         Doubt.LEADER_CHANGE);
             case CONNECTION_LOST, CONNECTION_BACK, NO_HISTORY, NODE_RESTART -> {}
         }

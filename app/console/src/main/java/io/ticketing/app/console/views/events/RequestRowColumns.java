@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** The columns of the table that has one row for each request. */
 final class RequestRowColumns extends Columns<EventRow> {
     /** Creates the columns. Those for the events on disk also show the date and the reporting node. */
-    RequestRowColumns(boolean isArchived) {
+    RequestRowColumns(boolean isArchived, EarlierWaits earlier) {
         shown("time", isArchived ? 184 : 104, (row, _) -> EventColumns.time(row.line(), isArchived))
                 .styled("mono", "time-cell");
         shown("request", 80, ofEvents((row, _) -> RequestType.of(row.latest()).label()))
@@ -37,7 +37,9 @@ final class RequestRowColumns extends Columns<EventRow> {
         shown("outcome", 120, ofEvents((row, _) -> row.outcome().label()))
                 .styled("outcome-cell")
                 .essential();
-        shown("waited", 76, ofEvents(RequestRowColumns::waited)).alignedRight().essential();
+        shown("waited", 76, ofEvents((row, now) -> waited(row, earlier.nanosBefore(row), now)))
+                .alignedRight()
+                .essential();
         shown("held", 76, ofEvents((row, _) -> held(row))).alignedRight().essential();
         shown("token", 90, ofEvents((row, _) -> token(row.latest())))
                 .styled("mono", "figure")
@@ -61,16 +63,18 @@ final class RequestRowColumns extends Columns<EventRow> {
     }
 
     /** A wait that is still running is shown in whole seconds, so that its cell changes only once a second. */
-    private static String waited(EventRow row, long nowNanos) {
+    private static String waited(EventRow row, long earlierNanos, long nowNanos) {
         return switch (row.outcome()) {
             case WAITING -> {
                 long seconds = Math.max(
                         0,
-                        TimeUnit.NANOSECONDS.toSeconds(nowNanos - row.latest().atNanos()));
+                        TimeUnit.NANOSECONDS.toSeconds(
+                                earlierNanos + nowNanos - row.latest().atNanos()));
                 yield seconds < 10 ? seconds + " s" : Formats.seconds(TimeUnit.SECONDS.toNanos(seconds));
             }
             case GRANTED, TIMED_OUT, DISCONNECTED ->
-                EventFormatter.duration(row.latest().waitedMillis());
+                EventFormatter.duration(TimeUnit.NANOSECONDS.toMillis(earlierNanos)
+                        + row.latest().waitedMillis());
             case PENDING, UNKNOWN, BUSY, RELEASED, FORCED, WRONG_TOKEN, WRONG_KEYS, NOT_HELD, EXPIRED, UNDELIVERED ->
                 "";
         };

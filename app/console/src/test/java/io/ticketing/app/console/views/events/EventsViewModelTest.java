@@ -167,6 +167,7 @@ class EventsViewModelTest {
                 List.of(before, after),
                 0,
                 Optional.of(new Frame.NewSource("n2", 1)),
+                List.of(),
                 List.of()));
 
         assertThat(shown())

@@ -209,7 +209,7 @@ class RequestPairingTest {
     void aCopiedRowHasEveryColumn() {
         Request waiter = script.request(1, 7, "a", "b").arrives().queues();
         paired();
-        RequestRowColumns columns = new RequestRowColumns(false);
+        RequestRowColumns columns = new RequestRowColumns(false, new EarlierWaits());
         assertThat(columns.line(rows.getFirst(), script.after(2_400).nowNanos(), NameTable.EMPTY))
                 .endsWith("\tacquire\ta + b\t10.0.3.1:4000\twaiting\t2 s\t\t");
 

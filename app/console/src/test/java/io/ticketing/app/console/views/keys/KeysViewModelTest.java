@@ -285,8 +285,8 @@ class KeysViewModelTest {
                 .mapToObj(i -> held("k" + i, 1, now))
                 .toList();
 
-        large.accept(
-                new Frame(ConsoleState.EMPTY, true, false, all, Map.of(), List.of(), 0, Optional.empty(), List.of()));
+        large.accept(new Frame(
+                ConsoleState.EMPTY, true, false, all, Map.of(), List.of(), 0, Optional.empty(), List.of(), List.of()));
         large.accept(new Frame(ConsoleState.EMPTY, false, false, Map.of(Key.of("k0"), Optional.empty()), List.of(), 0));
 
         assertThat(large.row(Key.of("k1"))).isEmpty();

@@ -117,6 +117,7 @@ class PartlyLoadedTableTest {
                 List.of(),
                 0,
                 Optional.empty(),
+                List.of(),
                 List.of()));
     }
 }

@@ -76,7 +76,7 @@ final class ThresholdGauge {
             case Threshold.NodeDown _ ->
                 watched.absentNodes()
                         .forEach((node, since) ->
-                                note(node, (double) (nowNanos - since), Threshold.NodeDown.GRACE_NANOS));
+                                note(node, (double) (nowNanos - since), (double) Threshold.NodeDown.GRACE_NANOS));
         }
         Map<AlarmSubject, Double> passed = peaks;
         peaks = new HashMap<>();
