@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks whether a correct lock service could have produced a client history (the recorded requests of clients and
- * their outcomes). It first applies rules that need only two or three operations. It then searches for a valid order of
- * the operations, separately for each group of keys that were locked together.
+ * Checks whether a correct lock service could have produced a client history. It first applies rules that need only two
+ * or three operations. It then searches for a valid order of the operations, separately for each group of keys that
+ * were locked together.
  *
  * @param slackNanos how much earlier than its lease a grant may end, to allow for clocks that run at different speeds;
  *     use 0 on one machine

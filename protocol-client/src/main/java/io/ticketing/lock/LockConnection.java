@@ -67,10 +67,7 @@ final class LockConnection {
         return !isClosing.get();
     }
 
-    /**
-     * Sends an acquire request. The caller must have taken a slot (a permit for one request in flight), which is freed
-     * when the request has ended.
-     */
+    /** Sends an acquire request. The caller must have taken a slot, which is freed when the request has ended. */
     LockRequest send(LockRequest.Terms terms, CompletableFuture<AcquireOutcome> receiver) {
         LockRequest request = new LockRequest(terms, pauses, outages::noteResend, receiver);
         AcquireRequest acquire =

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the number of acquires in flight. A caller needs a slot (a permit for one request), and is queued when none is
- * free. This class is thread-safe.
+ * Limits the number of acquires in flight. A caller needs a slot, and is queued when none is free. This class is
+ * thread-safe.
  *
  * <p>A request that waits for a key can keep its slot for minutes, so contended keys must not get all slots. A key that
  * already has a waiting request gets another slot only while half of the slots are free. The last eighth is reserved

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles one connection to a server's observer port (its read-only port for monitoring), from the {@code Hello}
- * message until the connection closes. Use it only on the session's event loop. See {@code docs/observer.md}.
+ * Handles one connection to a server's observer port, from the {@code Hello} message until the connection closes. Use
+ * it only on the session's event loop. See {@code docs/observer.md}.
  */
 final class ObserverConversation extends SimpleChannelInboundHandler<ObserverReply> {
     private final ObserverOptions options;

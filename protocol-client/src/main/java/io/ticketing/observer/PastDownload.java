@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class PastDownload {
     /**
-     * How far a download may exceed the requested size. The server always sends the whole segment (one file of its
-     * history) that contains the requested moment, and no segment is larger than this.
+     * How far a download may exceed the requested size. The server always sends the whole segment that contains the
+     * requested moment, and no segment is larger than this.
      */
     private static final long MAX_SEGMENT_BYTES = 512L * 1024 * 1024;
 
@@ -56,8 +56,7 @@ public final class PastDownload {
     /**
      * Downloads the requested history, and blocks until it is complete.
      *
-     * @param folder the directory that gets a new file for each segment (a recording of one period); the caller deletes
-     *     these files
+     * @param folder the directory that gets a new file for each segment; the caller deletes these files
      * @return the segments, oldest first; empty if the server keeps no history
      * @throws IOException if the server refuses, the connection is lost, nothing arrives within the handshake timeout,
      *     or a file cannot be written

@@ -87,8 +87,8 @@ public final class AddressText {
     }
 
     /**
-     * Parses the address of the observer port (the port for monitoring) of the server whose client address is
-     * {@code client}. The host defaults to the client host, and the port to the client port + 100.
+     * Parses the address of the observer port of the server whose client address is {@code client}. The host defaults
+     * to the client host, and the port to the client port + 100.
      */
     public static HostPort observer(String text, HostPort client) {
         boolean hasRoom = client.port() + HostPort.OBSERVER_PORT_OFFSET <= 65_535;

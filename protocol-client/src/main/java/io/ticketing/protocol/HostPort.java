@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record HostPort(String host, int port) {
     /** The default port for clients. See {@code docs/wire.md}. */
     public static final int DEFAULT_CLIENT_PORT = 5225;
-    /** By default, a server's observer port (its port for monitoring) is its client port plus this offset. */
+    /** By default, a server's observer port is its client port plus this offset. */
     public static final int OBSERVER_PORT_OFFSET = 100;
 
     /** The default address of a server. */
@@ -57,10 +57,7 @@ public record HostPort(String host, int port) {
         return new HostPort(host, otherPort);
     }
 
-    /**
-     * Returns the default address of the observer port (the port for monitoring) for this client address: the same
-     * host, and the port + 100.
-     */
+    /** Returns the default address of the observer port for this client address: the same host, and the port + 100. */
     public HostPort observerByConvention() {
         return withPort(port + OBSERVER_PORT_OFFSET);
     }

@@ -4,8 +4,7 @@ import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 
 /**
- * One entry of a recording: a signal (data from a watched server, or a change of the connection to it), with its node
- * and its time.
+ * One entry of a recording: a signal, with its node and its time.
  *
  * @param atNanos when the signal was reported, by the recorder's monotonic clock, like all instants in the signal
  * @param node the address of the node's observer port

@@ -4,7 +4,7 @@ import io.ticketing.observer.proto.Listener;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 
-/** Converts the addresses of client ports to the protobuf messages that are sent to monitoring clients. */
+/** Converts the addresses of client ports to the protobuf messages that are sent to observers. */
 final class AdvertisedAddresses {
     private AdvertisedAddresses() {}
 

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Reports a cluster node's Raft role and log progress to monitoring clients and metrics. A node that has won an
- * election is reported as a candidate until it starts to serve requests. A node that may not vote yet reports no
- * leader, because the cluster cannot count on that node.
+ * Reports a cluster node's Raft role and log progress to observers and metrics. A node that has won an election is
+ * reported as a candidate until it starts to serve requests. A node that may not vote yet reports no leader, because
+ * the cluster cannot count on that node.
  */
 final class ClusterNodeFacts implements RaftStatusSource {
     private static final long NANOS_PER_MILLI = 1_000_000L;

@@ -33,8 +33,8 @@ final class DurableSingleMode extends SingleMode {
     }
 
     /**
-     * Waits until the locks are restored, so that no monitoring client sees an empty lock table and no client is told
-     * to look for a leader.
+     * Waits until the locks are restored, so that no observer sees an empty lock table and no client is told to look
+     * for a leader.
      */
     @Override
     public void beforePortsOpen() throws IOException {

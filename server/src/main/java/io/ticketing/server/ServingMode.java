@@ -31,13 +31,13 @@ interface ServingMode {
     ServerWire wireOf(Listener listener);
 
     /**
-     * Adds the server's mode (single or cluster) and the addresses of all nodes to the welcome message for a monitoring
-     * client. Any thread may call this.
+     * Adds the server's mode (single or cluster) and the addresses of all nodes to the welcome message for an observer.
+     * Any thread may call this.
      */
     void addNodeAddresses(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls);
 
     /**
-     * Runs the startup steps that must finish before lock clients and monitoring clients can connect.
+     * Runs the startup steps that must finish before lock clients and observers can connect.
      *
      * @throws IOException with a message for the user
      */

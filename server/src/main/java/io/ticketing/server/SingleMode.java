@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs a single server. Lock clients and monitoring clients see the same behaviour whether the locks are in memory or
- * on disk.
+ * Runs a single server. Lock clients and observers see the same behaviour whether the locks are in memory or on disk.
  */
 abstract sealed class SingleMode implements ServingMode permits InMemorySingleMode, DurableSingleMode {
     @Override

@@ -149,7 +149,7 @@ public final class TicketingServer implements AutoCloseable {
 
     /**
      * Opens the ports. The metrics port opens first, so that a slow start can be monitored. The observer port opens
-     * before the client ports, so that its monitoring clients miss no events.
+     * before the client ports, so that its observers miss no events.
      */
     private StartOutcome open(Clocks clocks, SecureRandom random, Optional<Simulation> simulation) throws IOException {
         loop().execute(() -> List.of(rowCounts(), new ConnectionLog()).forEach(loop()::watch));
@@ -246,7 +246,7 @@ public final class TicketingServer implements AutoCloseable {
         return List.copyOf(listeners);
     }
 
-    /** Returns the address of the read-only port for monitoring clients, or empty if that port is turned off. */
+    /** Returns the address of the read-only port for observers, or empty if that port is turned off. */
     public Optional<HostPort> observerAddress() {
         return observerPort.address();
     }
@@ -272,8 +272,8 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     /**
-     * Returns how often each numbered case (row) of the specification has been applied. Read the counts only on the
-     * loop thread.
+     * Returns how often each numbered row of the specification has been applied. Read the counts only on the loop
+     * thread.
      */
     public RowCounts rowCounts() {
         return figures.rows();
@@ -304,8 +304,8 @@ public final class TicketingServer implements AutoCloseable {
             loop().execute(loop()::stop);
             mode.close();
             if (mode instanceof SingleMode) {
-                // Send the final state now. Monitoring clients cannot get it from another node, and the thread that
-                // reads the lock table stops when the ports close.
+                // Send the final state now. Observers cannot get it from another node, and the thread that reads the
+                // lock table stops when the ports close.
                 observerPort.sendFinalState();
             }
             loop().dropReserve();

@@ -63,7 +63,7 @@ class ArchitectureTest {
             .callMethod(Clocks.class, "since2026");
 
     /**
-     * The time of day is used only to timestamp what is sent to monitoring clients. See
+     * The time of day is used only to timestamp what is sent to observers. See
      * {@code docs/adr/0004-times-on-the-observer-port.md}.
      */
     @ArchTest

@@ -1,8 +1,8 @@
 package io.ticketing.benchmarks.console;
 
-import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import java.util.Locale;
 import java.util.concurrent.Executors;
@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures whether the console's diagnosis (its automatic detection of lock problems) keeps up: how many events it
- * processes and misses, and how old its results get.
+ * Measures whether the console's diagnosis keeps up: how many events it processes and misses, and how old its results
+ * get.
  */
 final class DiagnosisMeter {
     private static final double SECOND = 1e9;

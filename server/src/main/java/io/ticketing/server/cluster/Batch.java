@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A group of effects (results of lock commands, such as grants and refusals) that the leader has not published yet. The
- * changes of holder among them go into one log entry, and the effects are published when that entry has been applied.
+ * A group of effects that the leader has not published yet. The changes of holder among them go into one log entry, and
+ * the effects are published when that entry has been applied.
  */
 final class Batch {
     /**
@@ -73,10 +73,7 @@ final class Batch {
         }
     }
 
-    /**
-     * Returns whether the effect (a result of a lock command) queues a waiter, or removes a waiter without granting it
-     * the lock.
-     */
+    /** Returns whether the effect queues a waiter, or removes a waiter without granting it the lock. */
     static boolean isWaiterEffect(Effect effect) {
         return switch (effect) {
             case Effect.Queued _, Effect.WaiterDropped _ -> true;

@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Role changes arrive through {@link #elected}, {@link #leaderReady}, {@link #notLeader} and {@link #leaderChanged},
  * and log progress through {@link #applied} and {@link #snapshotInstalled}. When Raft reports that this node is ready
  * to lead, the loop proposes a takeover entry, and it starts to serve when that entry has been applied. At that point
- * the replica (this node's copy of the lock holders) contains every decision of earlier leaders, and no further
- * decision of theirs can take effect.
+ * the replica contains every decision of earlier leaders, and no further decision of theirs can take effect.
  *
  * <p><b>When leadership is lost</b>, waiters and clients whose requests were not yet proposed are told to ask another
  * node. Requests that were already proposed are in doubt. The log soon shows whether they were committed, and their
@@ -152,7 +151,7 @@ public final class ClusterLoop extends AbstractLockLoop {
         return term != null;
     }
 
-    /** Returns the leader's slot (node number) as far as this node knows, or -1 if no leader is known. */
+    /** Returns the leader's slot as far as this node knows, or -1 if no leader is known. */
     public int leaderSlot() {
         return leaderSlot;
     }
@@ -196,8 +195,8 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     /**
-     * Called with the leader's slot (node number) when the leader changes. The slot may be this node's own, or -1 if no
-     * leader is known.
+     * Called with the leader's slot when the leader changes. The slot may be this node's own, or -1 if no leader is
+     * known.
      */
     public void leaderChanged(int newLeaderSlot) {
         if (newLeaderSlot != leaderSlot) {

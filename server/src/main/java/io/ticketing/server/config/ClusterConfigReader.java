@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reads the cluster settings and finds this node's slot (its index in the list of nodes). */
+/** Reads the cluster settings and finds this node's slot. */
 public final class ClusterConfigReader {
     private ClusterConfigReader() {}
 
@@ -127,9 +127,8 @@ public final class ClusterConfigReader {
     }
 
     /**
-     * Returns the configured fingerprint (the cluster's identity), which wire protocol 0.4 requires because its clients
-     * check it. A cluster with only wire 0.3 may omit the fingerprint and is then identified by a hash of its nodes'
-     * addresses.
+     * Returns the configured fingerprint, which wire protocol 0.4 requires because its clients check it. A cluster with
+     * only wire 0.3 may omit the fingerprint and is then identified by a hash of its nodes' addresses.
      */
     private static IdentityFingerprint fingerprint(ConfigCheck check, List<PeerList> lists) {
         if (!check.isSet(IDENTITY) && lists.stream().anyMatch(list -> list.wire() == WireVersion.V0_4)) {

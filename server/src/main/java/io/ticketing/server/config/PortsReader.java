@@ -151,8 +151,8 @@ final class PortsReader {
     }
 
     /**
-     * Checks that a node without a client token (the clients' shared secret) uses only loopback addresses. That
-     * includes the raft port, which never asks for a token.
+     * Checks that a node without a client token uses only loopback addresses. That includes the raft port, which never
+     * asks for a token.
      */
     private void checkLoopback(ClusterConfig node) {
         ClusterNode self = node.self();

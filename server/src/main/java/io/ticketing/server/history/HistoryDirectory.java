@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores each segment (a self-contained period) of the server's history in a file that is named after the segment's
- * start time. The methods do not throw: a failed write is retried later, as long as the segment is still in memory.
- * Other files in the directory are left alone.
+ * Stores each segment of the server's history in a file that is named after the segment's start time. The methods do
+ * not throw: a failed write is retried later, as long as the segment is still in memory. Other files in the directory
+ * are left alone.
  */
 public final class HistoryDirectory {
     /** The disk space to leave free for a cluster's Raft log, which may be on the same disk and matters more. */

@@ -35,8 +35,8 @@ public record HistoryLimits(long memoryBytes, Optional<Path> directory, long dis
     }
 
     /**
-     * Returns the target size of a history segment (one file). It is a small fraction of the memory and disk limits,
-     * because segments are deleted as a whole.
+     * Returns the target size of a history segment. It is a small fraction of the memory and disk limits, because
+     * segments are deleted as a whole.
      */
     long segmentBytes() {
         return Math.min(2 * MIB, Math.min(memoryBytes, diskBytes) / 8);

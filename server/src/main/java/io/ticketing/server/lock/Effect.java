@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Something that a command caused in the lock table, such as a grant or a timeout. Effects are emitted in the order in
- * which they happen, and each names the numbered case (row) of the specification that produced it. A {@link Reply} is
- * also sent to the client whose request it answers.
+ * which they happen, and each names the numbered row of the specification that produced it. A {@link Reply} is also
+ * sent to the client whose request it answers.
  */
 public sealed interface Effect {
     /**

@@ -22,7 +22,7 @@ public record KeyView(
         long changedNanos,
         MatrixRow lastRow) {
     /**
-     * The holder of a key. The fencing token and the owner (the id that the client sent with its acquire) are unsigned.
+     * The holder of a key. The fencing token and the owner are unsigned.
      *
      * @param keys all keys of the grant
      */
@@ -45,7 +45,7 @@ public record KeyView(
     }
 
     /**
-     * A waiter in a key's queue. The owner (the id that the client sent with its acquire) is unsigned.
+     * A waiter in a key's queue. The owner is unsigned.
      *
      * @param keys all keys that the request waits for
      */

@@ -42,9 +42,7 @@ public interface LockState {
      */
     List<WaiterView> queue(Key key, int limit);
 
-    /**
-     * Returns an unordered copy of the lock table's keys that fall into one shard (hash partition) of a {@link KeyMap}.
-     */
+    /** Returns an unordered copy of the lock table's keys that fall into one shard of a {@link KeyMap}. */
     List<Key> keys(int shard);
 
     /**
@@ -59,7 +57,7 @@ public interface LockState {
         return all;
     }
 
-    /** Returns an unordered copy of the keys that have waiters and fall into one shard (hash partition). */
+    /** Returns an unordered copy of the keys that have waiters and fall into one shard. */
     List<Key> contendedKeys(int shard);
 
     /** Returns whether the connection, which may be closed, has a current grant. */

@@ -1,6 +1,6 @@
 /**
  * The lock table, a pure state machine without a clock, threads or I/O. It takes commands with the current time, and
- * emits their results (effects), such as grants and timeouts.
+ * emits their effects, such as grants and timeouts.
  */
 @NullMarked
 package io.ticketing.server.lock;

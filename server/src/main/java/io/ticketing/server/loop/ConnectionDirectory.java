@@ -10,8 +10,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks client connections. A closed connection is remembered at least as long as it holds a lock, so that monitoring
- * clients can see the holder's address. Use it only on the loop thread.
+ * Tracks client connections. A closed connection is remembered at least as long as it holds a lock, so that observers
+ * can see the holder's address. Use it only on the loop thread.
  *
  * <p>Whenever the number of closed connections has doubled, those that hold no lock are removed. So there are at most
  * twice as many closed connections as holders, or {@value #MIN_PRUNE_SIZE} if that is more.

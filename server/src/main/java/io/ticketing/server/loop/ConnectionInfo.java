@@ -5,7 +5,7 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.auth.Credential;
 
 /**
- * A client connection as it is shown to monitoring clients. Immutable.
+ * A client connection as it is shown to observers. Immutable.
  *
  * @param number the server's number for the connection; numbers start at 1 and are never reused
  * @param remote the client's address

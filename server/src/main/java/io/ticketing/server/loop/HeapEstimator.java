@@ -17,7 +17,7 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
     private static final String ADVICE =
             "Increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
 
-    /** The heap that one key needs, assuming that keys are short and no monitoring client is connected. */
+    /** The heap that one key needs, assuming that keys are short and no observer is connected. */
     private static final long BYTES_PER_KEY = 250;
     /**
      * The heap that one key needs on a server with a Raft log. A leader stores each key twice: in its lock table, and
@@ -25,11 +25,11 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
      */
     private static final long BYTES_PER_KEY_WITH_LOG = 400;
     /**
-     * The heap that one key needs in the copy of the lock table that all observers (monitoring clients) share,
-     * including that copy's index by holder.
+     * The heap that one key needs in the copy of the lock table that all observers share, including that copy's index
+     * by holder.
      */
     private static final long BYTES_PER_OBSERVED_KEY = 300;
-    /** The heap needed to remember that a key has been sent to one observer (monitoring client). */
+    /** The heap needed to remember that a key has been sent to one observer. */
     private static final long BYTES_PER_SENT_KEY = 45;
 
     private static final String OBSERVER_ADVICE =
@@ -37,7 +37,7 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
                     + " --prefix, or restart the server with a larger heap: JAVA_TOOL_OPTIONS=-Xmx2g.";
 
     /**
-     * The message for monitoring clients if the heap runs out while keys are sent to them. That can happen although
+     * The message for observers if the heap runs out while keys are sent to them. That can happen although
      * {@link #shortageToShow} found enough heap, because its estimate assumes short keys.
      */
     public static final String EXHAUSTED_BY_SHOWING =
@@ -68,8 +68,7 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
     }
 
     /**
-     * Returns a message for the user if the heap is too small to hold the keys and also send them to observers
-     * (monitoring clients).
+     * Returns a message for the user if the heap is too small to hold the keys and also send them to observers.
      *
      * @param copiedKeys the number of keys that observers subscribe to
      * @param sentKeys the number of keys sent to observers, summed over all observers

@@ -4,8 +4,8 @@ import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.lock.Effect;
 
 /**
- * Counts how often each numbered case (row) of the specification has been applied. A queued acquire (A4) counts once,
- * when it is queued, and not again for the grant or timeout that ends the wait. Use it only on the loop thread.
+ * Counts how often each numbered row of the specification has been applied. A queued acquire (A4) counts once, when it
+ * is queued, and not again for the grant or timeout that ends the wait. Use it only on the loop thread.
  */
 public final class RowCounts implements LockWatcher {
     private final EnumCounts<MatrixRow> counts = new EnumCounts<>(MatrixRow.class);

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Encodes the events that are sent to subscribers in one tick (one periodic round of sending). Subscribers that need
- * the same events share the same encoded bytes, and the number of batches per tick is limited for all subscribers
- * together. This bounds the server's work, regardless of its load and the number of subscribers. Use it only on the
- * observer port's thread.
+ * Encodes the events that are sent to subscribers in one tick. Subscribers that need the same events share the same
+ * encoded bytes, and the number of batches per tick is limited for all subscribers together. This bounds the server's
+ * work, regardless of its load and the number of subscribers. Use it only on the observer port's thread.
  */
 final class EventRound {
     private static final int BATCH_EVENTS = 1_000;

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Records the server's history (its recent keys, events and statistics), whether or not observers are connected, and
- * sends the history to observers on request. Use it only on the observer port's thread.
+ * Records the server's history, whether or not observers are connected, and sends the history to observers on request.
+ * Use it only on the observer port's thread.
  */
 final class HistoryService {
     private final LockSource lockLoop;

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveObservers {
     /**
-     * The number of ticks (periodic rounds of sending) to skip when the server produces events so fast that no observer
-     * can receive them all anyway.
+     * The number of ticks to skip when the server produces events so fast that no observer can receive them all anyway.
      */
     static final int SKIPPED_TICKS = 3;
 

@@ -144,8 +144,7 @@ final class Mirror {
     }
 
     /**
-     * Returns how many shards (hash partitions) of the lock table, counted from shard 0, have been copied and are being
-     * kept up to date.
+     * Returns how many shards of the lock table, counted from shard 0, have been copied and are being kept up to date.
      */
     int shardsRead() {
         return shardsRead;

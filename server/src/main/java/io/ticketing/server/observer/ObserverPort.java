@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * The port that observers (read-only clients such as the console) connect to. It is served by its own event loop
- * thread. Call {@link #open} and {@link #close} from one thread.
+ * The port that observers connect to. It is served by its own event loop thread. Call {@link #open} and {@link #close}
+ * from one thread.
  */
 public final class ObserverPort implements AutoCloseable {
     private static final int MAX_OBSERVERS = 32;

@@ -205,8 +205,8 @@ final class StateFeed implements LockWatcher {
     }
 
     /**
-     * Returns how many shards (hash partitions) of the lock table one batch may scan. They are limited because skipping
-     * the keys that do not match a prefix also takes time.
+     * Returns how many shards of the lock table one batch may scan. They are limited because skipping the keys that do
+     * not match a prefix also takes time.
      */
     private int maxShards(int keyCount) {
         if (!scansEveryKey()) {
@@ -262,9 +262,7 @@ final class StateFeed implements LockWatcher {
         return keys.subList(0, taken);
     }
 
-    /**
-     * Returns the keys that observers need from one shard (hash partition) of the lock table, possibly with duplicates.
-     */
+    /** Returns the keys that observers need from one shard of the lock table, possibly with duplicates. */
     private List<Key> wantedKeys(int shard) {
         if (scope.isAll()) {
             return isTooLarge ? loop.state().contendedKeys(shard) : loop.state().keys(shard);

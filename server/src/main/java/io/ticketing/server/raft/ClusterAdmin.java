@@ -63,8 +63,8 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster's members in the order of their slots (node numbers), as reported by the nodes that answer.
-     * The list is empty if no node answers.
+     * Returns the cluster's members in the order of their slots, as reported by the nodes that answer. The list is
+     * empty if no node answers.
      */
     public List<Member> list() {
         ClusterStatus status = pollStatus();
@@ -83,7 +83,7 @@ public final class ClusterAdmin implements AutoCloseable {
         return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silent"));
     }
 
-    /** Transfers leadership to the node with the given slot (its number in the cluster). */
+    /** Transfers leadership to the node with the given slot. */
     public MembershipOutcome transferTo(int slot) {
         return transferTo(slot, () -> {});
     }
@@ -103,8 +103,8 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Permanently removes the node with the given slot (its number in the cluster), which then stops by itself. The
-     * remaining nodes must still have a majority. A leader first hands over its leadership, which delivers its last grants.
+     * Permanently removes the node with the given slot, which then stops by itself. The remaining nodes must still have
+     * a majority. A leader first hands over its leadership, which delivers its last grants.
      */
     public MembershipOutcome remove(int slot) {
         return successorBeforeRemovalOf(slot)
@@ -138,8 +138,8 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Adds a node under an unused slot (node number). The node must already be running, and must have started with an
-     * empty data directory.
+     * Adds a node under an unused slot. The node must already be running, and must have started with an empty data
+     * directory.
      */
     public MembershipOutcome add(int slot, HostPort raft) {
         RaftPeer added = RaftPeers.peer(slot, raft);

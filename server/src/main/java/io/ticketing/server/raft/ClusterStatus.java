@@ -28,10 +28,7 @@ record ClusterStatus(List<PeerStatus> nodes) {
         return nodes.stream().mapToLong(PeerStatus::term).max().orElse(0);
     }
 
-    /**
-     * Returns the cluster's members by slot (node number), as reported by the leader or else by the most up-to-date
-     * node.
-     */
+    /** Returns the cluster's members by slot, as reported by the leader or else by the most up-to-date node. */
     Map<Integer, RaftPeer> members() {
         return leader().or(() -> nodes.stream()
                         .max(Comparator.comparingLong(PeerStatus::term).thenComparingLong(PeerStatus::lastIndex)))
@@ -39,7 +36,7 @@ record ClusterStatus(List<PeerStatus> nodes) {
                 .orElse(Map.of());
     }
 
-    /** Returns how many of the nodes with the given slots (node numbers) answered and may vote. */
+    /** Returns how many of the nodes with the given slots answered and may vote. */
     long votersAmong(Set<Integer> slots) {
         return nodes.stream()
                 .filter(status ->

@@ -152,8 +152,8 @@ final class ClusterStatusClient {
     }
 
     /**
-     * Returns the status of whichever node of this cluster listens at the address of the given slot (node number), even
-     * if that node has another number.
+     * Returns the status of whichever node of this cluster listens at the address of the given slot, even if that node
+     * has another number.
      */
     Optional<PeerStatus> pollAtAddressOf(int slot) {
         try {

@@ -162,9 +162,8 @@ public final class GenerationBootstrap implements AutoCloseable {
     }
 
     /**
-     * Returns the slots (node numbers) whose address accepted a connection but did not answer. That may be a paused
-     * node, a node with other TLS settings, or just a proxy. Bootstrapping the cluster anew would permanently exclude
-     * such a node.
+     * Returns the slots whose address accepted a connection but did not answer. That may be a paused node, a node with
+     * other TLS settings, or just a proxy. Bootstrapping the cluster anew would permanently exclude such a node.
      */
     public List<Integer> unresponsiveSlots() {
         return unresponsiveSlots;

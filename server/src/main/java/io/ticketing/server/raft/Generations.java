@@ -17,9 +17,8 @@ final class Generations {
     }
 
     /**
-     * Returns the first Raft term of a new generation (a newly founded or recovered cluster, with its own range of
-     * terms). The generation number is at least the number of minutes since the start of 2026, because the local data
-     * may be empty or too old to know the latest generation.
+     * Returns the first Raft term of a new generation. The generation number is at least the number of minutes since
+     * the start of 2026, because the local data may be empty or too old to know the latest generation.
      */
     static long firstTermAfter(long term, Duration since2026) {
         return Math.max(of(term) + 1, since2026.toMinutes()) * TERMS;

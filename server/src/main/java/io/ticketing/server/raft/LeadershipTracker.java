@@ -33,8 +33,7 @@ final class LeadershipTracker {
     }
 
     /**
-     * Records the leader's slot (node number), or -1 if no leader is known. After this node wins an election, the slot
-     * is its own.
+     * Records the leader's slot, or -1 if no leader is known. After this node wins an election, the slot is its own.
      */
     synchronized void leaderChanged(int slot) {
         if (ready || slot == leaderSlot) {

@@ -31,8 +31,8 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Ratis state machine. It applies committed entries to the replica (this node's copy of the lock holders) and
- * reports them to {@link RaftEventListener}. Ratis calls it on its own threads.
+ * The Ratis state machine. It applies committed entries to the replica and reports them to {@link RaftEventListener}.
+ * Ratis calls it on its own threads.
  */
 final class LockStateMachine extends BaseStateMachine {
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers every address that the Raft log has ever had for each slot (node number), even after the log is compacted.
- * An address that the log no longer has belongs to a machine that was replaced. If that machine comes back while the
- * settings still name it, it must not be mistaken for its replacement. This class is thread-safe.
+ * Remembers every address that the Raft log has ever had for each slot, even after the log is compacted. An address
+ * that the log no longer has belongs to a machine that was replaced. If that machine comes back while the settings
+ * still name it, it must not be mistaken for its replacement. This class is thread-safe.
  */
 final class MemberAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(MemberAddresses.class);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * The health of a node. Immutable.
  *
  * @param members the number of members that this node knows of
- * @param unconfigured the slots (node numbers) of members that are missing from this node's settings
+ * @param unconfigured the slots of members that are missing from this node's settings
  * @param voters the number of voting members that answered the last poll, including this node
  * @param nonVoterReason why this node may not vote, or empty if it may
  * @param behindNanos the time since this node last had all committed entries, or {@link Long#MAX_VALUE} if it never had

@@ -22,8 +22,7 @@ import org.apache.ratis.util.ProtoUtils;
  * The status that one node reported. Immutable.
  *
  * @param lastIndex the last index of its log, or -1 if the log is empty
- * @param members the members that it knows of, by slot (node number); during a joint configuration both the old and the
- *     new ones
+ * @param members the members that it knows of, by slot; during a joint configuration both the old and the new ones
  * @param isSettled whether it knows of no membership change in progress
  * @param followers for a leader, the slots that it replicates to, including a node that is being added
  */
@@ -65,9 +64,7 @@ record PeerStatus(
                         : NodeReport.of(info.report(), nowNanos));
     }
 
-    /**
-     * Returns the members by slot (node number). Their addresses are validated here because they may be contacted next.
-     */
+    /** Returns the members by slot. Their addresses are validated here because they may be contacted next. */
     private static Map<Integer, RaftPeer> membersOf(GroupInfoReplyProto group) {
         List<RaftPeerProto> members = group.getGroup().getPeersList();
         members.forEach(member -> HostPort.parse(member.getAddress(), 0));

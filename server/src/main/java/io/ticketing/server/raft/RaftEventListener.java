@@ -21,14 +21,11 @@ public interface RaftEventListener {
     /** Called when the log no longer accepts entries from this node. */
     void notLeader();
 
-    /**
-     * Called with the leader's slot (node number) when another node has become leader, or with -1 when no leader is
-     * known.
-     */
+    /** Called with the leader's slot when another node has become leader, or with -1 when no leader is known. */
     void leaderChanged(int slot);
 
     /**
-     * Called after a committed entry has been applied to the replica (this node's copy of the lock holders).
+     * Called after a committed entry has been applied to the replica.
      *
      * @param index the entry's log index
      * @param counted false if the replica ignored the entry

@@ -19,9 +19,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps slots (node numbers) and addresses to Ratis' peers and groups. The group id depends only on the fingerprint that
- * identifies the cluster, so that a node can be replaced by one at another address, and nodes of different clusters
- * never talk to each other.
+ * Maps slots and addresses to Ratis' peers and groups. The group id depends only on the fingerprint that identifies the
+ * cluster, so that a node can be replaced by one at another address, and nodes of different clusters never talk to each
+ * other.
  */
 final class RaftPeers {
     private static final String PREFIX = "slot-";
@@ -32,7 +32,7 @@ final class RaftPeers {
         return RaftPeerId.valueOf(PREFIX + slot);
     }
 
-    /** Returns the slot (node number) that the peer id contains, or -1 for null. */
+    /** Returns the slot that the peer id contains, or -1 for null. */
     static int slotOf(@Nullable RaftPeerId id) {
         return id == null ? -1 : Integer.parseInt(id.toString().substring(PREFIX.length()));
     }

@@ -35,7 +35,7 @@ final class RemovalDetector {
     }
 
     /**
-     * Returns the reason why the node must stop, if its slot (node number) was given to another node while it was down.
+     * Returns the reason why the node must stop, if its slot was given to another node while it was down.
      *
      * @param ownAddresses the node's raft address according to its settings and according to its own data
      */

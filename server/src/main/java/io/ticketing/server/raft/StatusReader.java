@@ -55,7 +55,7 @@ final class StatusReader {
         return millis == 0 ? OptionalLong.empty() : OptionalLong.of(millis);
     }
 
-    /** Returns the members that this node knows of, by slot (node number). */
+    /** Returns the members that this node knows of, by slot. */
     Map<Integer, RaftPeer> members() {
         return RaftPeers.bySlot(division.getRaftConf().getAllPeers());
     }

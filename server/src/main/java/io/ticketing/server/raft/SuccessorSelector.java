@@ -50,7 +50,7 @@ final class SuccessorSelector {
     /**
      * Returns whether this follower should start the election after finding that the leader's process has exited. A
      * majority must have found the same, and none of those nodes may have a longer log, or an equally long log and a
-     * lower slot (node number).
+     * lower slot.
      */
     static boolean shouldStartEarlyElection(int slot, long term, long lastIndex, int members, ClusterStatus others) {
         List<PeerStatus> agreeing = others.nodes().stream()

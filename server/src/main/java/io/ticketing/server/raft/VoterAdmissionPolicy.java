@@ -20,7 +20,7 @@ final class VoterAdmissionPolicy {
     private Optional<PeerStatus> leader = Optional.empty();
 
     /**
-     * Creates the policy for the node with the given slot (node number).
+     * Creates the policy for the node with the given slot.
      *
      * @param slots the slots of all configured nodes
      * @param mayBootstrap whether the node may bootstrap a new cluster once it has seen that every other node has no

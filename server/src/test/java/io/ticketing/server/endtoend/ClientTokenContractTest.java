@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests a server that accepts only clients that know its client token (a shared secret). */
+/** Tests a server that accepts only clients that know its client token. */
 class ClientTokenContractTest extends WireContract {
     private static final String TOKEN = "a token of 16 by";
 

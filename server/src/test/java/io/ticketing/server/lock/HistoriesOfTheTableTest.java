@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the checker of client histories (records of requests and replies) against the lock table. The checker must
- * accept every history that the table produces, and reject impossible ones with a small counterexample.
+ * Tests the checker of client histories against the lock table. The checker must accept every history that the table
+ * produces, and reject impossible ones with a small counterexample.
  */
 class HistoriesOfTheTableTest {
     private static final LockLimits LIMITS = new LockLimits(3, 6, 3, 100, 100);

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the expiry of waits and leases, the deletion of expired keys, closed connections, and the state that monitoring
- * clients read. See "when expiry is processed" in {@code docs/matrix.md}.
+ * Tests the expiry of waits and leases, the deletion of expired keys, closed connections, and the state that observers
+ * read. See "when expiry is processed" in {@code docs/matrix.md}.
  */
 class TimeAndConnectionsTest {
     private final TableDriver driver = new TableDriver();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how often observers are served while the server produces more events than it can send them. */
 class BusyServerTest {
     private static final int RING = 1 << 15;
-    /** More events than one observer can be sent in one tick (periodic round of sending). */
+    /** More events than one observer can be sent in one tick. */
     private static final int BURST = 20_000;
 
     private static final int FLOOD = RING + 2;

@@ -151,8 +151,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
 
     /**
      * Asserts that the request is addressed to this node and cluster, that its term is from the cluster's current
-     * generation (its range of terms since it was last founded or recovered), and that a restart cannot make the node
-     * vote twice in the term.
+     * generation, and that a restart cannot make the node vote twice in the term.
      */
     private static void assertSafe(RaftRpcRequestProto to, long term, NodeFiles files) throws IOException {
         assertThat(to.getReplyId()).isEqualTo(FakeRatis.ID.toByteString());

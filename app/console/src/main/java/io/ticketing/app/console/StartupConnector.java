@@ -46,10 +46,7 @@ record StartupConnector(
         }
     }
 
-    /**
-     * Connects by address. If the parameters give an address for the observer (monitoring) port, it overrides the saved
-     * one.
-     */
+    /** Connects by address. If the parameters give an address for the observer port, it overrides the saved one. */
     private void openAddresses(ConnectForm typed, Tunnel tunnel) {
         typed.target().map(named -> named.with(tunnel)).ifPresent(named -> {
             Target target = profiles.resolve(named);

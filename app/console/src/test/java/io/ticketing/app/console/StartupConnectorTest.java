@@ -36,8 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the ways to open a cluster that is saved with TLS, a protocol version, custom observer (monitoring) ports,
- * access tokens and marks such as production.
+ * Tests the ways to open a cluster that is saved with TLS, a protocol version, custom observer ports, access tokens and
+ * marks such as production.
  */
 class StartupConnectorTest {
     private static final Tokens KEPT = Tokens.of("client-secret", "observer-secret");

@@ -15,9 +15,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Simulates a server's observer (monitoring) port without sockets or threads. It produces statistics, keys and events
- * with the server's own classes, and decodes them with the client's own decoder. It serves one observer, on the thread
- * that processes lock requests.
+ * Simulates a server's observer port without sockets or threads. It produces statistics, keys and events with the
+ * server's own classes, and decodes them with the client's own decoder. It serves one observer, on the thread that
+ * processes lock requests.
  */
 public final class ObserverTap {
     private final ConnectionNames names = new ConnectionNames();

@@ -25,10 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Prints findings (the problems that the diagnosis has detected) as paragraphs for people, or as one JSON object a
- * line.
- */
+/** Prints findings as paragraphs for people, or as one JSON object a line. */
 final class FindingPrinter {
     private static final int MAX_JSON_KEYS = 100;
     private static final int MAX_CONTACTS = 3;
@@ -50,7 +47,7 @@ final class FindingPrinter {
     }
 
     /**
-     * Prints the diagnosed problems that are active, and then those that have ended.
+     * Prints the findings that are active, and then those that have ended.
      *
      * @param commands returns the suggested command lines to print below an active problem; they are not wrapped, so
      *     that they can be copied

@@ -38,10 +38,7 @@ public final class FxBridge implements AutoCloseable {
         ticker.onDataDue(this::deliver);
     }
 
-    /**
-     * Adds a view that receives every frame (batch of state changes) on the JavaFX thread. Call it on the JavaFX
-     * thread.
-     */
+    /** Adds a view that receives every frame on the JavaFX thread. Call it on the JavaFX thread. */
     public void addView(Consumer<Frame> view) {
         views.add(view);
     }

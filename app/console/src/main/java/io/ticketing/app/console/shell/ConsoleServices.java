@@ -32,9 +32,9 @@ import java.util.function.Supplier;
  * @param intents executes the operator's commands, such as connect or release
  * @param worker filters and sorts the keys
  * @param fx runs tasks on the JavaFX thread
- * @param owners generates the owner (an id chosen by the client) of each acquire request
- * @param drill the model of drills (failover tests)
- * @param source the statistics and diagnosed problems derived from the events
+ * @param owners generates the owner of each acquire request
+ * @param drill the model of drills
+ * @param source the statistics and findings derived from the events
  * @param alarms the alarms for exceeded thresholds
  * @param audit the log of what operators did
  * @param archive the events stored on disk

@@ -336,7 +336,7 @@ public final class ConsoleWindow extends BorderPane {
         return navigation.keys();
     }
 
-    /** Returns the source of the statistics and diagnosed problems that the views show. */
+    /** Returns the source of the statistics and findings that the views show. */
     public InsightSource insights() {
         return services.source();
     }

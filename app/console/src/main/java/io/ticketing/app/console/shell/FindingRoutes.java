@@ -8,10 +8,7 @@ import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.function.Predicate;
 
-/**
- * Navigates from a finding (a diagnosed problem) to the view or dialog for its recommended action. Use it only on the
- * JavaFX thread.
- */
+/** Navigates from a finding to the view or dialog for its recommended action. Use it only on the JavaFX thread. */
 record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel model, boolean isReplay) {
     OverviewRoutes destinations(Runnable thresholds) {
         return new OverviewRoutes(

@@ -37,7 +37,7 @@ final class TopBar extends VBox {
     /**
      * Creates the bar.
      *
-     * @param bell the badge that opens the list of diagnosed problems
+     * @param bell the badge that opens the list of findings
      */
     TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
         this.replay = services.recordings() instanceof WindowMode.ReplayMode mode

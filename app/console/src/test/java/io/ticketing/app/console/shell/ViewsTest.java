@@ -18,7 +18,7 @@ class ViewsTest {
     private final Views views = new Views();
     private long now = 1;
 
-    /** Returns a view that exports the time of each periodic refresh (tick) that it has received. */
+    /** Returns a view that exports the time of each periodic tick that it has received. */
     private static ViewEntry clock(String id) {
         List<Long> seen = new ArrayList<>();
         return new ViewEntry(

@@ -15,8 +15,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Draws a lane (horizontal band) for each client of an application, for the report and for the console. A lane shows
- * the client's waits, holds, lost grants and faults, and in red where it still held a key that had been granted again.
+ * Draws a lane for each client of an application, for the report and for the console. A lane shows the client's waits,
+ * holds, lost grants and faults, and in red where it still held a key that had been granted again.
  */
 public final class ClientLanes {
     /** The height of a lane in ems. */

@@ -15,10 +15,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/**
- * Generates and stores an identity fingerprint (the random id that the nodes of one cluster share) for a local cluster
- * for which the user gave none.
- */
+/** Generates and stores an identity fingerprint for a local cluster for which the user gave none. */
 public final class ClusterIdentity {
     private static final String FILE = "identity-fingerprint.txt";
     private static final int MAX_BYTES = 1_024;

@@ -143,7 +143,7 @@ public record ClusterPlan(
         return client(slot).observerByConvention();
     }
 
-    /** Returns the addresses of the nodes' observer (monitoring) ports, in node order. */
+    /** Returns the addresses of the nodes' observer ports, in node order. */
     public List<HostPort> observers() {
         return slots().mapToObj(this::observer).toList();
     }

@@ -53,7 +53,7 @@ final class StoryRun implements AutoCloseable {
     }
 
     /**
-     * Routes the console's monitoring connection through a TCP proxy, which the demo script can close to simulate a
+     * Routes the console's observer connection through a TCP proxy, which the demo script can close to simulate a
      * broken tunnel. Call this method before the script's start method returns.
      */
     DemoProxy tunnel() throws IOException {

@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads and writes a client history (the requests that clients sent and the replies that they got) as a file with one
- * operation on each line. An operation may appear twice, once for its call and once for its return; the line for the
- * return is used.
+ * Reads and writes a client history as a file with one operation on each line. An operation may appear twice, once for
+ * its call and once for its return; the line for the return is used.
  */
 public final class ClientHistoryFile {
     private static final int MAX_BYTES = 1 << 30;

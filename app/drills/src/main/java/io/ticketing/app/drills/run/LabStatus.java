@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * An immutable snapshot of the local cluster's faults and their effect on clients.
  *
- * @param observers the nodes' monitoring addresses in slot order; empty while there is no cluster
+ * @param observers the nodes' observer addresses in slot order; empty while there is no cluster
  * @param faults the active faults of each node; a process that has exited for any reason has {@link Fault#SIGKILL}
  * @param injections the most recent faults, oldest first
  * @param clients for each load-generating client, the recent periods in which its requests succeeded or failed
@@ -35,7 +35,7 @@ public record LabStatus(
     public static final LabStatus NONE =
             new LabStatus(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false, Optional.empty());
 
-    /** Returns the reason of each node that has exited by itself, by the node's monitoring address. */
+    /** Returns the reason of each node that has exited by itself, by the node's observer address. */
     public Map<HostPort, Problem> exitReasons() {
         return failures.stream()
                 .collect(Collectors.toMap(failure -> observers.get(failure.slot()), NodeFailure::reason));

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Collects a drill's statistics from every operation (a request and its reply), even if there are too many operations
- * to store them all. Pass operations one at a time, and read the statistics after the last one.
+ * Collects a drill's statistics from every operation, even if there are too many operations to store them all. Pass
+ * operations one at a time, and read the statistics after the last one.
  */
 final class OperationCounts implements Consumer<Operation> {
     private static final int KEPT_TIMES = 1_000_000;

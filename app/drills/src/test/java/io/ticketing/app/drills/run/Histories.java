@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Merges and checks client histories (recorded requests and replies) in tests. */
+/** Merges and checks client histories in tests. */
 public final class Histories {
     private Histories() {}
 

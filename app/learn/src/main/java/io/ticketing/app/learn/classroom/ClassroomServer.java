@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /**
  * An embedded server for a classroom, which speaks protocol version 0.3, and the web page on which learners join it.
  * Neither has authentication or TLS. The server shares no locks with the console's sandbox server, and its observer
- * (monitoring) port is always on loopback. This class is thread-safe; starting and closing block.
+ * port is always on loopback. This class is thread-safe; starting and closing block.
  */
 public final class ClassroomServer implements AutoCloseable {
     /** A port that is easy to read from a projector and to type. */

@@ -97,8 +97,8 @@ public sealed interface Intent {
     record ClearRequests() implements Intent {}
 
     /**
-     * Compares the keys of the follower that has this observer (monitoring) address with the leader's keys. An empty
-     * address ends the comparison.
+     * Compares the keys of the follower that has this observer address with the leader's keys. An empty address ends
+     * the comparison.
      */
     record ShowReplica(Optional<HostPort> node) implements Intent {}
 

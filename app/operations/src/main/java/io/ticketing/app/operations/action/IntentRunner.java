@@ -37,9 +37,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the operator's commands (intents) in order on its own thread. The console opens connections and sends requests
- * only here, so this class also refuses the requests that are not permitted. Each request is written to the audit trail
- * before it is sent. Results are reported by updating the console's state.
+ * Runs the operator's intents in order on its own thread. The console opens connections and sends requests only here,
+ * so this class also refuses the requests that are not permitted. Each request is written to the audit trail before it
+ * is sent. Results are reported by updating the console's state.
  */
 public final class IntentRunner implements AutoCloseable {
     private final ExecutorService thread = new SerialExecutor("console-intents");

@@ -1,4 +1,4 @@
-/** The operator's commands (intents), and the runner that executes them by opening connections and sending requests. */
+/** The operator's intents, and the runner that executes them by opening connections and sending requests. */
 @NullMarked
 package io.ticketing.app.operations.action;
 

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * What a command reports about a server at one moment. This record is immutable.
  *
- * @param diagnosis the detected problems, including the alarms of the user's thresholds
+ * @param diagnosis the findings, including the alarms of the user's thresholds
  * @param patterns the statistics of each key pattern, such as {@code user:*}, in no particular order
  * @param at the moment, which is needed to convert the instants of the problems to times of day
  */

@@ -181,8 +181,7 @@ final class Insight {
     }
 
     /**
-     * Returns the detected problems, without the alarms of the user's thresholds. This is much cheaper than
-     * {@link #snapshot}.
+     * Returns the findings, without the alarms of the user's thresholds. This is much cheaper than {@link #snapshot}.
      */
     Diagnosis diagnosis(long nowNanos) {
         advance(nowNanos);
@@ -193,7 +192,7 @@ final class Insight {
         statistics.engine.makeDue();
     }
 
-    /** Returns the detected problems and the current statistics that this query selects. */
+    /** Returns the findings and the current statistics that this query selects. */
     InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
         usePrefixes(query.prefixes());
         advance(nowNanos);

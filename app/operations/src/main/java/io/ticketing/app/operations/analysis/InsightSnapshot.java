@@ -15,7 +15,7 @@ import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot
 import java.util.List;
 
 /**
- * The statistics and the detected problems at one instant. Instances are immutable.
+ * The statistics and the findings at one instant. Instances are immutable.
  *
  * @param atNanos when the snapshot was taken, from the local monotonic clock
  * @param statisticsNanos when {@code rows}, {@code blockers} and the time series were computed
@@ -29,7 +29,7 @@ import java.util.List;
  * @param queue the average length of the selected key's queue over the last five minutes
  * @param patterns the statistics of each key pattern, such as {@code user:*}, for the query's pattern window, in no
  *     particular order
- * @param diagnosis the detected problems, without the alarms of the user's thresholds
+ * @param diagnosis the findings, without the alarms of the user's thresholds
  */
 public record InsightSnapshot(
         long atNanos,
@@ -89,8 +89,8 @@ public record InsightSnapshot(
     }
 
     /**
-     * Returns the detected problems together with the threshold alarms that none of them explains. All code that shows
-     * problems should use this method.
+     * Returns the findings together with the threshold alarms that none of them explains. All code that shows problems
+     * should use this method.
      */
     public Diagnosis diagnosisWith(AlarmsSnapshot alarms) {
         return ThresholdFindings.add(diagnosis, alarms, activity);

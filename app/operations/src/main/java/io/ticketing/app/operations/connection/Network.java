@@ -21,7 +21,7 @@ public interface Network {
     TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection);
 
     /**
-     * Opens an observer (monitoring) session with one node of a server or cluster.
+     * Opens an observer session with one node of a server or cluster.
      *
      * @param node the address of the node's observer port
      * @param progress called while a large snapshot arrives

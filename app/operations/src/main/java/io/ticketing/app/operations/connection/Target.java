@@ -131,10 +131,7 @@ public record Target(
         return new Target(other, endpoints, tokens, tls, wire, safeguards, tunnel, identity);
     }
 
-    /**
-     * Returns a copy that takes its monitoring (observer) addresses from {@code other}, for each client address that
-     * both have.
-     */
+    /** Returns a copy that takes its observer addresses from {@code other}, for each client address that both have. */
     public Target observedAs(Target other) {
         List<Endpoint> looked = endpoints.stream()
                 .map(endpoint -> other.endpoints.stream()
@@ -156,7 +153,7 @@ public record Target(
     }
 
     /**
-     * Returns the options for a monitoring connection to one node. The connection identifies itself to the node as
+     * Returns the options for an observer connection to one node. The connection identifies itself to the node as
      * {@code program}.
      */
     public ObserverOptions observerOptions(HostPort node, String program) {
@@ -174,8 +171,8 @@ public record Target(
     }
 
     /**
-     * Returns the settings for the server at this client address. They use the default monitoring (observer) port and
-     * are named after the address.
+     * Returns the settings for the server at this client address. They use the default observer port and are named
+     * after the address.
      */
     public static Target at(HostPort client) {
         return new Target(client.toString(), List.of(Endpoint.at(client)), Tokens.NONE);
@@ -196,7 +193,7 @@ public record Target(
         return endpoints.stream().map(Endpoint::client).toList();
     }
 
-    /** Returns the monitoring (observer) address of each configured node, in order. */
+    /** Returns the observer address of each configured node, in order. */
     public List<HostPort> observers() {
         return endpoints.stream().map(Endpoint::observer).toList();
     }
@@ -206,7 +203,7 @@ public record Target(
         return written(endpoints.stream().map(Endpoint::client));
     }
 
-    /** Returns the monitoring (observer) addresses, separated by commas. */
+    /** Returns the observer addresses, separated by commas. */
     public String observerText() {
         return written(endpoints.stream().map(Endpoint::observer));
     }

@@ -4,8 +4,8 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 
 /**
- * The two secrets of a server: one for lock clients and one for monitoring (observer) connections. They are never
- * displayed or written to the settings file. This record is immutable.
+ * The two secrets of a server: one for lock clients and one for observer connections. They are never displayed or
+ * written to the settings file. This record is immutable.
  */
 public record Tokens(ClientToken client, ObserverToken observer) {
     /** The tokens for a server that requires none. */

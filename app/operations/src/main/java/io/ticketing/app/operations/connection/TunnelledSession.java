@@ -9,7 +9,7 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.SnapshotProgress;
 import java.util.function.Consumer;
 
-/** An observer (monitoring) session that keeps its tunnel open until the session is closed. */
+/** An observer session that keeps its tunnel open until the session is closed. */
 public final class TunnelledSession implements ObserverSession {
     private final SharedTunnel tunnel;
     private final ObserverSession session;

@@ -75,7 +75,7 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
         this.buffer = new SignalBuffer(nanoTime, maxWaiting);
     }
 
-    /** Returns the buffer to which the console's monitoring connections must copy everything that they receive. */
+    /** Returns the buffer to which the console's observer connections must copy everything that they receive. */
     public SignalBuffer tap() {
         return buffer;
     }

@@ -178,7 +178,7 @@ public final class Recording implements AutoCloseable {
         }
     }
 
-    /** Returns the addresses of the observer (monitoring) ports of the nodes that were recorded from the start. */
+    /** Returns the addresses of the observer ports of the nodes that were recorded from the start. */
     public List<HostPort> nodes() {
         List<HostPort> known = nodes;
         if (known == null) {

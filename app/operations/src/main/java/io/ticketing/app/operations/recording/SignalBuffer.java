@@ -40,7 +40,7 @@ public final class SignalBuffer {
     }
 
     /**
-     * Called when a monitoring session with a node opens. If the node belongs to a different server or cluster than
+     * Called when an observer session with a node opens. If the node belongs to a different server or cluster than
      * before, the state of the previous one is discarded.
      */
     public synchronized void opened(Target next, HostPort node) {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Wraps a {@link Network} and copies everything that its observer (monitoring) sessions receive to a
- * {@link SignalBuffer}, so that making a recording needs no extra sessions on the servers.
+ * Wraps a {@link Network} and copies everything that its observer sessions receive to a {@link SignalBuffer}, so that
+ * making a recording needs no extra sessions on the servers.
  */
 public record TappedNetwork(Network network, SignalBuffer tap) implements Network {
     @Override

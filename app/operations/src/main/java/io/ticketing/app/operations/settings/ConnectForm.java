@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  * Validates and parses the fields of the connect form. Instances are immutable.
  *
  * @param address the address of a server, or the comma-separated addresses of some or all nodes of a cluster
- * @param observer the address of the observer (monitoring) port for each client address, or blank for the client port +
- *     100. A port without a host refers to the same host
+ * @param observer the address of the observer port for each client address, or blank for the client port + 100. A port
+ *     without a host refers to the same host
  * @param name the display name, or blank to use the addresses
  */
 public record ConnectForm(String address, String observer, String name) {
@@ -38,8 +38,8 @@ public record ConnectForm(String address, String observer, String name) {
     }
 
     /**
-     * Returns the validation error for the addresses of the observer (monitoring) ports, if any. Returns empty while
-     * the client addresses, on which they depend, are invalid.
+     * Returns the validation error for the addresses of the observer ports, if any. Returns empty while the client
+     * addresses, on which they depend, are invalid.
      */
     public Optional<Problem> observerProblem() {
         if (addressProblem().isPresent()) {
@@ -81,7 +81,7 @@ public record ConnectForm(String address, String observer, String name) {
                         : Optional.empty());
     }
 
-    /** Returns a copy that uses the default observer (monitoring) ports, which are the client ports + 100. */
+    /** Returns a copy that uses the default observer ports, which are the client ports + 100. */
     ConnectForm byConvention() {
         return new ConnectForm(address, "", name);
     }
@@ -96,8 +96,8 @@ public record ConnectForm(String address, String observer, String name) {
     }
 
     /**
-     * Parses the addresses of the observer (monitoring) ports. Saved servers and links rely on two rules: ":PORT" also
-     * refers to the server's host, and a host without a port has port 5325.
+     * Parses the addresses of the observer ports. Saved servers and links rely on two rules: ":PORT" also refers to the
+     * server's host, and a host without a port has port 5325.
      */
     private List<HostPort> observersTyped() {
         List<HostPort> clients = clients();
@@ -111,8 +111,8 @@ public record ConnectForm(String address, String observer, String name) {
     }
 
     /**
-     * Returns the default addresses of the observer (monitoring) ports, or empty if they cannot be derived from the
-     * client addresses.
+     * Returns the default addresses of the observer ports, or empty if they cannot be derived from the client
+     * addresses.
      */
     public Optional<String> observerByConvention() {
         return addressProblem().isPresent() || problemOfConvention().isPresent()

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connection settings of a saved server or cluster. Addresses are comma-separated, as users write them.
  *
- * @param observer the addresses of the observer (monitoring) ports, or empty for the default ports
+ * @param observer the addresses of the observer ports, or empty for the default ports
  * @param tls the TLS mode in the format of {@link TlsText}
  * @param wire the protocol version, "0.3" or "0.4"; any other value means that the version is detected
  * @param fingerprint the cluster's identity fingerprint, or empty to use the one from the environment
@@ -105,8 +105,8 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns the addresses of the observer (monitoring) ports to show in a form. The text is empty if they are the
-     * defaults, so that they follow when the user changes the client address.
+     * Returns the addresses of the observer ports to show in a form. The text is empty if they are the defaults, so
+     * that they follow when the user changes the client address.
      */
     public String observerForForm() {
         return new ConnectForm(client, "", "")

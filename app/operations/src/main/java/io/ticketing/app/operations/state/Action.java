@@ -28,7 +28,7 @@ public sealed interface Action {
     /**
      * The connection that monitors one node has delivered data or changed its state.
      *
-     * @param node the node's monitoring (observer) address
+     * @param node the node's observer address
      */
     record Observed(Target target, HostPort node, Signal signal) implements Action {
         /** Creates the action for a single server, which is its own only node. */
@@ -37,11 +37,11 @@ public sealed interface Action {
         }
     }
 
-    /** A part of a large snapshot has arrived from the node with this monitoring address. It changes no keys. */
+    /** A part of a large snapshot has arrived from the node with this observer address. It changes no keys. */
     record KeysArriving(Target target, HostPort node, SnapshotProgress progress) implements Action {}
 
     /**
-     * The server's history (its record of past lock activity) has been read.
+     * The server's history has been read.
      *
      * @param isWanted called on the thread that updates the state; returns false if the console has since connected to
      *     another server
@@ -56,7 +56,7 @@ public sealed interface Action {
      */
     record EarlierPartRead(Store past) implements Action {}
 
-    /** The configured monitoring (observer) port and client port turned out to belong to different servers. */
+    /** The configured observer port and client port turned out to belong to different servers. */
     record PortsDiffer(Target target, Problem problem) implements Action {}
 
     /** A login of the target's tunnel has begun or ceased to wait for the user. */
@@ -81,8 +81,8 @@ public sealed interface Action {
     record RequestsCleared() implements Action {}
 
     /**
-     * The operator has chosen a follower, by its monitoring address, whose keys are to be compared with the leader's.
-     * An empty address ends the comparison.
+     * The operator has chosen a follower, by its observer address, whose keys are to be compared with the leader's. An
+     * empty address ends the comparison.
      */
     record ReplicaChosen(Optional<HostPort> node) implements Action {}
 

@@ -47,7 +47,7 @@ public record Changes(
         return new Changes(true, true, List.of(), List.of(), List.of(), 0, "");
     }
 
-    /** Returns the changes to keys and events that a message from the monitoring connection contains. */
+    /** Returns the changes to keys and events that a message from the observer connection contains. */
     public static Changes of(Signal signal) {
         return switch (signal) {
             case Signal.Snapshot all -> new Changes(true, false, all.keys(), List.of(), List.of(), 0, "");

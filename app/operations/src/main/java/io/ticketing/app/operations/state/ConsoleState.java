@@ -56,7 +56,7 @@ public record ConsoleState(
             InheritedHolders.NONE,
             UndatedWaits.NONE);
 
-    /** Returns the state of the monitoring connection that supplies the keys and events. */
+    /** Returns the state of the observer connection that supplies the keys and events. */
     public Link link() {
         if (isStarting()) {
             return new Link.Connecting(1);

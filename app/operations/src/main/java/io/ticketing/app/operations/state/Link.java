@@ -47,7 +47,7 @@ public sealed interface Link {
         }
     }
 
-    /** The server refused the connection or has no monitoring (observer) port. The console does not retry. */
+    /** The server refused the connection or has no observer port. The console does not retry. */
     record Refused(Problem problem) implements Link {}
 
     /** This node has become the cluster's leader, and its keys are being read. */

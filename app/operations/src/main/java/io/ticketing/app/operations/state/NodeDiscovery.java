@@ -75,9 +75,9 @@ public final class NodeDiscovery {
     }
 
     /**
-     * Returns whether two entries describe the same node, because their monitoring (observer) addresses or any of their
-     * client addresses match. A node only guesses the monitoring ports of the other nodes, whereas all nodes are
-     * configured with the same client addresses.
+     * Returns whether two entries describe the same node, because their observer addresses or any of their client
+     * addresses match. A node only guesses the observer ports of the other nodes, whereas all nodes are configured with
+     * the same client addresses.
      */
     private static boolean isSameNode(NodeAddress one, NodeAddress other) {
         return one.getObserverAddress().equals(other.getObserverAddress())
@@ -101,9 +101,8 @@ public final class NodeDiscovery {
     }
 
     /**
-     * Resolves conflicts over a slot (a node's index in the cluster) in favour of the node that has just reported the
-     * slot itself. A node with that slot is removed if it was learned from another node, and loses the slot if the slot
-     * was only guessed.
+     * Resolves conflicts over a slot in favour of the node that has just reported the slot itself. A node with that
+     * slot is removed if it was learned from another node, and loses the slot if the slot was only guessed.
      */
     private static List<NodeState> withoutSlotConflicts(List<NodeState> nodes, NodeState placed) {
         return nodes.stream()
@@ -133,10 +132,7 @@ public final class NodeDiscovery {
         return nodes.stream().anyMatch(node -> node.slot() == slot);
     }
 
-    /**
-     * Assigns an unused slot (index in the cluster) to the known node whose monitoring address matches the advertised
-     * one.
-     */
+    /** Assigns an unused slot to the known node whose observer address matches the advertised one. */
     private static void assignSlotByAddress(List<NodeState> nodes, int slot, NodeAddress address) {
         Optional<HostPort> observer = read(address.getObserverAddress(), 0);
         if (!isTaken(nodes, slot)) {
@@ -145,8 +141,8 @@ public final class NodeDiscovery {
     }
 
     /**
-     * Finds a node for a slot (index in the cluster) that is still unused. If the operator entered as many nodes as
-     * there are slots, they are assumed to be in slot order. Otherwise the advertised node is added.
+     * Finds a node for a slot that is still unused. If the operator entered as many nodes as there are slots, they are
+     * assumed to be in slot order. Otherwise the advertised node is added.
      */
     private static void fill(List<NodeState> nodes, int slot, NodeAddress address, int slots) {
         Optional<HostPort> observer = read(address.getObserverAddress(), 0);

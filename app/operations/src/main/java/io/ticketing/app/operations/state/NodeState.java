@@ -7,13 +7,13 @@ import io.ticketing.protocol.HostPort;
 import java.util.Set;
 
 /**
- * The state of a single server, or of one node of a cluster, as seen over its monitoring (observer) connection. This
- * record is immutable.
+ * The state of a single server, or of one node of a cluster, as seen over its observer connection. This record is
+ * immutable.
  *
- * @param endpoint the node's addresses; the monitoring address identifies the node
+ * @param endpoint the node's addresses; the observer address identifies the node
  * @param slot the node's index in the cluster, or {@link #NO_SLOT} until some node has reported it
  * @param isDiscovered whether the node was discovered through another node, and not entered by the operator
- * @param link the state of the monitoring connection
+ * @param link the state of the observer connection
  * @param facts what the node has reported about itself
  */
 public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link link, ServerFacts facts) {
@@ -30,7 +30,7 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
         return new NodeState(endpoint, slot, true, new Link.Connecting(1), ServerFacts.NONE);
     }
 
-    /** Returns the monitoring (observer) address, which identifies the node. */
+    /** Returns the observer address, which identifies the node. */
     public HostPort id() {
         return endpoint.observer();
     }
@@ -77,7 +77,7 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
         return isLive() && facts.welcome().getKeepsHistory();
     }
 
-    /** Returns whether the monitoring connection was refused, so that the console does not retry. */
+    /** Returns whether the observer connection was refused, so that the console does not retry. */
     public boolean isRefused() {
         return link instanceof Link.Refused;
     }

@@ -52,7 +52,7 @@ public record Nodes(
         return source().flatMap(this::node).map(NodeState::name).orElse("");
     }
 
-    /** Returns the node with this monitoring (observer) address. */
+    /** Returns the node with this observer address. */
     public Optional<NodeState> node(HostPort id) {
         return all.stream().filter(node -> node.id().equals(id)).findFirst();
     }
@@ -72,7 +72,7 @@ public record Nodes(
         return source.flatMap(this::node).map(NodeState::facts).orElse(ServerFacts.NONE);
     }
 
-    /** Returns the state of the monitoring connection that supplies the keys and events. */
+    /** Returns the state of the observer connection that supplies the keys and events. */
     public Link link() {
         if (all.isEmpty()) {
             return new Link.None();
@@ -228,7 +228,7 @@ public record Nodes(
         return new Nodes(all, source, isRead, snapshotGeneration, leadership, next, arriving, isLoginOpen);
     }
 
-    /** Returns whether the node with this monitoring address supplies the keys and events. */
+    /** Returns whether the node with this observer address supplies the keys and events. */
     public boolean isSource(HostPort id) {
         return source.filter(id::equals).isPresent();
     }

@@ -15,9 +15,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects lost and restored connections, restarts and leader changes in the monitoring messages of one server or
- * cluster. Each is reported once, however often reconnecting fails. Use this class only on the thread that updates the
- * console's state.
+ * Detects lost and restored connections, restarts and leader changes in the signals of one server or cluster. Each is
+ * reported once, however often reconnecting fails. Use this class only on the thread that updates the console's state.
  */
 final class OutageDetector {
     private final Set<HostPort> connected = new HashSet<>();
@@ -25,13 +24,13 @@ final class OutageDetector {
     private Optional<MissingLeader> announced = Optional.empty();
 
     /**
-     * The instant of the first monitoring message. A recording starts with every node's state at one instant, and a
-     * connection that is lost in that state is not a new outage.
+     * The instant of the first signal. A recording starts with every node's state at one instant, and a connection that
+     * is lost in that state is not a new outage.
      */
     private long firstNanos = Long.MAX_VALUE;
 
     /**
-     * Returns the lost and restored connections, restarts and leader changes that one monitoring message reveals.
+     * Returns the lost and restored connections, restarts and leader changes that one signal reveals.
      *
      * @param node the state of the sending node before the message
      */

@@ -43,7 +43,7 @@ public record Rates(
     }
 
     /**
-     * Returns how many acquires and releases the server has handled. The server counts each rule (row) of
+     * Returns how many acquires and releases the server has handled. The server counts each row of
      * {@code docs/matrix.md} separately, and this method sums A1 to R4. Expiries and disconnects are left out, because
      * they are not requests.
      */

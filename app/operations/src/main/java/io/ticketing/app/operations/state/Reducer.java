@@ -119,8 +119,8 @@ final class Reducer {
     }
 
     /**
-     * Discards all observed data when the monitoring port turns out to belong to another server than the client port.
-     * It also marks all nodes as refused, so that their connections close.
+     * Discards all observed data when the observer port turns out to belong to another server than the client port. It
+     * also marks all nodes as refused, so that their connections close.
      */
     private Step portsDiffer(ConsoleState state, Action.PortsDiffer differ) {
         if (state.target().filter(differ.target()::equals).isEmpty()) {

@@ -76,8 +76,8 @@ final class ReplicaComparison {
     }
 
     /**
-     * Processes a monitoring message from any node. Returns a new result of the comparison if the message contains
-     * statistics or a snapshot, and otherwise the previous result.
+     * Processes a signal from any node. Returns a new result of the comparison if the message contains statistics or a
+     * snapshot, and otherwise the previous result.
      */
     Optional<ReplicaState> after(ConsoleState state, Action.Observed observed, Changes changes, long now) {
         Nodes nodes = state.nodes();

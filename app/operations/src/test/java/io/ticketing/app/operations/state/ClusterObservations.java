@@ -19,7 +19,7 @@ import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Creates the monitoring messages of a three-node cluster for tests. */
+/** Creates the signals of a three-node cluster for tests. */
 public final class ClusterObservations {
     /** A fixed time at noon UTC, so that screenshots always show the same times of day. */
     public static final long NOON_MILLIS = 1_764_590_400_000L;

@@ -13,7 +13,7 @@ import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the messages of a monitoring connection for tests. */
+/** Creates the messages of an observer connection for tests. */
 public final class Observations {
     private Observations() {}
 

@@ -81,7 +81,7 @@ public final class ObservedTable implements AutoCloseable {
         return new ObservedTable(target, subscription, overTcp(target), System::nanoTime);
     }
 
-    /** Returns the factory with which commands open monitoring connections to the nodes of this server or cluster. */
+    /** Returns the factory with which commands open observer connections to the nodes of this server or cluster. */
     public static ObserveOnlyConnections.SessionOpener overTcp(Target target) {
         ObserveOnlyConnections.SessionOpener network = (node, subscription, signals) -> new TunnelledSession(
                 SharedTunnel.join(target.tunnel()),

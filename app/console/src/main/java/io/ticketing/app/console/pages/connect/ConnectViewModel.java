@@ -448,7 +448,7 @@ public final class ConnectViewModel {
         }
     }
 
-    /** Imports all the given profiles (saved servers), or imports none and returns the reason. */
+    /** Imports all the given profiles, or imports none and returns the reason. */
     Optional<Problem> importProfiles(List<Profile> more) {
         if (!settings.current().profiles().hasRoomFor(more)) {
             return Optional.of(AppProblem.of("profiles.many", Profiles.MAX));

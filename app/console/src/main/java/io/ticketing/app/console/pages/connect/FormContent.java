@@ -62,7 +62,7 @@ final class FormContent {
                 || !form.access().fingerprint().isEmpty();
     }
 
-    /** Returns a copy of the form in which the field for the observer (monitoring) address is empty. */
+    /** Returns a copy of the form in which the field for the observer address is empty. */
     static Profile withoutObserver(Profile form) {
         ConnectionSettings settings = form.access();
         return new Profile(

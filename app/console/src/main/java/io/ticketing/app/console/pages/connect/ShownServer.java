@@ -114,8 +114,8 @@ final class ShownServer {
     }
 
     /**
-     * Returns whether the client address is new while the field for the observer (monitoring) address still has the
-     * value of the previously shown server.
+     * Returns whether the client address is new while the field for the observer address still has the value of the
+     * previously shown server.
      */
     private boolean hasObserverOfAnother(Profile form) {
         Profile before = filled;

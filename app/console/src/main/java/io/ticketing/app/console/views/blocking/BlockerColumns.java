@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The columns of the table of blockers (holders that others wait for) and the clients that they block. */
+/** The columns of the table of blockers and the clients that they block. */
 final class BlockerColumns extends Columns<BlockerRow> {
     private final NameLookup lookup;
 

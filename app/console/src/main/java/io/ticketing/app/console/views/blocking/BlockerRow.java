@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * An immutable table row in the tree that shows one blocker (a holder or a key that others wait for) and the clients
- * that it blocks, called victims. Times come from the local monotonic clock.
+ * An immutable table row in the tree that shows one blocker and the clients that it blocks, called victims. Times come
+ * from the local monotonic clock.
  *
  * @param depth the depth in the tree; 0 for the blocker itself
  * @param snapshot the blocked client in a victim's row; otherwise the client that holds or has reserved the key
@@ -51,10 +51,7 @@ record BlockerRow(
                 blocker.sinceNanos());
     }
 
-    /**
-     * Returns the table row of a blocker (a holder or a key that others wait for), followed by all rows in the tree
-     * below it.
-     */
+    /** Returns the table row of a blocker, followed by all rows in the tree below it. */
     static List<BlockerRow> treeOf(Blocker blocker) {
         List<BlockerRow> rows = new ArrayList<>();
         of(blocker).addWith(blocker.keys(), rows);
@@ -105,8 +102,8 @@ record BlockerRow(
     }
 
     /**
-     * Returns whether this row's client is merely the current holder in a convoy (a key whose holders take turns while
-     * its queue never empties). Such a holder must not be named as the cause of the waiting.
+     * Returns whether this row's client is merely the current holder in a convoy. Such a holder must not be named as
+     * the cause of the waiting.
      */
     boolean isConvoyHolder() {
         return blocker.convoy().isPresent() && snapshot.equals(blocker.client()) && kind != Kind.VICTIM;

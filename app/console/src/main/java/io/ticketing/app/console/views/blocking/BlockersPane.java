@@ -42,9 +42,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /**
- * Shows a table row for each holder that others wait for, and for each convoy (a key whose holders take turns while its
- * queue never empties). A row expands into the tree of the blocked clients. Below the table, the pane shows whom to
- * contact about the selected row.
+ * Shows a table row for each holder that others wait for, and for each convoy. A row expands into the tree of the
+ * blocked clients. Below the table, the pane shows whom to contact about the selected row.
  */
 final class BlockersPane extends BorderPane implements View {
     /** Limits the indentation, which would otherwise push the text of deeply nested rows out of its column. */

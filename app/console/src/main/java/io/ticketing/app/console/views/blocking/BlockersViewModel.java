@@ -16,9 +16,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * Lists the blockers (holders or keys that others wait for), worst first. An expanded blocker is followed by the tree
- * of the clients that it blocks. Rows do not move while the user interacts with them. Use this class only on the JavaFX
- * thread.
+ * Lists the blockers, worst first. An expanded blocker is followed by the tree of the clients that it blocks. Rows do
+ * not move while the user interacts with them. Use this class only on the JavaFX thread.
  */
 final class BlockersViewModel {
     private final InsightSource source;

@@ -53,7 +53,7 @@ final class ClusterTimeline {
 
     /**
      * Sets whether the console's own test clients are continuously acquiring keys from now on. They do so on a locally
-     * started cluster and during a drill (a failover test).
+     * started cluster and during a drill.
      */
     void setLoaded(boolean isLoaded, long nowNanos) {
         loadedSince = isLoaded ? OptionalLong.of(loadedSince.orElse(nowNanos)) : OptionalLong.empty();
@@ -120,7 +120,7 @@ final class ClusterTimeline {
         gaps.forEach(gap -> candidates.addMeasured(new Downtime(Downtime.Kind.GRANT, gap.fromNanos(), gap.toNanos())));
     }
 
-    /** Adds the outage of a finished drill (a failover test), if its fault is on this timeline. */
+    /** Adds the outage of a finished drill, if its fault is on this timeline. */
     void measured(DrillResult result) {
         if (faultsByStart.containsKey(result.injection().atNanos())) {
             result.firstGrantMillis().ifPresent(millis -> {

@@ -52,7 +52,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
  * Shows the connected server or cluster. For a single server, it shows the server's limits and activity. For a cluster,
- * it shows a chart of the nodes over time, above either the table of nodes or the drills (failover tests).
+ * it shows a chart of the nodes over time, above either the table of nodes or the drills.
  */
 public final class ClusterView extends BorderPane implements View {
     /**
@@ -98,8 +98,7 @@ public final class ClusterView extends BorderPane implements View {
     /**
      * Creates the view.
      *
-     * @param drills the model of drills (failover tests); empty while an earlier time or a recording is shown, where no
-     *     drill can run
+     * @param drills the model of drills; empty while an earlier time or a recording is shown, where no drill can run
      * @param now supplies the displayed time
      * @param connect opens the view for choosing a server
      */

@@ -24,7 +24,7 @@ record Downtime(Kind kind, long fromNanos, long toNanos) {
         return fromNanos < other.toNanos && other.fromNanos < toNanos;
     }
 
-    /** Formats the duration in the same way as the report of a drill (a failover test) does. */
+    /** Formats the duration in the same way as the report of a drill does. */
     String length() {
         return DrillReportFormatter.LOCALIZED.millis(nanos() / 1e6);
     }

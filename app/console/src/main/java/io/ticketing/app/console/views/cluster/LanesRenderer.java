@@ -23,9 +23,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Draws a cluster over time. From top to bottom it shows markers for faults, leader changes and restarts, a lane
- * (horizontal band) for each node and for each of the user's clients, the grants, the test clients of a locally started cluster, the time axis and a
- * legend. Each instance draws once.
+ * Draws a cluster over time. From top to bottom it shows markers for faults, leader changes and restarts, a lane for
+ * each node and for each of the user's clients, the grants, the test clients of a locally started cluster, the time
+ * axis and a legend. Each instance draws once.
  */
 final class LanesRenderer {
     /** The following sizes are in ems. */

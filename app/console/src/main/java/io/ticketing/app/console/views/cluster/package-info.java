@@ -1,6 +1,6 @@
 /**
  * The Cluster view: nodes and grants over time, buttons that inject faults into local nodes, and the tabs for nodes and
- * for drills (failover tests).
+ * for drills.
  */
 @NullMarked
 package io.ticketing.app.console.views.cluster;

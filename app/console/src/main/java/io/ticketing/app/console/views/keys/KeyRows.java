@@ -45,7 +45,7 @@ final class KeyRows {
         return row.isGone() ? rows.getOrDefault(row.key(), leaving.getOrDefault(row.key(), row)) : row;
     }
 
-    /** Returns the number of rows that applying the frame (a batch of key changes) would touch. */
+    /** Returns the number of rows that applying the frame would touch. */
     int cost(Frame frame) {
         return frame.snapshot().size() + frame.keys().size() + (frame.replaceAll() ? rows.size() : 0);
     }
@@ -61,7 +61,7 @@ final class KeyRows {
         firstKeys.forEach(this::put);
     }
 
-    /** Applies the frame (a batch of key changes), and returns whether rows were added or removed. */
+    /** Applies the frame, and returns whether rows were added or removed. */
     boolean apply(Frame frame) {
         rowsAddedOrRemoved = false;
         List<KeyRow> before = frame.replaceAll() ? List.copyOf(all()) : List.of();

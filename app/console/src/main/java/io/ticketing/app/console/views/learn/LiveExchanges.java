@@ -23,8 +23,7 @@ final class LiveExchanges {
     private static final int MAX_REQUESTS = 2_048;
 
     /**
-     * Matches an outcome with its request. For an acquire, {@code number} is the owner (the id that the client sent
-     * with the request); for a release, it is the token.
+     * Matches an outcome with its request. For an acquire, {@code number} is the owner; for a release, it is the token.
      */
     private record Identity(long connection, KeySet keys, long number) {}
 

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how often the server has applied each row (rule) of the specification since the console connected, and
- * remembers the last event of each row. Use it only on the JavaFX thread.
+ * Counts how often the server has applied each row of the specification since the console connected, and remembers the
+ * last event of each row. Use it only on the JavaFX thread.
  */
 final class MatrixViewModel {
     private record Seen(ReportedEvent event, @Nullable ReportedEvent request) {}
@@ -59,7 +59,7 @@ final class MatrixViewModel {
         newest = Optional.of(row);
     }
 
-    /** Returns how often the server has applied this row (rule) of the specification. */
+    /** Returns how often the server has applied this row of the specification. */
     long count(MatrixRow row) {
         return counts.getOrDefault(row, 0L);
     }
@@ -69,19 +69,19 @@ final class MatrixViewModel {
         return missed;
     }
 
-    /** Returns the rows (rules) of the specification that the server applied in the latest batch of events. */
+    /** Returns the rows of the specification that the server applied in the latest batch of events. */
     Set<MatrixRow> fired() {
         return fired;
     }
 
-    /** Returns the row (rule) of the specification that the server applied most recently. */
+    /** Returns the row of the specification that the server applied most recently. */
     Optional<MatrixRow> newest() {
         return newest;
     }
 
     /**
-     * Explains the last event to which the server applied this row (rule) of the specification. Returns empty if there
-     * was none.
+     * Explains the last event to which the server applied this row of the specification. Returns empty if there was
+     * none.
      */
     Optional<Exchange> lastOf(MatrixRow row) {
         return Optional.ofNullable(last.get(row)).map(seen -> exchanges.explain(seen.event(), row, seen.request()));

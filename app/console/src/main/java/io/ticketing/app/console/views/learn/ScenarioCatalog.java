@@ -102,7 +102,7 @@ final class ScenarioCatalog {
         });
     }
 
-    /** Chooses the next scenario that covers the given row (rule) of the specification. */
+    /** Chooses the next scenario that covers the given row of the specification. */
     void chooseFor(MatrixRow row) {
         int now = all.indexOf(chosen.get());
         for (int i = 1; i <= all.size(); i++) {

@@ -90,8 +90,8 @@ final class ScenarioPane extends StoryPane {
     }
 
     /**
-     * Handles a click on a row (rule) of the specification. Unless a scenario is in progress or the user is guessing
-     * rules, the click chooses a scenario that covers the rule.
+     * Handles a click on a row of the specification. Unless a scenario is in progress or the user is guessing rules,
+     * the click chooses a scenario that covers the rule.
      */
     @Override
     void clicked(MatrixRow row) {

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Plays a scenario step by step on a private lock table, whose clock is stopped between steps. In prediction mode, each
- * request waits until the user has guessed which row (rule) of the specification applies to it. Use this class only on
- * the JavaFX thread.
+ * request waits until the user has guessed which row of the specification applies to it. Use this class only on the
+ * JavaFX thread.
  */
 final class ScenarioViewModel {
     private static final long STEP_EVERY_NANOS = 4_000_000_000L;
@@ -47,7 +47,7 @@ final class ScenarioViewModel {
     private int rightGuesses;
     private Optional<Guess> lastGuess = Optional.empty();
 
-    /** The row (rule) of the specification that the user guessed, and the row that actually applied. */
+    /** The row of the specification that the user guessed, and the row that actually applied. */
     record Guess(MatrixRow guessed, MatrixRow fired) {
         boolean isRight() {
             return guessed == fired;
@@ -138,8 +138,8 @@ final class ScenarioViewModel {
     }
 
     /**
-     * Records the user's guess at the row (rule) of the specification that applies to the next request, and runs the
-     * step. Does nothing if no guess is expected.
+     * Records the user's guess at the row of the specification that applies to the next request, and runs the step.
+     * Does nothing if no guess is expected.
      */
     void guess(MatrixRow row) {
         if (!isGuessDue()) {
@@ -167,8 +167,8 @@ final class ScenarioViewModel {
     }
 
     /**
-     * Returns the row (rule) of the specification that applied to the latest step's own request, as opposed to other
-     * requests that the step affected.
+     * Returns the row of the specification that applied to the latest step's own request, as opposed to other requests
+     * that the step affected.
      */
     private Optional<MatrixRow> ownRow() {
         StepReport latest = reports.getLast();
@@ -269,7 +269,7 @@ final class ScenarioViewModel {
         return lastGuess;
     }
 
-    /** Returns the rows (rules) of the specification that applied in the latest step. */
+    /** Returns the rows of the specification that applied in the latest step. */
     List<MatrixRow> fired() {
         return latest().stream()
                 .flatMap(report -> report.effects().stream())
@@ -282,7 +282,7 @@ final class ScenarioViewModel {
         return position == 0 ? Optional.empty() : Optional.of(reports.get(position - 1));
     }
 
-    /** Returns an explanation for each row (rule) of the specification that applied in the latest step. */
+    /** Returns an explanation for each row of the specification that applied in the latest step. */
     List<Exchange> exchanges() {
         return latest().stream()
                 .flatMap(report -> report.effects().stream().flatMap(effect -> explain(report, effect)))

@@ -169,8 +169,8 @@ abstract class StoryPane extends BorderPane implements View {
     }
 
     /**
-     * Handles a click on a row (rule) of the specification. If the user has been asked which rule applies next, the
-     * click is the answer.
+     * Handles a click on a row of the specification. If the user has been asked which rule applies next, the click is
+     * the answer.
      */
     void clicked(MatrixRow row) {
         act(() -> model.guess(row));

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Decides which findings (diagnosed problems) to announce to the user, and when. Warnings and critical findings that
- * start together are announced together, at most twice per minute. A finding is announced again only if it has become
- * worse or was absent for ten minutes. The caller supplies the time.
+ * Decides which findings to announce to the user, and when. Warnings and critical findings that start together are
+ * announced together, at most twice per minute. A finding is announced again only if it has become worse or was absent
+ * for ten minutes. The caller supplies the time.
  */
 final class FindingAnnouncer {
     private static final long GATHER_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -28,7 +28,7 @@ final class FindingAnnouncer {
 
     private record Announced(Severity severity, long seenNanos) {}
 
-    /** Returns the findings (diagnosed problems) to announce now, in their given order. The list is usually empty. */
+    /** Returns the findings to announce now, in their given order. The list is usually empty. */
     List<Finding> due(List<Finding> standing, long nowNanos) {
         announced.values().removeIf(known -> nowNanos - known.seenNanos() >= REPEAT_AFTER_NANOS);
         List<Finding> news = new ArrayList<>();
@@ -63,9 +63,8 @@ final class FindingAnnouncer {
     }
 
     /**
-     * Returns two identities of a finding (a diagnosed problem), because neither is stable. The finding's number
-     * changes once the server's stored history has been loaded, and its subject changes when another key becomes the
-     * worst affected.
+     * Returns two identities of a finding, because neither is stable. The finding's number changes once the server's
+     * stored history has been loaded, and its subject changes when another key becomes the worst affected.
      */
     private static Stream<Object> identities(Finding finding) {
         return Stream.of(

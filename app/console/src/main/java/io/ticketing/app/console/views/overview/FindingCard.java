@@ -29,16 +29,16 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows one finding (a diagnosed problem) with its advice, its chart, whom to contact, and buttons. The same controls
- * are reused while the finding changes.
+ * Shows one finding with its advice, its chart, whom to contact, and buttons. The same controls are reused while the
+ * finding changes.
  */
 final class FindingCard extends Card {
     /** The fraction of the card's width that the chart takes. */
     private static final double CHART_SHARE = 0.28;
 
     /**
-     * When the user goes back in time to a finding (a diagnosed problem) that has ended, the console shows the moment
-     * this long before its end. The finding is then still active despite clock rounding.
+     * When the user goes back in time to a finding that has ended, the console shows the moment this long before its
+     * end. The finding is then still active despite clock rounding.
      */
     private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The small, immutable chart of the evidence for a finding (a diagnosed problem).
+ * The small, immutable chart of the evidence for a finding.
  *
  * @param title what the chart shows, including the unit
  */
@@ -23,10 +23,7 @@ public record FindingChart(String title, LineChart chart) {
     /** A chart starts at least this long before the problem began, to show what was normal. */
     private static final long LEAD_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
-    /**
-     * Returns the chart of a finding (a diagnosed problem), or empty if the finding has no chart or the chart has no
-     * known values.
-     */
+    /** Returns the chart of a finding, or empty if the finding has no chart or the chart has no known values. */
     public static Optional<FindingChart> of(Finding finding, OverviewSnapshot snapshot) {
         return finding.chart().flatMap(chart -> of(chart, finding, snapshot));
     }

@@ -5,7 +5,7 @@ import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.output.export.Cell;
 
-/** The columns for exporting findings (diagnosed problems). */
+/** The columns for exporting findings. */
 final class FindingColumns extends Columns<Finding> {
     FindingColumns(FindingFormatter formatter) {
         field("kind", finding -> new Cell.Text(finding.kind().id()));

@@ -9,16 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Determines whom to contact about a finding (a diagnosed problem). Any thread may use this class. */
+/** Determines whom to contact about a finding. Any thread may use this class. */
 public final class FindingContacts {
     private static final int MAX_NAMED = 3;
 
     private FindingContacts() {}
 
-    /**
-     * Returns a line that names the first few clients involved in a finding (a diagnosed problem), or an empty string
-     * if there are none.
-     */
+    /** Returns a line that names the first few clients involved in a finding, or an empty string if there are none. */
     public static String line(Finding finding, NameLookup lookup) {
         Texts texts = Texts.forPackageOf(FindingContacts.class);
         List<String> all = addresses(finding);
@@ -47,8 +44,8 @@ public final class FindingContacts {
     }
 
     /**
-     * Returns the services that the clients involved in a finding (a diagnosed problem) belong to, followed by the
-     * service of the finding's first key.
+     * Returns the services that the clients involved in a finding belong to, followed by the service of the finding's
+     * first key.
      */
     public static List<Service> services(Finding finding, NameLookup lookup) {
         return Stream.concat(

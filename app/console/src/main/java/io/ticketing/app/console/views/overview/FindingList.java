@@ -16,10 +16,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.VBox;
 
-/**
- * Shows findings (diagnosed problems) as cards that are updated in place. It shows the first page of findings, and more
- * on request.
- */
+/** Shows findings as cards that are updated in place. It shows the first page of findings, and more on request. */
 final class FindingList extends VBox {
     private static final int PAGE = 10;
 

@@ -16,8 +16,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * Reports findings (diagnosed problems) that are warnings or critical, with a badge and with notices, whichever
- * view is open. Use it only on the JavaFX thread.
+ * Reports findings that are warnings or critical, with a badge and with notices, whichever view is open. Use it only on
+ * the JavaFX thread.
  */
 public final class FindingNotifier {
     private final Texts texts = Texts.forPackageOf(FindingNotifier.class);
@@ -30,7 +30,7 @@ public final class FindingNotifier {
     private @Nullable OverviewSnapshot shown;
 
     /**
-     * Creates a notifier for the model's findings (diagnosed problems).
+     * Creates a notifier for the model's findings.
      *
      * @param isQuiet returns whether notices are turned off
      * @param showNotice shows a notice
@@ -54,7 +54,7 @@ public final class FindingNotifier {
         return badge;
     }
 
-    /** Updates the badge and announces newly diagnosed problems. */
+    /** Updates the badge and announces newly findings. */
     @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
         model.refresh();

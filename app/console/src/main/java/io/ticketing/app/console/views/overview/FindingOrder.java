@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks findings (diagnosed problems) from one update to the next, and keeps their order stable while the user reads.
- * Without this, two findings that are ranked by the time that clients lost could swap positions every second. The
- * caller supplies the time.
+ * Tracks findings from one update to the next, and keeps their order stable while the user reads. Without this, two
+ * findings that are ranked by the time that clients lost could swap positions every second. The caller supplies the
+ * time.
  */
 final class FindingOrder {
     static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -25,14 +25,14 @@ final class FindingOrder {
     private boolean isSortDue;
 
     /**
-     * A finding (a diagnosed problem) with a stable id.
+     * A finding with a stable id.
      *
      * @param id stays the same for as long as the finding is listed
      */
     record Entry(long id, Finding finding) {}
 
     /**
-     * Returns the findings (diagnosed problems) in display order.
+     * Returns the findings in display order.
      *
      * @param findings the findings in order of importance
      * @param isTouched whether the user is pointing at the list, in which case new findings go to the end for now
@@ -62,9 +62,9 @@ final class FindingOrder {
     }
 
     /**
-     * Matches the findings (diagnosed problems) with the previous entries. It tries several criteria, because a
-     * finding's number changes once the server's stored history has been loaded, and its subject changes when another
-     * key becomes the worst affected.
+     * Matches the findings with the previous entries. It tries several criteria, because a finding's number changes
+     * once the server's stored history has been loaded, and its subject changes when another key becomes the worst
+     * affected.
      */
     private List<Entry> identify(List<Finding> findings) {
         List<Entry> unclaimed = new ArrayList<>(entries);

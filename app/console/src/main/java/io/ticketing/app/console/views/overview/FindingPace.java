@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the cards of findings (diagnosed problems) are updated. The ages and counts in their sentences change
- * every second, which is restless to read and costly to draw, so they follow in steps of five seconds. Anything that
- * could change what the user should do is shown at once.
+ * Decides when the cards of findings are updated. The ages and counts in their sentences change every second, which is
+ * restless to read and costly to draw, so they follow in steps of five seconds. Anything that could change what the
+ * user should do is shown at once.
  */
 final class FindingPace {
     /** This equals the time between two points of a chart, so that cards and charts are drawn in the same frame. */

@@ -13,9 +13,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
-/**
- * Shows the heading and the summary of a finding (a diagnosed problem), on a card or on the full-screen wall display.
- */
+/** Shows the heading and the summary of a finding, on a card or on the full-screen wall display. */
 final class FindingText extends VBox {
     private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
 
@@ -33,7 +31,7 @@ final class FindingText extends VBox {
         getChildren().addAll(heading, summary);
     }
 
-    /** Shows a finding (a diagnosed problem), and colors the surrounding card by its severity. */
+    /** Shows a finding, and colors the surrounding card by its severity. */
     void show(Finding finding, OverviewSnapshot snapshot, Node card) {
         FindingFormatter formatter = snapshot.formatter();
         SeverityStyles.mark(card, finding.severity());

@@ -52,7 +52,7 @@ final class NodesLine extends FlowPane {
 
     /**
      * Returns the node's name. A single server is named by the client address that the user connected to, because the
-     * server's stored history contains only its observer (monitoring) port.
+     * server's stored history contains only its observer port.
      */
     private static String name(NodeState node, ConsoleState state) {
         return state.target()

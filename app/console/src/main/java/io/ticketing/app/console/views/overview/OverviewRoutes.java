@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * The navigation callbacks of the overview. Call them on the JavaFX thread.
  *
  * @param keys shows the keys that match a predicate under a title, regardless of the filter
- * @param step performs the action recommended for a diagnosed problem, except for showing the affected keys
+ * @param step performs the action recommended for a finding, except for showing the affected keys
  * @param isPossible returns whether such an action can currently be performed in this window
  * @param node shows the node with the given client address
  * @param moment goes to the given time of the window's monotonic clock, and selects the key if there is one

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Everything that the overview shows for one moment. It is immutable, except for the results of {@code lookup}.
  *
- * @param diagnosis the findings (diagnosed problems), together with the threshold alarms that no finding explains
+ * @param diagnosis the findings, together with the threshold alarms that no finding explains
  * @param faults the faults that this console deliberately causes in the server
  */
 public record OverviewSnapshot(
@@ -52,8 +52,8 @@ public record OverviewSnapshot(
     }
 
     /**
-     * Returns the active findings (diagnosed problems). Those confirmed by current data come before those based only on
-     * the last data received.
+     * Returns the active findings. Those confirmed by current data come before those based only on the last data
+     * received.
      */
     public List<Finding> activeFindings() {
         return diagnosis.active().stream()
@@ -61,13 +61,13 @@ public record OverviewSnapshot(
                 .toList();
     }
 
-    /** Returns the active findings (diagnosed problems), followed by the ended ones. */
+    /** Returns the active findings, followed by the ended ones. */
     public List<Finding> allFindings() {
         return Stream.concat(activeFindings().stream(), diagnosis.ended().stream())
                 .toList();
     }
 
-    /** Returns a formatter that describes findings (diagnosed problems) as of this snapshot's time. */
+    /** Returns a formatter that describes findings as of this snapshot's time. */
     public FindingFormatter formatter() {
         return new FindingFormatter(lookup, now);
     }
@@ -82,8 +82,8 @@ public record OverviewSnapshot(
     }
 
     /**
-     * Returns whether a finding (a diagnosed problem) was active when data about the keys stopped arriving, so that it
-     * is unknown whether it still is.
+     * Returns whether a finding was active when data about the keys stopped arriving, so that it is unknown whether it
+     * still is.
      */
     boolean isLastSeen(Finding finding) {
         boolean isAboutNodes = finding.nextStep() instanceof NextStep.ShowNodes
@@ -91,10 +91,7 @@ public record OverviewSnapshot(
         return finding.isActive() && !isAboutNodes && !seesKeys();
     }
 
-    /**
-     * Formats when a finding (a diagnosed problem) started, with a note if it has ended or is based only on the last
-     * data received.
-     */
+    /** Formats when a finding started, with a note if it has ended or is based only on the last data received. */
     public String when(Finding finding) {
         Texts texts = Texts.forPackageOf(OverviewSnapshot.class);
         String when = formatter().period(finding);
@@ -107,8 +104,8 @@ public record OverviewSnapshot(
     }
 
     /**
-     * Returns the advice for a finding (a diagnosed problem), or an empty string if the finding has ended and the
-     * advice would be to release a lock.
+     * Returns the advice for a finding, or an empty string if the finding has ended and the advice would be to release
+     * a lock.
      */
     public String advice(Finding finding) {
         boolean advisesRelease = Set.of(FindingKind.HANGING_HOLDER, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT)

@@ -27,10 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/**
- * The first view of a server. It lists the findings (diagnosed problems), with the charts of the last hour next to or
- * below them.
- */
+/** The first view of a server. It lists the findings, with the charts of the last hour next to or below them. */
 public final class OverviewView extends BorderPane implements View {
     /** The minimum width and height of the view, in ems, at which the charts fit next to the list of problems. */
     private static final double WIDE_EMS = 88;

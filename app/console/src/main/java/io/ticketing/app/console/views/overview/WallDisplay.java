@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
 /**
- * The wall display, which shows the diagnosed problems and the charts full screen so that they can be read from across
- * a room. It has its own window, so the console stays usable on another screen.
+ * The wall display, which shows the findings and the charts full screen so that they can be read from across a room. It
+ * has its own window, so the console stays usable on another screen.
  */
 final class WallDisplay extends VBox {
     /** The display is laid out for a screen of this size in pixels, and scaled to the actual screen. */

@@ -12,8 +12,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows as many findings (diagnosed problems) as fit on the full-screen wall display, and lists the rest in one line,
- * because nobody scrolls a wall display.
+ * Shows as many findings as fit on the full-screen wall display, and lists the rest in one line, because nobody scrolls
+ * a wall display.
  */
 final class WallFindings extends VBox {
     private static final int MAX_CARDS = 6;

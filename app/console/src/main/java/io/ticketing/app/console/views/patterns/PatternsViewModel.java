@@ -47,7 +47,7 @@ public final class PatternsViewModel {
 
     /**
      * Passes the key prefixes that the user has assigned to services to the statistics, if the prefixes have changed.
-     * Diagnosed problems also refer to the resulting key patterns, so this runs whichever view is open.
+     * Findings also refer to the resulting key patterns, so this runs whichever view is open.
      */
     public void followNames() {
         List<String> next = lookup.prefixes();

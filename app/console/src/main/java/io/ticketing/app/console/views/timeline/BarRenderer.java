@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Draws lines of bars (holds and waits) into one drawing. Bars that are only a few pixels wide are merged, so the number
- * of shapes depends on the width of the drawing rather than on the number of bars.
+ * Draws lines of bars into one drawing. Bars that are only a few pixels wide are merged, so the number of shapes
+ * depends on the width of the drawing rather than on the number of bars.
  */
 final class BarRenderer {
     /** Bars narrower than this many pixels are merged with their neighbors. */

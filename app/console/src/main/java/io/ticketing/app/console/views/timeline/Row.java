@@ -4,7 +4,7 @@ import io.ticketing.app.operations.analysis.locks.LockSpan;
 import java.util.List;
 
 /**
- * One line of bars (holds and waits) that do not overlap. A lane has several rows if its requests ran concurrently.
+ * One line of bars that do not overlap. A lane has several rows if its requests ran concurrently.
  *
  * @param index the position of the row within its lane
  * @param bars the bars, sorted by start time

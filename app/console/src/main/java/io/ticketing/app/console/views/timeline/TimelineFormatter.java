@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Formats the texts of a timeline: its bars (holds and waits), the periods that were not observed, and its time range.
- */
+/** Formats the texts of a timeline: its bars, the periods that were not observed, and its time range. */
 final class TimelineFormatter {
     private static final String SEPARATOR = "  ·  ";
     private static final long NANOS_PER_MILLI = 1_000_000L;

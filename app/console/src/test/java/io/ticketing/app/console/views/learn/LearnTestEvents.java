@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Creates events of any kind, and the frames (batches of changes) that deliver them to a view. */
+/** Creates events of any kind, and the frames that deliver them to a view. */
 final class LearnTestEvents {
     static final long OWNER = 0x0102030405060708L;
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Creates findings (diagnosed problems) for tests that do not care how they were diagnosed. */
+/** Creates findings for tests that do not care how they were diagnosed. */
 final class TestFindings {
     private TestFindings() {}
 

@@ -8,10 +8,7 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Something that statistics and timelines are kept for: a key, an owner id (a number that a client sends with each
- * acquire), a connection or a host.
- */
+/** Something that statistics and timelines are kept for: a key, an owner id, a connection or a host. */
 public sealed interface Subject {
     record OfKey(Key key) implements Subject {}
 

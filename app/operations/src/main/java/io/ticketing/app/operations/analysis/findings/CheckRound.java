@@ -99,8 +99,8 @@ final class CheckRound {
     }
 
     /**
-     * Reports a detected problem as the cause of all waiting for its keys. If a single-threaded client waits for one of
-     * those keys, the problem also explains the waiting for the keys that this client holds.
+     * Reports a finding as the cause of all waiting for its keys. If a single-threaded client waits for one of those
+     * keys, the problem also explains the waiting for the keys that this client holds.
      */
     void reportCause(Symptom symptom) {
         report(symptom);

@@ -3,7 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import java.util.List;
 
 /**
- * The problems (findings) detected on a server at one instant and in the preceding hour. Instances are immutable.
+ * The findings detected on a server at one instant and in the preceding hour. Instances are immutable.
  *
  * @param active the active findings, most important first. While no keys and events arrive, findings about keys are as
  *     they were last seen

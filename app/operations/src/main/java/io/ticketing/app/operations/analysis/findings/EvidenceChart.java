@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * A chart of the metric that best illustrates a detected problem. It covers the minutes before now, or before the
- * problem ended. Instances are immutable.
+ * A chart of the metric that best illustrates a finding. It covers the minutes before now, or before the problem ended.
+ * Instances are immutable.
  *
  * @param reference a level to draw as a line: the lease, a limit, or the size of a majority
  */

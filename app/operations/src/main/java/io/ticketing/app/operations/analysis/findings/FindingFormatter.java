@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Formats findings (the problems detected on a server) in the current language. Keys and addresses are escaped and
- * shown with their configured names. This class is thread-safe.
+ * Formats findings in the current language. Keys and addresses are escaped and shown with their configured names. This
+ * class is thread-safe.
  */
 public final class FindingFormatter {
     private static final int MAX_NAMED = 3;

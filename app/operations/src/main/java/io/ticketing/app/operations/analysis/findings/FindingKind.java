@@ -32,7 +32,7 @@ public enum FindingKind {
     REPLICAS_DIFFER,
     /** This program cannot reach the server, the leader or a node. */
     UNREACHABLE,
-    /** An alarm threshold, such as {@code waiters>10}, is exceeded, and no other detected problem explains why. */
+    /** An alarm threshold, such as {@code waiters>10}, is exceeded, and no other finding explains why. */
     THRESHOLD;
 
     /** Returns the name that scripts match on, such as {@code hot-key}. */

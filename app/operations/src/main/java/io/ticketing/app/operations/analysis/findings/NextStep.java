@@ -6,7 +6,7 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The action that is suggested to the operator for a detected problem. Instances are immutable. */
+/** The action that is suggested to the operator for a finding. Instances are immutable. */
 public sealed interface NextStep {
     /**
      * Suggests force-releasing keys.

@@ -66,8 +66,8 @@ final class NodeDownCheck implements Check {
     }
 
     /**
-     * Returns the node's name with the address that clients connect to. A recording stores only a node's monitoring
-     * (observer) address, so the client address is taken from the node lists that the nodes send.
+     * Returns the node's name with the address that clients connect to. A recording stores only a node's observer
+     * address, so the client address is taken from the node lists that the nodes send.
      */
     static String nameWithAddress(NodeState node, Nodes nodes) {
         return nodes.all().stream()

@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds grants whose reply never reached the client. With protocol version 0.3, such a client retries its acquire on a
- * new connection with the same owner id (a number that the client sends with each acquire). That retry is good
- * evidence, unless forked workers use the same ids.
+ * new connection with the same owner id. That retry is good evidence, unless forked workers use the same ids.
  *
  * <p>Without a retry, a grant is reported as a guess if the previous leader issued it just before it failed and the
  * grant has lasted far longer than usual.

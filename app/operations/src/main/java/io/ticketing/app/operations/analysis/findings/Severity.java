@@ -2,7 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import java.util.Locale;
 
-/** The urgency of a detected problem. The most urgent level comes first. */
+/** The urgency of a finding. The most urgent level comes first. */
 public enum Severity {
     /** A key had two holders, or the service cannot serve requests. */
     CRITICAL,

@@ -79,9 +79,8 @@ final class StarvationCheck implements Check {
     }
 
     /**
-     * Returns whether another detected problem explains the starvation. A hot key (one whose queue never empties)
-     * explains waits that time out. It does not explain a client that never joins the queue, which needs different
-     * advice.
+     * Returns whether another finding explains the starvation. A hot key (one whose queue never empties) explains waits
+     * that time out. It does not explain a client that never joins the queue, which needs different advice.
      */
     private static boolean isExplained(Starved starved, CheckRound now) {
         return now.causeAt(starved.key())

@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds the alarms of exceeded thresholds to the list of detected problems (findings), unless a listed problem explains
- * them. A threshold that the user chose produces a warning. The default thresholds produce only notices, because they
- * may not suit the application: for example, keys that are left to expire on purpose exceed one of them.
+ * Adds the alarms of exceeded thresholds to the list of findings, unless a listed problem explains them. A threshold
+ * that the user chose produces a warning. The default thresholds produce only notices, because they may not suit the
+ * application: for example, keys that are left to expire on purpose exceed one of them.
  */
 public final class ThresholdFindings {
     /**

@@ -43,7 +43,7 @@ public interface Archive {
     /**
      * The criteria of a search.
      *
-     * @param names maps the address of a node's observer (monitoring) port to the node's display name
+     * @param names maps the address of a node's observer port to the node's display name
      * @param earliestMillis the start of the time range, by the server's wall clock
      * @param latestMillis the end of the time range
      */

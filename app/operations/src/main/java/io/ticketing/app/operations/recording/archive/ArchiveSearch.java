@@ -28,8 +28,8 @@ final class ArchiveSearch {
     private final List<Problem> problems = new ArrayList<>();
 
     /**
-     * The outages (lost connections, restarts or changes of leader) that happened just before the event {@link #newer}.
-     * They are held back until it is known whether events were missed between the outages and that event.
+     * The outages that happened just before the event {@link #newer}. They are held back until it is known whether
+     * events were missed between the outages and that event.
      */
     private final List<EventLine> heldOutages = new ArrayList<>();
 

@@ -8,10 +8,7 @@ import io.ticketing.recording.SignalEntry;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Stores an outage (a lost connection, a restart or a change of leader) in an archive file, as a "connection lost"
- * entry that carries the outage's description.
- */
+/** Stores an outage in an archive file, as a "connection lost" entry that carries the outage's description. */
 final class StoredOutages {
     private StoredOutages() {}
 
@@ -25,8 +22,8 @@ final class StoredOutages {
     }
 
     /**
-     * Returns the line of the event list for the outage (a lost connection, a restart or a change of leader) that this
-     * file entry stores, if any. The line's time is from the console's clock.
+     * Returns the line of the event list for the outage that this file entry stores, if any. The line's time is from
+     * the console's clock.
      */
     static Optional<EventLine> line(Recording recording, SignalEntry entry) {
         return entry.signal() instanceof Signal.Lost lost

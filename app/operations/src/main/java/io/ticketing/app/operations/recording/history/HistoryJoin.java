@@ -19,10 +19,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins a server's history (its record of past lock activity) with the live state updates of one connection. The
- * updates are buffered until the history has been read. Call {@link #keep}, {@link #isOverfull} and {@link #isReady} on
- * the thread that receives the updates. {@link #read} and {@link #catchUp} may run on another thread, one call at a
- * time.
+ * Joins a server's history with the live state updates of one connection. The updates are buffered until the history
+ * has been read. Call {@link #keep}, {@link #isOverfull} and {@link #isReady} on the thread that receives the updates.
+ * {@link #read} and {@link #catchUp} may run on another thread, one call at a time.
  */
 final class HistoryJoin {
     /**

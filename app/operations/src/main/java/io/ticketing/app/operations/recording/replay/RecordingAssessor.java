@@ -30,7 +30,7 @@ public final class RecordingAssessor {
     private final StoreSeeker seeker;
     private final Analysis analysis;
 
-    /** The detected problems that have ended, by their number. */
+    /** The findings that have ended, by their number. */
     private final Map<Long, Finding> ended = new HashMap<>();
 
     private long collectedNanos = Long.MIN_VALUE;

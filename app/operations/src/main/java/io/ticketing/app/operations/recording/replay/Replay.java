@@ -131,7 +131,7 @@ public final class Replay implements Player, AutoCloseable {
         return seeker.store();
     }
 
-    /** Returns the statistics and detected problems at the instant that is shown. */
+    /** Returns the statistics and findings at the instant that is shown. */
     public InsightSource insights() {
         return queries.insightsFrom(() -> analysis.insight());
     }

@@ -58,7 +58,7 @@ public final class StoreSeeker {
 
     /**
      * Returns connection settings for the nodes of a recording, which must have at least one node. A recording stores
-     * only each node's monitoring (observer) address, so that is used as the client address too.
+     * only each node's observer address, so that is used as the client address too.
      */
     public static Target targetOf(Recording recording) {
         return new Target(

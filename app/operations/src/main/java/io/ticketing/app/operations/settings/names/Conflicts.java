@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Finds key prefixes and client address ranges that the user's name table (which maps them to services) assigns to two
- * different services.
- */
+/** Finds key prefixes and client address ranges that the user's name table assigns to two different services. */
 final class Conflicts {
     private final Map<String, Service> byPrefix = new HashMap<>();
     private final Map<AddressRange, Service> byRange = new HashMap<>();

@@ -6,10 +6,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The columns of a name table (the user's file that maps key prefixes and client addresses to services), with the
- * headings that users write for them.
- */
+/** The columns of a name table, with the headings that users write for them. */
 public enum NameField {
     PREFIX(
             "(key|schlüssel)?(prefix|präfix)(es)?|keys?|schlüssel",

@@ -14,9 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes a name table (which maps key prefixes and client addresses to services) as CSV, in the forms that
- * spreadsheets produce. Each row of headings starts a {@link CsvTable} with its own separator and column order. Text
- * above the first headings is treated as a title.
+ * Reads and writes a name table as CSV, in the forms that spreadsheets produce. Each row of headings starts a
+ * {@link CsvTable} with its own separator and column order. Text above the first headings is treated as a title.
  */
 final class NamesCsv {
     private final String text;

@@ -23,9 +23,8 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * Reads and writes a name table (which maps key prefixes and client addresses to services) as YAML. It accepts a list
- * of entries, lists under headings, or entries under the names of their services. Every value is read as text, so 007
- * is not converted to a number.
+ * Reads and writes a name table as YAML. It accepts a list of entries, lists under headings, or entries under the names
+ * of their services. Every value is read as text, so 007 is not converted to a number.
  */
 final class NamesYaml {
     private static final int MAX_DEPTH = 8;

@@ -15,9 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the connections to one server or cluster: a client for lock requests, and an observer (monitoring) session
- * for each node. It opens, changes and closes these connections to match the console's state. Use it only on the thread
- * of the {@code IntentRunner}.
+ * Manages the connections to one server or cluster: a client for lock requests, and an observer session for each node.
+ * It opens, changes and closes these connections to match the console's state. Use it only on the thread of the
+ * {@code IntentRunner}.
  */
 public final class Connections implements AutoCloseable {
     private final Store store;

@@ -34,7 +34,7 @@ public final class ObserveOnlyConnections implements AutoCloseable {
     /** Accessed only on the thread that updates the console's state. */
     private ObserverSubscription scope;
 
-    /** Opens sessions with the observer (monitoring) port of a node. */
+    /** Opens sessions with the observer port of a node. */
     @FunctionalInterface
     public interface SessionOpener {
         /** Opens a session with the node at this observer address. */

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * Keeps one observer (monitoring) session for each node, and opens, changes and closes sessions to match the wanted
- * list. This class is not thread-safe.
+ * Keeps one observer session for each node, and opens, changes and closes sessions to match the wanted list. This class
+ * is not thread-safe.
  */
 final class ObserverSessions implements AutoCloseable {
     private final BiFunction<HostPort, ObserverSubscription, ObserverSession> opener;

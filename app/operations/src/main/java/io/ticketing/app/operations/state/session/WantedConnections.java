@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The connections that the console's current state requires: an observer (monitoring) session with every node that has
- * not refused the console, and a client for all nodes. Only the leader's session subscribes to both keys and events.
+ * The connections that the console's current state requires: an observer session with every node that has not refused
+ * the console, and a client for all nodes. Only the leader's session subscribes to both keys and events.
  *
  * @param target the server or cluster, or empty if there should be no connection
  * @param clientAddresses the addresses to which requests are sent

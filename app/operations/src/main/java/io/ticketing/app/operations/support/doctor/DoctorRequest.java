@@ -18,8 +18,7 @@ import java.util.Optional;
  *
  * @param addresses the address of a server, or those of all nodes of a cluster in their configured order, as the user
  *     wrote them; at least one
- * @param observers the address of each server's observer (monitoring) port, or an empty list to use each client port +
- *     100
+ * @param observers the address of each server's observer port, or an empty list to use each client port + 100
  * @param timeout the timeout of each check that waits for the network
  * @param wire the protocol version that the server must speak, or empty to accept either
  * @param readOnly whether to skip the checks that send a request to the client port

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * A server whose checks have been run.
  *
- * @param observerProbe the connection to its observer (monitoring) port, which stays open for the cluster checks until
- *     this record is closed
+ * @param observerProbe the connection to its observer port, which stays open for the cluster checks until this record
+ *     is closed
  */
 record ExaminedServer(String address, DoctorResult result, Optional<ObserverProbe> observerProbe)
         implements AutoCloseable {

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches a server's observer (monitoring) port for an event about one key, until the watcher is closed. The server's
- * messages arrive on a separate thread.
+ * Watches a server's observer port for an event about one key, until the watcher is closed. The server's messages
+ * arrive on a separate thread.
  */
 final class KeyEventWatcher implements AutoCloseable {
     private static final int FIGURES_EVERY_MILLIS = 100;

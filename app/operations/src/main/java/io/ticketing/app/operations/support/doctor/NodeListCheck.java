@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * performs no I/O.
  *
  * @param welcomes the messages in which the nodes describe themselves and their cluster, one from each node whose
- *     observer (monitoring) port responded
+ *     observer port responded
  * @param given the client addresses that the user gave, in order
  */
 record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {

@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Checks a server through its observer (monitoring) port: its version, its mode, its clock, and whether the observer
- * port and the client port belong to the same server.
+ * Checks a server through its observer port: its version, its mode, its clock, and whether the observer port and the
+ * client port belong to the same server.
  */
 final class ObserverChecks {
     private static final String OBSERVER = "observer";

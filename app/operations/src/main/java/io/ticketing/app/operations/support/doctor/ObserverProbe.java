@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to one server's observer (monitoring) port, open until this probe is closed. The server's messages
- * arrive on a separate thread.
+ * A connection to one server's observer port, open until this probe is closed. The server's messages arrive on a
+ * separate thread.
  */
 final class ObserverProbe implements AutoCloseable {
     private static final Duration PING_EVERY = Duration.ofMillis(100);
@@ -90,8 +90,7 @@ final class ObserverProbe implements AutoCloseable {
     }
 
     /**
-     * Returns whether the port responds as a Ticketing observer (monitoring) port does, by either accepting or refusing
-     * the session.
+     * Returns whether the port responds as a Ticketing observer port does, by either accepting or refusing the session.
      */
     boolean isObserverPort() throws InterruptedException {
         return refusal().isEmpty() || session.hasAnswered();

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Identifies the service on a port that did not send Ticketing's greeting, by trying HTTP, TLS and Ticketing's observer
- * (monitoring) protocol in turn.
+ * protocol in turn.
  */
 final class OtherServiceProbe {
     private static final byte[] WEB_REQUEST =

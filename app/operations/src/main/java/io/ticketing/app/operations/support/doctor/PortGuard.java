@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 
 /**
  * Prevents the console from showing one server's locks under another server's name, which happens if the configured
- * client port and observer (monitoring) port belong to different servers. When the console connects to a node that the
- * operator configured, and the node's welcome message does not list both ports, {@link PortPairing} checks the ports.
- * If they belong to different servers, the console discards what it has shown. This listener runs on the thread that
- * updates the console's state.
+ * client port and observer port belong to different servers. When the console connects to a node that the operator
+ * configured, and the node's welcome message does not list both ports, {@link PortPairing} checks the ports. If they
+ * belong to different servers, the console discards what it has shown. This listener runs on the thread that updates
+ * the console's state.
  */
 public final class PortGuard implements Store.Listener {
     private final Store store;
@@ -31,10 +31,7 @@ public final class PortGuard implements Store.Listener {
     /** The id of the server that was last checked at each pair of client and observer addresses. */
     private final Map<Endpoint, String> checked = new HashMap<>();
 
-    /**
-     * Sends the request that shows whether a client port and an observer (monitoring) port belong to one server. It may
-     * block.
-     */
+    /** Sends the request that shows whether a client port and an observer port belong to one server. It may block. */
     @FunctionalInterface
     public interface Check {
         PortPairing.Verdict of(Target target, Endpoint endpoint) throws InterruptedException;

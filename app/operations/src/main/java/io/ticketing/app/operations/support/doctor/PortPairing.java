@@ -29,10 +29,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Determines whether a client port and an observer (monitoring) port belong to the same server or cluster. The
- * addresses do not show this, because tunnels and containers change them. Instead, a release that changes nothing is
- * sent to the client port, and must then appear among the events on the observer port. All server versions answer such
- * a release.
+ * Determines whether a client port and an observer port belong to the same server or cluster. The addresses do not show
+ * this, because tunnels and containers change them. Instead, a release that changes nothing is sent to the client port,
+ * and must then appear among the events on the observer port. All server versions answer such a release.
  *
  * <p>This class is thread-safe. {@link #check} blocks for at most a few seconds once the tunnel is open.
  */
@@ -83,8 +82,8 @@ public final class PortPairing {
     }
 
     /**
-     * Returns whether the client port and the observer (monitoring) port are on one host and the server's welcome
-     * message lists both port numbers. In that case no test request is needed.
+     * Returns whether the client port and the observer port are on one host and the server's welcome message lists both
+     * port numbers. In that case no test request is needed.
      */
     public static boolean isNamedIn(Welcome welcome, Endpoint endpoint) {
         if (!endpoint.isOnOneHost() || welcome.getSlot() >= welcome.getNodesCount()) {

@@ -31,10 +31,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
         return DurationText.wholeInRange(leaseSeconds, ChronoUnit.SECONDS, 1, MAX_SECONDS);
     }
 
-    /**
-     * Returns whether the owner (the id sent with the acquire) is a number or is blank, in which case the console
-     * chooses one.
-     */
+    /** Returns whether the owner is a number or is blank, in which case the console chooses one. */
     public boolean isOwnerValid() {
         return owner.isBlank() || UnsignedText.parse(owner).isPresent();
     }
@@ -42,7 +39,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
     /**
      * Returns the request, or empty if a field is invalid.
      *
-     * @param owners generates the owner (the id sent with the acquire) if none was typed
+     * @param owners generates the owner if none was typed
      */
     public Optional<Intent> intent(LongSupplier owners) {
         if (keyProblem().isPresent()

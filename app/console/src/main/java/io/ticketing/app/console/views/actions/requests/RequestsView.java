@@ -48,7 +48,7 @@ public final class RequestsView extends BorderPane implements View {
      * Creates the view.
      *
      * @param intents receives the operator's requests
-     * @param owners generates the owner (the id sent with an acquire) if none is typed
+     * @param owners generates the owner if none is typed
      */
     public RequestsView(Consumer<Intent> intents, NameLookup lookup, LongSupplier owners) {
         this.lookup = lookup;

@@ -92,8 +92,7 @@ final class ContentionColumns extends Columns<ContentionStatistics> {
     }
 
     /**
-     * Returns the owner (the number that a client sends with each acquire) as text. A table row combines all owners of
-     * a client, so there is no single number to return.
+     * Returns the owner as text. A table row combines all owners of a client, so there is no single number to return.
      */
     private static Cell owner(Subject subject) {
         return subject instanceof Subject.OfOwner ? new Cell.Text(SubjectNames.name(subject)) : Cell.NOTHING;

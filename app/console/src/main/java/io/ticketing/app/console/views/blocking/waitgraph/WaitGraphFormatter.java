@@ -22,7 +22,7 @@ final class WaitGraphFormatter {
         this.texts = texts;
     }
 
-    /** Names a client by its address. If it uses several owners (the ids that it sends with acquires), adds how many. */
+    /** Names a client by its address. If it uses several owners, adds how many. */
     String party(ClientSnapshot snapshot) {
         String address = client(snapshot);
         return snapshot.owners() > 1 ? texts.text("party", address, snapshot.owners()) : address;

@@ -11,8 +11,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
 /**
- * Shows the progress of a drill (a failover test under load) and the step that the operator must take. The banner is
- * hidden while it has no message.
+ * Shows the progress of a drill and the step that the operator must take. The banner is hidden while it has no message.
  */
 public final class DrillBanner extends HBox {
     private final Texts texts = Texts.forPackageOf(DrillBanner.class);

@@ -8,9 +8,8 @@ import io.ticketing.app.operations.platform.words.Formats;
 import java.util.List;
 
 /**
- * Draws the grants over time of one drill (a failover test) as an area and those of a second drill as a line, aligned
- * at the time of their faults. Each drill has its own vertical scale, because only the periods without grants are
- * compared.
+ * Draws the grants over time of one drill as an area and those of a second drill as a line, aligned at the time of
+ * their faults. Each drill has its own vertical scale, because only the periods without grants are compared.
  *
  * @param drills zero, one or two drills
  */

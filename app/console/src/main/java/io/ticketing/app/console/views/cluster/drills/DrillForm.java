@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The immutable content of the form that starts a drill (a failover test). The strings are the text as typed, and the
- * methods parse them.
+ * The immutable content of the form that starts a drill. The strings are the text as typed, and the methods parse them.
  *
  * @param name the cluster's name, typed to confirm a drill on a production cluster
  */
@@ -55,7 +54,7 @@ record DrillForm(Fault fault, String workers, String keys, String seconds, Strin
         return afterSeconds().isEmpty() ? Optional.of("problem.seconds") : Optional.empty();
     }
 
-    /** Returns the request that starts the drill (a failover test), or empty if a typed number is invalid. */
+    /** Returns the request that starts the drill, or empty if a typed number is invalid. */
     Optional<DrillRequest> order(DrillRequest.Cluster cluster) {
         return problem().isPresent()
                 ? Optional.empty()

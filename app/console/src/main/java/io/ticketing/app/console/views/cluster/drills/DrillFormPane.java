@@ -28,8 +28,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /**
- * The form for starting a drill (a failover test): the fault to inject, the load and the duration. A sentence below
- * explains the fault, or why the drill cannot start.
+ * The form for starting a drill: the fault to inject, the load and the duration. A sentence below explains the fault,
+ * or why the drill cannot start.
  */
 final class DrillFormPane extends VBox {
     private static final double NUMBER_WIDTH = 56;
@@ -97,8 +97,8 @@ final class DrillFormPane extends VBox {
     }
 
     /**
-     * Starts the drill (a failover test) and clears the cluster's name, which the user must type again to confirm every
-     * drill on a production cluster.
+     * Starts the drill and clears the cluster's name, which the user must type again to confirm every drill on a
+     * production cluster.
      */
     private void start() {
         model.start();

@@ -37,8 +37,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Holds the state of drills (failover tests under load): the form, the drill that is running on the connected cluster,
- * and the stored results. Use this class only on the JavaFX thread.
+ * Holds the state of drills: the form, the drill that is running on the connected cluster, and the stored results. Use
+ * this class only on the JavaFX thread.
  */
 public final class DrillViewModel {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -72,8 +72,8 @@ public final class DrillViewModel {
     }
 
     /**
-     * Stores the console's current state. If the console has switched to another server, the running drill (a failover
-     * test) is stopped so that it does not continue unseen.
+     * Stores the console's current state. If the console has switched to another server, the running drill is stopped
+     * so that it does not continue unseen.
      */
     public void accept(ConsoleState next) {
         if (!next.target().equals(state.target())) {
@@ -93,7 +93,7 @@ public final class DrillViewModel {
                         state.nodes().isCluster() && lab.status().observers().equals(observers()));
     }
 
-    /** Returns why nodes of the local cluster have exited by themselves, by their monitoring addresses. */
+    /** Returns why nodes of the local cluster have exited by themselves, by their observer addresses. */
     public Map<HostPort, Problem> exitReasons() {
         return drills.lab().status().exitReasons();
     }
@@ -129,8 +129,8 @@ public final class DrillViewModel {
     }
 
     /**
-     * Returns whether the operator may now inject a fault into a node of the locally started cluster. During a drill (a
-     * failover test), this is allowed only when the drill asks for it.
+     * Returns whether the operator may now inject a fault into a node of the locally started cluster. During a drill,
+     * this is allowed only when the drill asks for it.
      */
     public boolean allowsClicks() {
         return (running.isEmpty() || pendingStep.isPresent())
@@ -207,8 +207,8 @@ public final class DrillViewModel {
     }
 
     /**
-     * Returns what the running drill (a failover test) is doing or asking for. Without a running drill, it returns the
-     * outcome of the last drill or of saving a report, which may be empty.
+     * Returns what the running drill is doing or asking for. Without a running drill, it returns the outcome of the
+     * last drill or of saving a report, which may be empty.
      */
     String statusText() {
         if (running.isEmpty()) {
@@ -232,10 +232,7 @@ public final class DrillViewModel {
                 .orElse("");
     }
 
-    /**
-     * Starts the drill (a failover test) that the form describes, unless something prevents it or a drill is already
-     * running.
-     */
+    /** Starts the drill that the form describes, unless something prevents it or a drill is already running. */
     void start() {
         if (running.isEmpty() && problem().isEmpty()) {
             running = Optional.of(new DrillProgress(DrillPhase.STARTING, 0, Optional.empty(), List.of()));

@@ -21,10 +21,7 @@ import javafx.scene.layout.StackPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/**
- * Shows the form that starts a drill (a failover test), the list of finished drills and the result of the selected
- * drill.
- */
+/** Shows the form that starts a drill, the list of finished drills and the result of the selected drill. */
 public final class DrillsPane extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(DrillsPane.class);
     private final ResultColumns columns = new ResultColumns();

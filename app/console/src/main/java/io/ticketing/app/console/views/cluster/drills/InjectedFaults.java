@@ -11,14 +11,14 @@ import java.util.stream.IntStream;
  * The faults that this console deliberately causes in the displayed cluster. The nodes' own reports do not reveal all
  * of them: a leader that is cut off from its clients just looks idle. This record is immutable.
  *
- * @param isDrillRunning whether a drill (a failover test) is running, in any phase
+ * @param isDrillRunning whether a drill is running, in any phase
  * @param bySlot the active faults of each node of the locally started cluster, by node index; empty for any other
  *     server
  */
 public record InjectedFaults(boolean isDrillRunning, List<Set<Fault>> bySlot) {
     public static final InjectedFaults NONE = new InjectedFaults(false, List.of());
 
-    /** Returns whether a drill (a failover test) is running or an injected fault is active. */
+    /** Returns whether a drill is running or an injected fault is active. */
     public boolean any() {
         return isDrillRunning || bySlot.stream().anyMatch(faults -> !faults.isEmpty());
     }

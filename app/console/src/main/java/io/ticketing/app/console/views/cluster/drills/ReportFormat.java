@@ -9,7 +9,7 @@ import io.ticketing.app.drills.results.DrillResult;
 import java.time.Instant;
 import java.util.List;
 
-/** The file formats of the report of a drill (a failover test). Each name is also the file extension. */
+/** The file formats of the report of a drill. Each name is also the file extension. */
 enum ReportFormat {
     HTML,
     JSON,

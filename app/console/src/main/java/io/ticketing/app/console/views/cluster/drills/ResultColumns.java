@@ -11,7 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The columns of the list of finished drills (failover tests). */
+/** The columns of the list of finished drills. */
 final class ResultColumns extends Columns<DrillRecord> {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
 
@@ -57,7 +57,7 @@ final class ResultColumns extends Columns<DrillRecord> {
         return injection.onLeader() ? action : texts().text("fault.follower", action);
     }
 
-    /** Summarizes a finished drill (a failover test) in one line: its date, its fault and the length of the outage. */
+    /** Summarizes a finished drill in one line: its date, its fault and the length of the outage. */
     String summary(DrillRecord kept) {
         return texts().text(
                         "summary",

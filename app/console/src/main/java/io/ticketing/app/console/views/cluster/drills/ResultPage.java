@@ -37,8 +37,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /**
- * Shows the result of a drill (a failover test): its chart, optionally compared with another drill, whether the locks
- * behaved correctly, the statistics and the method of measurement.
+ * Shows the result of a drill: its chart, optionally compared with another drill, whether the locks behaved correctly,
+ * the statistics and the method of measurement.
  */
 final class ResultPage extends ScrollPane {
     private final Texts texts = Texts.forPackageOf(ResultPage.class);

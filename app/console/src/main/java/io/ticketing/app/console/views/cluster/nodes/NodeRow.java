@@ -33,7 +33,7 @@ public record NodeRow(
         OptionalLong behind,
         Optional<FollowerLag> seenByLeader,
         Optional<Problem> exitReason) {
-    /** Returns the address of the node's observer (monitoring) port, which identifies the node. */
+    /** Returns the address of the node's observer port, which identifies the node. */
     HostPort id() {
         return node.id();
     }

@@ -60,9 +60,7 @@ public final class NodesViewModel {
         return changes;
     }
 
-    /**
-     * Returns the address of the selected node's observer (monitoring) port; the value is null if no node is selected.
-     */
+    /** Returns the address of the selected node's observer port; the value is null if no node is selected. */
     public ObjectProperty<@Nullable HostPort> selectedProperty() {
         return selected;
     }

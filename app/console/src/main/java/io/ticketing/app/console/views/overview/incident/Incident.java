@@ -19,8 +19,7 @@ import java.util.stream.Stream;
  */
 record Incident(OverviewSnapshot snapshot, List<EventLine> events, Map<ThemeColour, String> colours) {
     /**
-     * Returns the keys involved: those of the findings (diagnosed problems), most important first, followed by those of
-     * the chart markers.
+     * Returns the keys involved: those of the findings, most important first, followed by those of the chart markers.
      */
     List<Key> keys() {
         return Stream.concat(

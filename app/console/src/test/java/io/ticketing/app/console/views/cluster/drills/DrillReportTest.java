@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Opens the report of a drill (a failover test) in a browser, and takes its screenshot for the manual. */
+/** Opens the report of a drill in a browser, and takes its screenshot for the manual. */
 class DrillReportTest {
     @Test
     @Tag("clients")

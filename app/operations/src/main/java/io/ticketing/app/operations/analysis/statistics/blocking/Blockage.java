@@ -192,7 +192,7 @@ public final class Blockage {
                 && grantWaits.grantedNanos > holder.grantedNanos();
     }
 
-    /** Returns when the current episode (an unbroken period of contention for the key) began. */
+    /** Returns when the current episode began. */
     public long episodeSinceNanos() {
         return episodeSinceNanos;
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the console's monitoring connections and collects the updates that they would deliver. Like the console, it
+ * Simulates the console's observer connections and collects the updates that they would deliver. Like the console, it
  * requests statistics from every node, but keys and events only from the one node that the console's state has chosen
  * as the source.
  */
