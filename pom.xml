@@ -48,10 +48,10 @@
     <errorprone.version>2.51.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.75.0</palantir.version>
-    <!-- ./test narrows this expression to the changed files, and then builds in a directory of its own. -->
-    <checked.files>.*</checked.files>
+    <!-- ./test lists the packages that Error Prone may skip, as in lock|loop, and then builds in a directory of its own. -->
+    <unchanged.packages>-</unchanged.packages>
     <checked.directory>target/checked</checked.directory>
-    <errorprone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*|(?!${checked.files}).*</errorprone.flags>
+    <errorprone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*|.*/(${unchanged.packages})/[^/]*</errorprone.flags>
 
     <!-- The program's jars go here, with their libraries in lib. The path is relative to app/cli. -->
     <program.directory>../target</program.directory>

@@ -20,7 +20,7 @@ class TestScriptTest {
                 .formatted(Path.of("../..").toAbsolutePath()));
         shell.program("mvnw", "echo mvnw $*");
         shell.run(
-                "for tool in dirname readlink uname grep mkdir tee sed tail paste; do cp $(command -v $tool) .; done");
+                "for tool in dirname readlink uname grep mkdir tee sed tail paste sort; do cp $(command -v $tool) .; done");
     }
 
     private String test(String arguments) throws Exception {
@@ -65,13 +65,14 @@ class TestScriptTest {
     }
 
     @Test
-    void theQuickTestsCheckTheChangedFilesAndAllTestsCheckEveryFile() throws Exception {
+    void theQuickTestsCheckTheChangedPackagesAndAllTestsCheckEveryPackage() throws Exception {
         installDisplayTools();
         shell.program(
-                "git", "case $1 in diff) echo a/Edited.java; echo docs/page.md ;; ls-files) echo b/New.java ;; esac");
+                "git",
+                "case $* in diff*) echo io/edited/A.java ;; *--others*) echo io/added/B.java ;; ls-files) echo io/edited/A.java; echo io/kept/C.java ;; esac");
 
-        assertThat(test("")).contains("cover the changed files");
-        assertThat(shell.run("cat target/test.log")).contains("-Dchecked.files=.*[^A-Za-z0-9](Edited|New)[.]java ");
+        assertThat(test("")).contains("changed packages: added|edited.");
+        assertThat(shell.run("cat target/test.log")).contains("-Dunchanged.packages=kept ");
         assertThat(test("--all")).endsWith("\n0\n");
         assertThat(shell.run("cat target/test.log"))
                 .contains("verify", "-Dgroups=fuzz")
