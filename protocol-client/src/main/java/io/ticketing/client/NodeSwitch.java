@@ -3,6 +3,7 @@ package io.ticketing.client;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ final class NodeSwitch {
     private final EventLoop loop;
     private final Consumer<SessionEnd> leave;
     private boolean leaving;
+    private boolean leavesAtNextRefusal;
     private @Nullable SessionEnd end;
     private @Nullable ScheduledFuture<?> timer;
 
@@ -34,10 +36,23 @@ final class NodeSwitch {
     /**
      * Schedules a switch away from a node that refused a request, because the node may be cut off from the rest of the
      * cluster. The switch is cancelled if the node serves a request first.
+     *
+     * @param awaitsReply whether a request is unanswered. The node may have become the leader and queued that request,
+     *     so the client then leaves only at the next refusal
      */
-    void leaveUnlessServed(SessionEnd reason) {
-        if (end == null) {
-            plan(reason, () -> leaveSoon(reason), MAX_REFUSING_MILLIS);
+    void leaveUnlessServed(SessionEnd reason, BooleanSupplier awaitsReply) {
+        if (leavesAtNextRefusal) {
+            leaveSoon(reason);
+        } else if (end == null) {
+            plan(reason, () -> leaveUnlessQueued(reason, awaitsReply), MAX_REFUSING_MILLIS);
+        }
+    }
+
+    private void leaveUnlessQueued(SessionEnd reason, BooleanSupplier awaitsReply) {
+        if (awaitsReply.getAsBoolean()) {
+            leavesAtNextRefusal = true;
+        } else {
+            leaveSoon(reason);
         }
     }
 
@@ -74,6 +89,7 @@ final class NodeSwitch {
     /** Cancels the scheduled switch and its timer. */
     void cancel() {
         end = null;
+        leavesAtNextRefusal = false;
         if (timer != null) {
             timer.cancel(false);
             timer = null;

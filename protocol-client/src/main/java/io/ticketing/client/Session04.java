@@ -174,7 +174,7 @@ final class Session04 extends Session {
     private void notServed(PendingRequest pending, Refusal refusal) {
         // Even a single address can lead to other nodes of the cluster.
         if (node.isPresent() || options.addresses().size() > 1) {
-            nodeSwitch.leaveUnlessServed(new SessionEnd.Declined(refusal, true));
+            nodeSwitch.leaveUnlessServed(new SessionEnd.Declined(refusal, true), this::awaitsReply);
         }
         if (!pending.future().isDone()) {
             events.notServed(pending, refusal);

@@ -125,6 +125,19 @@ class Nodes04Test {
     }
 
     @Test
+    void aWaiterKeepsItsPlaceAtANodeThatRefusedItBeforeBecomingTheLeader() {
+        var acquire = send("k", 60);
+        reply(0, new ErrorReply(1, ErrorCode.NO_LEADER));
+        for (int step = 0; step < 30; step++) {
+            fixture.advanceTime(Duration.ofMillis(50));
+        }
+
+        assertThat(nodes.get(0).peer().isOpen()).isTrue();
+        reply(0, new Granted(2, 9));
+        assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(9));
+    }
+
+    @Test
     void aNodeThatServesInBetweenIsNotLeft() {
         var _ = send("k", 60);
         for (int id = 1; id < 100; id += 2) {
