@@ -158,7 +158,7 @@ final class DeadlockCheck implements Check {
         }
         boolean beganInTime = IntStream.range(0, own.size()).allMatch(each -> {
             long afterNanos =
-                    waits.get(each).sinceNanos() - own.get(each).holder().grantedNanos();
+                    waits.get(each).queuedNanos() - own.get(each).holder().grantedNanos();
             return afterNanos >= 0
                     && afterNanos
                             <= Math.max(
@@ -175,7 +175,7 @@ final class DeadlockCheck implements Check {
     private void note(List<BlockedGrant> members, List<Wait> waits, Proof proof, CheckRound now) {
         long closedNanos = LongStream.concat(
                         members.stream().mapToLong(grant -> grant.holder().grantedNanos()),
-                        waits.stream().mapToLong(Wait::sinceNanos))
+                        waits.stream().mapToLong(Wait::queuedNanos))
                 .max()
                 .orElseThrow();
         List<Key> keys = CheckRound.keysOf(members).stream().distinct().sorted().toList();
