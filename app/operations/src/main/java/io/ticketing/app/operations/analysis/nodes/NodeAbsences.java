@@ -30,6 +30,7 @@ public final class NodeAbsences {
     private final Map<HostPort, Unseen> unseen = new HashMap<>();
     private final Map<HostPort, Long> missedSinceNanos = new HashMap<>();
     private Nodes nodes = Nodes.NONE;
+    private Optional<NodeState> leader = Optional.empty();
     private long withoutLeaderNanos = Long.MAX_VALUE;
 
     /**
@@ -48,6 +49,7 @@ public final class NodeAbsences {
     /** Call this method whenever the nodes have changed or time has passed. */
     public void update(Nodes next, long nowNanos) {
         nodes = next;
+        leader = next.leader().filter(_ -> next.isCluster());
         unseen.keySet().removeIf(id -> next.node(id).isEmpty());
         missedSinceNanos.keySet().removeIf(id -> next.node(id).isEmpty());
         for (NodeState node : next.all()) {
@@ -80,11 +82,12 @@ public final class NodeAbsences {
 
     /** A leader's report stays valid after that leader has gone, until somebody hears from the node again. */
     private OptionalLong findMissed(NodeState node, long nowNanos) {
-        boolean isHeard = lastReplyNanos(node).isPresent() || isClaimedLeader(node);
-        if (missedSinceNanos.containsKey(node.id()) && !isHeard && !node.isLive()) {
+        if (missedSinceNanos.containsKey(node.id())
+                && !node.isLive()
+                && lastReplyNanos(node).isEmpty()
+                && !isClaimedLeader(node)) {
             return missedSince(node);
         }
-        Optional<NodeState> leader = nodes.leader().filter(_ -> nodes.isCluster());
         if (leader.isEmpty()) {
             return OptionalLong.empty();
         }
@@ -96,7 +99,7 @@ public final class NodeAbsences {
         if (leader.get().facts().statisticsNanos() - contact.getAsLong() < GRACE_NANOS) {
             return OptionalLong.empty();
         }
-        return isHeard ? contact : OptionalLong.of(Math.min(contact.getAsLong(), unseenNanos));
+        return lastReplyNanos(node).isPresent() ? contact : OptionalLong.of(Math.min(contact.getAsLong(), unseenNanos));
     }
 
     /**
@@ -143,16 +146,16 @@ public final class NodeAbsences {
     /** Returns when the current leader last heard from the node, if it certainly has. */
     public OptionalLong lastReplyNanos(NodeState node) {
         return reportedContactNanos(node).stream()
-                .filter(nanos -> nanos > nodes.leader().orElseThrow().claimedSinceNanos() + TAKEOVER_NANOS)
+                .filter(nanos -> nanos > leader.orElseThrow().claimedSinceNanos() + TAKEOVER_NANOS)
                 .findAny();
     }
 
     private OptionalLong reportedContactNanos(NodeState node) {
-        ServerFacts leader = nodes.leader().map(NodeState::facts).orElse(ServerFacts.NONE);
-        return leader.figures().getFollowersList().stream()
+        ServerFacts facts = leader.map(NodeState::facts).orElse(ServerFacts.NONE);
+        return facts.figures().getFollowersList().stream()
                 .filter(follower -> follower.getSlot() == node.slot())
                 .mapToLong(follower ->
-                        leader.statisticsNanos() - TimeUnit.MILLISECONDS.toNanos(follower.getSinceContactMillis()))
+                        facts.statisticsNanos() - TimeUnit.MILLISECONDS.toNanos(follower.getSinceContactMillis()))
                 .findFirst();
     }
 
