@@ -112,7 +112,9 @@ class SingleServerRestartTest {
     void stopsOfTheServerAndOfClientsUnderLoadStrandNoKey() throws Exception {
         HostPort wire03 = TestPorts.next();
         HostPort wire04 = TestPorts.next();
-        ServerFlags flags = durable().with(ServerSettings.LISTEN, List.of("0.3=" + wire03, "0.4=" + wire04));
+        ServerFlags flags = durable()
+                .with(ServerSettings.LISTEN, List.of("0.3=" + wire03, "0.4=" + wire04))
+                .with(ServerSettings.OBSERVER, "127.0.0.1:0");
         List<ClientOptions> ports = List.of(ClientOptions.to(wire03), ClientOptions.to(wire04));
         AtomicReference<TicketingServer> server = new AtomicReference<>(start(flags));
         try {

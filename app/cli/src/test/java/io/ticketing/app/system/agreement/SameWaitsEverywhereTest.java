@@ -9,7 +9,6 @@ import io.ticketing.app.cli.inspect.WatchScreen;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.TicketingProcess;
 import io.ticketing.app.console.testing.ConsoleTestBase;
-import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.drills.cluster.ClusterPlan;
@@ -123,7 +122,6 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
         holders.keySet().forEach(truth -> views.awaitWaiters(truth, 2));
         await().untilAsserted(() -> assertThat(UiRobot.onFx(() -> ShownTexts.of(console.window)))
                 .anyMatch(text -> text.contains("may have waited before")));
-        Screenshots.save("waits-lower-bound", console.window);
     }
 
     private Process start(String... serve) throws IOException {
@@ -179,7 +177,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
         views = new ShownWaits(console);
     }
 
-    private void assertThoseThatWatchedAgree() throws IOException {
+    private void assertThoseThatWatchedAgree() {
         await("the outage")
                 .until(() ->
                         !console.window.insights().newest().activity().markers().isEmpty());
@@ -187,7 +185,6 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
                 .isInstanceOfSatisfying(ServerStatus.Answered.class, status -> assertThat(status.waiters())
                         .hasValue(4)));
         holders.forEach(views::assertAllViews);
-        Screenshots.save("waits-overview", console.window);
         assertWatch(watch);
         holders.forEach(this::assertRecording);
     }

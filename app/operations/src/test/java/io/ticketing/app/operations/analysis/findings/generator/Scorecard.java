@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 record Scorecard(List<Verdict> verdicts) {
     /** Runs each simulation with each seed, and judges its diagnosis. */
     static Scorecard of(List<Story> stories, List<Long> seeds, Sampling sampling) {
-        return new Scorecard(stories.stream()
+        return new Scorecard(stories.parallelStream()
                 .flatMap(story -> seeds.stream()
                         .map(seed -> World.play(story, seed, sampling))
                         .map(run -> Verdict.of(run, Checkup.of(run))))

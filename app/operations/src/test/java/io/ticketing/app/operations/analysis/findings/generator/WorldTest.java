@@ -10,6 +10,7 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.recording.SignalEntry;
 import io.ticketing.testing.Seeds;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -59,17 +60,20 @@ class WorldTest {
     @Tag("slow")
     void aHealthyRunHasNoBusyRepliesOrLateReleases() {
         for (Story story : Stories.chosen()) {
+            // Some seeds give a story about nodes an idle cluster.
+            AtomicLong seen = new AtomicLong();
             Seeds.each(Seeds.first(10), seed -> {
                 Run run = World.play(story, seed, Sampling.HISTORY);
+                seen.addAndGet(events(run).size());
                 assertThat(events(run))
                         .as("%s: %s", story.name(), run.notes())
-                        .isNotEmpty()
                         .filteredOn(event ->
                                 event.atNanos() < run.troubleNanos().orElse(Long.MAX_VALUE) - VirtualTime.SECOND)
                         .filteredOn(event -> event.fencingToken() != -1)
                         .extracting(ReportedEvent::kind)
                         .doesNotContain(ObservedEvent.Kind.BUSY, ObservedEvent.Kind.NOT_CURRENT);
             });
+            assertThat(seen).as("the events of %s", story.name()).hasPositiveValue();
         }
     }
 
