@@ -1,7 +1,7 @@
 package io.ticketing.benchmarks.console;
 
-import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
+import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;

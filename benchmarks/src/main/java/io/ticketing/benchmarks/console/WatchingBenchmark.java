@@ -5,9 +5,9 @@ import static io.ticketing.benchmarks.console.ConsoleHarness.onFx;
 import static io.ticketing.benchmarks.console.ConsoleHarness.option;
 
 import io.ticketing.app.console.fx.FxBridge;
-import io.ticketing.app.operations.analysis.alarms.Alarm;
-import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.kit.LiveRow;
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.operations.analysis.alarms.Alarm;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.List;

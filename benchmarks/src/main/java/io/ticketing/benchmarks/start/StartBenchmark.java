@@ -1,14 +1,14 @@
 package io.ticketing.benchmarks.start;
 
-import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
+import io.ticketing.app.operations.action.Sandbox;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.settings.ProfileMarks;
 import io.ticketing.app.operations.settings.Profiles;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.TokenStorage;
-import io.ticketing.app.operations.connection.Target;
 import java.awt.AWTException;
 import java.awt.Dimension;
 import java.awt.Rectangle;
