@@ -213,7 +213,7 @@ class WaitContinuityTest {
         failOver();
         queue(1, ADDRESS);
         pass(seconds);
-        report(events().dropped(1, seconds * 1_000, KEY));
+        report(events().dropped(1, seconds * 1_000L, KEY));
         emptyQueue();
         queue(2, ADDRESS);
 
