@@ -3,8 +3,8 @@ package io.ticketing.app.cli.locks;
 import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.InheritedHolders;
-import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.clients.HolderState;
@@ -119,7 +119,7 @@ final class LockSelectionOptions extends CommandPart {
      * Returns the selected locks. Locks from a file keep the file's order and tokens, even if their keys have other
      * holders by now.
      */
-    List<SeenLock> selectFrom(List<ReportedKey> keys, Nodes nodes) {
+    List<SeenLock> selectFrom(List<ReportedKey> keys, ConsoleState server) {
         if (isListed()) {
             Map<Key, ReportedKey> byKey = keys.stream().collect(Collectors.toMap(ReportedKey::key, state -> state));
             return SeenLock.distinct(listed.stream().map(lock -> Optional.ofNullable(byKey.get(lock.key()))
@@ -128,7 +128,7 @@ final class LockSelectionOptions extends CommandPart {
                     .orElse(lock)));
         }
         Predicate<ReportedKey> hasPrefix = state -> state.key().text().startsWith(beginning);
-        List<ReportedKey> chosen = key.map(named -> chosenBy(named, keys, hasPrefix, nodes)).orElse(keys).stream()
+        List<ReportedKey> chosen = key.map(named -> chosenBy(named, keys, hasPrefix, server)).orElse(keys).stream()
                 .filter(hasPrefix)
                 .toList();
         return sorted(gone ? onlyGone(chosen, HolderStates.among(keys::stream)) : chosen.stream());
@@ -158,7 +158,7 @@ final class LockSelectionOptions extends CommandPart {
     }
 
     private List<ReportedKey> chosenBy(
-            Key named, List<ReportedKey> keys, Predicate<ReportedKey> hasPrefix, Nodes nodes) {
+            Key named, List<ReportedKey> keys, Predicate<ReportedKey> hasPrefix, ConsoleState server) {
         Optional<ObservedHolder> holder = keys.stream()
                 .filter(state -> state.key().equals(named))
                 .findAny()
@@ -175,7 +175,7 @@ final class LockSelectionOptions extends CommandPart {
                     + " since a change of leader or a restart, so its other keys cannot be identified."
                     + " Choose them with --prefix instead.");
         }
-        long inheritedUntilNanos = InheritedHolders.inheritedUntilNanos(nodes);
+        long inheritedUntilNanos = InheritedHolders.inheritedUntilNanos(server);
         ClientLocks locks = ClientLocks.of(
                 ClientId.of(holder.get(), inheritedUntilNanos),
                 keys.stream().filter(hasPrefix),

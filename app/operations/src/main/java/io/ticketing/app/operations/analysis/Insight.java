@@ -10,6 +10,7 @@ import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.observer.ObservedWaiter;
@@ -40,10 +41,8 @@ final class Insight {
     private boolean isLoadingHistory;
     private long begunNanos;
     private String serverId = "";
-    private @Nullable Term term;
+    private @Nullable Tenure term;
     private @Nullable Reported reported;
-
-    private record Term(int slot, long number) {}
 
     /** The number of keys that had a holder according to the server's statistics. */
     private record Reported(long held, long atNanos) {}
@@ -96,15 +95,12 @@ final class Insight {
     }
 
     private void noteLeader(long nowNanos) {
-        state.nodes().leader().ifPresent(leader -> {
-            Term before = term;
-            term = new Term(leader.slot(), leader.term());
-            if (!term.equals(before)) {
+        state.tenure().ifPresent(next -> {
+            Tenure before = term;
+            term = next;
+            if (before == null || !before.isSameTermAs(next)) {
                 statistics.tracker.newLeader(
-                        leader.name(),
-                        Tenure.ofLeader(leader),
-                        before == null || before.slot() != leader.slot(),
-                        nowNanos);
+                        NodeState.nameOf(next.slot()), next, before == null || before.slot() != next.slot(), nowNanos);
             }
         });
     }

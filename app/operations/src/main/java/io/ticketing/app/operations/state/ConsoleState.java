@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param outages the lost connections, restarts and leader changes since the target was chosen
  * @param inherited the last known addresses of holders from before a failover or restart; this object keeps changing
  *     after the state is created
+ * @param tenure the leader's term or the single server's process; empty while there is no leader or its start is unknown
  * @param undated the keys whose longest wait may be older than is known
  */
 public record ConsoleState(
@@ -40,6 +41,7 @@ public record ConsoleState(
         HistoryEvents earlier,
         OutageLog outages,
         InheritedHolders inherited,
+        Optional<Tenure> tenure,
         UndatedWaits undated) {
     /** The state before any server is chosen. */
     public static final ConsoleState EMPTY = new ConsoleState(
@@ -54,6 +56,7 @@ public record ConsoleState(
             HistoryEvents.NONE,
             OutageLog.NONE,
             InheritedHolders.NONE,
+            Optional.empty(),
             UndatedWaits.NONE);
 
     /** Returns the state of the observer connection that supplies the keys and events. */
@@ -82,6 +85,7 @@ public record ConsoleState(
                 earlier,
                 outages,
                 inherited,
+                tenure,
                 undated);
     }
 
@@ -114,6 +118,7 @@ public record ConsoleState(
                 earlier,
                 outages,
                 inherited,
+                tenure,
                 undated);
     }
 
@@ -134,6 +139,7 @@ public record ConsoleState(
                 earlier,
                 outages,
                 inherited,
+                tenure,
                 undated);
     }
 
@@ -150,6 +156,7 @@ public record ConsoleState(
                 earlier,
                 outages,
                 inherited,
+                tenure,
                 undated);
     }
 
@@ -166,11 +173,12 @@ public record ConsoleState(
                 next,
                 outages,
                 inherited,
+                tenure,
                 undated);
     }
 
-    ConsoleState withUndated(UndatedWaits next) {
-        return next.equals(undated)
+    ConsoleState withTenure(Optional<Tenure> current, UndatedWaits next) {
+        return current.equals(tenure) && next.equals(undated)
                 ? this
                 : new ConsoleState(
                         target,
@@ -184,6 +192,7 @@ public record ConsoleState(
                         earlier,
                         outages,
                         inherited,
+                        current,
                         next);
     }
 
@@ -202,6 +211,7 @@ public record ConsoleState(
                         earlier,
                         outages.with(more),
                         inherited,
+                        tenure,
                         undated);
     }
 
@@ -218,6 +228,7 @@ public record ConsoleState(
                 earlier,
                 outages,
                 inherited,
+                tenure,
                 undated);
     }
 
@@ -234,6 +245,7 @@ public record ConsoleState(
                 earlier,
                 outages,
                 inherited,
+                tenure,
                 undated);
     }
 
@@ -250,6 +262,7 @@ public record ConsoleState(
                 earlier,
                 outages,
                 inherited,
+                tenure,
                 undated);
     }
 
@@ -271,6 +284,6 @@ public record ConsoleState(
                 ? this
                 : new ConsoleState(
                         target, sandbox, problem, nodes, replica, client, next, requests, earlier, outages, inherited,
-                        undated);
+                        tenure, undated);
     }
 }

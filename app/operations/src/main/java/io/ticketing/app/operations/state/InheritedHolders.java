@@ -41,18 +41,13 @@ public final class InheritedHolders {
     InheritedHolders() {}
 
     /** Returns the time after which all grants are surely those of the current leader or server process. */
-    public static long inheritedUntilNanos(Nodes nodes) {
-        ServerFacts facts = nodes.facts();
-        if (!nodes.isCluster() && !facts.welcome().getKeepsLocks()) {
+    public static long inheritedUntilNanos(ConsoleState state) {
+        if (!state.nodes().isCluster() && !state.facts().welcome().getKeepsLocks()) {
             return Long.MIN_VALUE;
         }
-        if (facts.statisticsNanos() == 0) {
-            return Long.MAX_VALUE;
-        }
-        long servedMillis = nodes.isCluster()
-                ? facts.figures().getLeaderClaimMillis()
-                : facts.figures().getUptimeMillis();
-        return facts.statisticsNanos() - TimeUnit.MILLISECONDS.toNanos(servedMillis) + DATING_MARGIN_NANOS;
+        return state.tenure()
+                .map(tenure -> tenure.sinceNanos() + DATING_MARGIN_NANOS)
+                .orElse(Long.MAX_VALUE);
     }
 
     /**

@@ -10,19 +10,31 @@ import java.util.stream.Stream;
  * The leadership of a cluster, as the console has observed it. This record is immutable. Instants use the local
  * monotonic clock.
  *
- * @param slot the most recent leader's index in the cluster, or {@link NodeState#NO_SLOT}
- * @param term that leader's term
+ * @param tenure the most recent leader's term, or empty if no leader has been seen
  * @param seenNanos when that leader last reported that it leads
  * @param leaderlessSinceNanos when the console noticed that there is no leader; meaningless while there is a leader
  * @param hasLeader whether there is a leader now
  * @param changes a bounded list of leader changes, newest first
  */
 public record ObservedLeadership(
-        int slot, long term, long seenNanos, long leaderlessSinceNanos, boolean hasLeader, List<LeaderChange> changes) {
+        Optional<Tenure> tenure,
+        long seenNanos,
+        long leaderlessSinceNanos,
+        boolean hasLeader,
+        List<LeaderChange> changes) {
     /** The maximum number of leader changes that are kept. */
     public static final int MAX_CHANGES = 200;
 
-    static final ObservedLeadership NONE = new ObservedLeadership(NodeState.NO_SLOT, 0, 0, 0, false, List.of());
+    static final ObservedLeadership NONE = new ObservedLeadership(Optional.empty(), 0, 0, false, List.of());
+
+    /** Returns the most recent leader's index in the cluster, or {@link NodeState#NO_SLOT}. */
+    public int slot() {
+        return tenure.map(Tenure::slot).orElse(NodeState.NO_SLOT);
+    }
+
+    public long term() {
+        return tenure.map(Tenure::term).orElse(0L);
+    }
 
     /**
      * Returns the live node with the highest term among those that claim to lead. Several nodes can claim it, because a
@@ -46,8 +58,7 @@ public record ObservedLeadership(
         Stream<LeaderChange> later =
                 changes.stream().filter(change -> earlier.stream().noneMatch(change::isSameAs));
         return new ObservedLeadership(
-                slot,
-                term,
+                tenure,
                 seenNanos,
                 leaderlessSinceNanos,
                 hasLeader,
@@ -56,30 +67,26 @@ public record ObservedLeadership(
 
     private ObservedLeadership without(long nowNanos) {
         boolean noticedNow = hasLeader || leaderlessSinceNanos == 0;
-        return noticedNow ? new ObservedLeadership(slot, term, seenNanos, nowNanos, false, changes) : this;
+        return noticedNow ? new ObservedLeadership(tenure, seenNanos, nowNanos, false, changes) : this;
     }
 
     private ObservedLeadership ledBy(NodeState leader) {
-        boolean same = leader.slot() == slot && leader.term() == term;
+        Tenure reported = Tenure.ofLeader(leader);
+        Tenure next = tenure.map(known -> known.isSameAs(reported) ? known : reported.after(known, seenNanos))
+                .orElse(reported);
+        boolean same = tenure.filter(next::isSameTermAs).isPresent();
         return new ObservedLeadership(
-                leader.slot(),
-                leader.term(),
-                leader.facts().statisticsNanos(),
-                0,
-                true,
-                same ? changes : withChange(leader));
+                Optional.of(next), leader.facts().statisticsNanos(), 0, true, same ? changes : withChange(next));
     }
 
-    private List<LeaderChange> withChange(NodeState leader) {
-        long claimMillis = leader.facts().figures().getLeaderClaimMillis();
-        long beganNanos = leader.claimedSinceNanos();
+    private List<LeaderChange> withChange(Tenure begun) {
         LeaderChange change = new LeaderChange(
-                beganNanos,
-                leader.facts().figures().getClock().getWallMillis() - claimMillis,
-                slot,
-                leader.slot(),
-                leader.term(),
-                slot == NodeState.NO_SLOT ? 0 : Math.max(0, beganNanos - seenNanos));
+                begun.sinceNanos(),
+                begun.sinceWallMillis(),
+                slot(),
+                begun.slot(),
+                begun.term(),
+                tenure.isEmpty() ? 0 : Math.max(0, begun.sinceNanos() - seenNanos));
         List<LeaderChange> next = new ArrayList<>();
         next.add(change);
         changes.stream().limit(MAX_CHANGES - 1).forEach(next::add);

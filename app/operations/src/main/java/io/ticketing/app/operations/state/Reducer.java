@@ -84,7 +84,7 @@ final class Reducer {
             waits = new WaitContinuity();
         }
         Changes dated = waits.correct(step.state(), step.changes());
-        return new Step(step.state().withUndated(waits.undated()), dated);
+        return new Step(step.state().withTenure(waits.currentTenure(), waits.undated()), dated);
     }
 
     private void learnFrom(Store past) {
@@ -186,6 +186,7 @@ final class Reducer {
                         HistoryEvents.NONE,
                         OutageLog.NONE,
                         inherited,
+                        Optional.empty(),
                         UndatedWaits.NONE),
                 Changes.allGone());
     }

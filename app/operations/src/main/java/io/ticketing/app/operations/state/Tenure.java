@@ -7,11 +7,12 @@ import java.util.concurrent.TimeUnit;
  * The life of one set of queues: a single server's process, or a leader's term.
  *
  * @param serverId identifies the process
+ * @param slot the leader's index in the cluster, or {@link NodeState#NO_SLOT}
  * @param term the leader's term, or 0 for a single server
  * @param sinceNanos the start by the local monotonic clock
  * @param sinceWallMillis the start by the server's wall clock
  */
-public record Tenure(String serverId, long term, long sinceNanos, long sinceWallMillis) {
+public record Tenure(String serverId, int slot, long term, long sinceNanos, long sinceWallMillis) {
     /** A client that asks later than this after the start begins a new wait. */
     static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -19,24 +20,25 @@ public record Tenure(String serverId, long term, long sinceNanos, long sinceWall
     private static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The start and the events are dated by separate readings of the server's clocks. */
-    private static final long READING_ERROR_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long READING_ERROR_MILLIS = 50;
 
-    public static Tenure ofLeader(NodeState leader) {
-        return of(leader.facts(), leader.term(), leader.claimedSinceNanos());
+    static Tenure ofLeader(NodeState leader) {
+        return of(leader.facts(), leader.slot(), leader.term(), leader.claimedSinceNanos());
     }
 
     static Tenure ofSingleServer(ServerFacts facts) {
-        return of(facts, 0, facts.startNanos());
+        return of(facts, NodeState.NO_SLOT, 0, facts.startNanos());
     }
 
-    private static Tenure of(ServerFacts facts, long term, long sinceNanos) {
+    private static Tenure of(ServerFacts facts, int slot, long term, long sinceNanos) {
         long wallMillis = facts.figures().getClock().getWallMillis();
-        return new Tenure(facts.welcome().getServerId(), term, facts.statisticsNanos(), wallMillis)
+        return new Tenure(facts.welcome().getServerId(), slot, term, facts.statisticsNanos(), wallMillis)
                 .beginningAt(sinceNanos);
     }
 
     private Tenure beginningAt(long nanos) {
-        return new Tenure(serverId, term, nanos, sinceWallMillis + TimeUnit.NANOSECONDS.toMillis(nanos - sinceNanos));
+        return new Tenure(
+                serverId, slot, term, nanos, sinceWallMillis + TimeUnit.NANOSECONDS.toMillis(nanos - sinceNanos));
     }
 
     /** Corrects the start of a leader that was elected again at once, and still reports that of its earlier term. */
@@ -46,7 +48,12 @@ public record Tenure(String serverId, long term, long sinceNanos, long sinceWall
     }
 
     boolean isSameAs(Tenure other) {
-        return term == other.term && serverId.equals(other.serverId);
+        return isSameTermAs(other) && serverId.equals(other.serverId);
+    }
+
+    /** A relay that restarts begins a tenure, although the cluster keeps its leader. */
+    public boolean isSameTermAs(Tenure other) {
+        return slot == other.slot && term == other.term;
     }
 
     /**
@@ -57,8 +64,13 @@ public record Tenure(String serverId, long term, long sinceNanos, long sinceWall
         long byLocalClock = event.atNanos() - sinceNanos;
         long byServerClock = TimeUnit.MILLISECONDS.toNanos(event.wallMillis() - sinceWallMillis);
         return Math.abs(byServerClock - byLocalClock) < 2 * DELAY_NANOS
-                ? byServerClock < -READING_ERROR_NANOS
+                ? beganAfter(sinceWallMillis, event)
                 : byLocalClock < 0;
+    }
+
+    /** Decides the same for a start of which only the wall time is kept, as in an {@link Outage}. */
+    public static boolean beganAfter(long sinceWallMillis, ReportedEvent event) {
+        return event.wallMillis() + READING_ERROR_MILLIS < sinceWallMillis;
     }
 
     boolean mayHaveBegunAt(long nanos) {

@@ -11,7 +11,7 @@ import java.util.Set;
  * or the leader had started, and nobody saw who waited before. The server's history may know. This class is immutable.
  */
 public final class UndatedWaits {
-    static final UndatedWaits NONE = of(new Tenure("", 0, 0, 0), Set.of());
+    static final UndatedWaits NONE = of(new Tenure("", NodeState.NO_SLOT, 0, 0, 0), Set.of());
 
     private final Tenure tenure;
     private final Optional<Set<Key>> keys;

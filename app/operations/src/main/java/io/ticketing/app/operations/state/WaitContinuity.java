@@ -27,6 +27,7 @@ final class WaitContinuity {
     /** The keys whose longest waiter was not known when the observation of the tenure last broke off. */
     private Set<Key> unidentified = Set.of();
 
+    private boolean isCurrent;
     private boolean isObserved;
     private boolean keepsQueues;
     private long observedNanos = Long.MIN_VALUE;
@@ -60,7 +61,8 @@ final class WaitContinuity {
 
     private void follow(ConsoleState state) {
         Optional<Tenure> now = tenureIn(state);
-        boolean isLive = now.isPresent() && state.link().isLive();
+        isCurrent = now.isPresent();
+        boolean isLive = isCurrent && state.link().isLive();
         if (!isLive) {
             loseSight();
         }
@@ -80,20 +82,21 @@ final class WaitContinuity {
             staleStatisticsNanos = facts.statisticsNanos();
         }
         if (state.nodes().isCluster()) {
-            return state.nodes().leader().map(Tenure::ofLeader);
+            return state.nodes()
+                    .leader()
+                    .flatMap(_ -> state.nodes().leadership().tenure());
         }
         return facts.statisticsNanos() == staleStatisticsNanos
                 ? Optional.empty()
                 : Optional.of(Tenure.ofSingleServer(facts));
     }
 
-    private void enter(Tenure reported) {
+    private void enter(Tenure next) {
         Tenure before = tenure;
-        if (before != null && before.isSameAs(reported)) {
+        if (before != null && before.isSameAs(next)) {
             return;
         }
         loseSight();
-        Tenure next = before == null ? reported : reported.after(before, observedNanos);
         tenure = next;
         waits.begin(next, observedNanos);
         undated = observedNanos + Tenure.RETURN_NANOS >= next.sinceNanos()
@@ -153,6 +156,10 @@ final class WaitContinuity {
                 undated = past.undated;
             }
         }
+    }
+
+    Optional<Tenure> currentTenure() {
+        return isCurrent ? Optional.ofNullable(tenure) : Optional.empty();
     }
 
     UndatedWaits undated() {

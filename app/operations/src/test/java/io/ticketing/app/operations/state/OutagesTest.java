@@ -169,7 +169,7 @@ class OutagesTest {
     }
 
     private long inheritedUntilNanos() {
-        return InheritedHolders.inheritedUntilNanos(store.state().nodes());
+        return InheritedHolders.inheritedUntilNanos(store.state());
     }
 
     private static ReportedKey heldFrom(long token, String address) {

@@ -134,6 +134,37 @@ class WaitContinuityTest {
     }
 
     @Test
+    void anImmediateReelectionEndsTheOldQueuesForEveryone() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        long lastSeen = now;
+        emptyQueue();
+        term++;
+        pass(1);
+
+        assertThat(analysis.queueOf(Key.of(KEY))).isEmpty();
+        assertThat(InheritedHolders.inheritedUntilNanos(store.state())).isGreaterThan(lastSeen);
+        assertThat(store.state().outages().newest().getLast().wallMillis())
+                .isEqualTo(ClusterObservations.NOON_MILLIS - 1_000);
+    }
+
+    @Test
+    void aRequestThatIsSeenBeforeAnImmediateReelectionIsKnownContinuesItsWait() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        emptyQueue();
+        term++;
+        now += SECOND / 4;
+        queue(7, ADDRESS);
+        now += SECOND / 4;
+        showKey();
+        pass(0);
+
+        assertThat(starts()).containsExactly(FIRST_ASKED);
+        assertThat(analysis.queueOf(Key.of(KEY)))
+                .extracting(ObservedWaiter::queuedNanos)
+                .containsExactly(FIRST_ASKED);
+    }
+
+    @Test
     void anotherOwnerOrAnotherHostBeginsAWaitOfItsOwn() {
         aClientWaitsForAMinute(WireVersion.V0_3);
         failOver();

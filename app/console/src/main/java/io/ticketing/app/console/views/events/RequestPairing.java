@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.events;
 import io.ticketing.app.console.views.events.EventRow.Doubt;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.state.Outage;
+import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
@@ -262,8 +263,7 @@ final class RequestPairing {
             // The console may notice a new leader only after that leader has queued its first requests.
             case NEW_LEADER ->
                 doubtIf(
-                        latest -> outage.wallMillis() == 0
-                                || latest.wallMillis() + TOLERANCE_MILLIS < outage.wallMillis(),
+                        latest -> outage.wallMillis() == 0 || Tenure.beganAfter(outage.wallMillis(), latest),
                         Doubt.LEADER_CHANGE);
             case CONNECTION_LOST, CONNECTION_BACK, NO_HISTORY, NODE_RESTART -> {}
         }

@@ -82,9 +82,8 @@ final class HangingHolderCheck implements Check {
         List<Key> keys = CheckRound.keysOf(overdue);
         long heldNanos = now.heldNanos(oldest);
         long leaseLeftNanos = oldest.holder().leaseEndsNanos() - now.nanos();
-        NextStep.Release release = releaseOf(
-                CheckRound.release(overdue).keys(),
-                InheritedHolders.inheritedUntilNanos(now.state().nodes()));
+        NextStep.Release release =
+                releaseOf(CheckRound.release(overdue).keys(), InheritedHolders.inheritedUntilNanos(now.state()));
         Symptom symptom = new Symptom(
                         kind(), client, isTrouble ? Severity.WARNING : Severity.NOTICE, clients.sinceNanos())
                 .withSubject(now.subjectOf(keys))
