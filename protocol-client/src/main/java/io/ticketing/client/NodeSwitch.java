@@ -17,6 +17,9 @@ final class NodeSwitch {
     /** How long the client waits for outstanding answers before it leaves a node. */
     static final long LAST_ANSWERS_MILLIS = 200;
 
+    /** How long after a postponed switch a refusal still belongs to the same outage. */
+    private static final long SAME_OUTAGE_MILLIS = 5_000;
+
     private final EventLoop loop;
     private final Consumer<SessionEnd> leave;
     private boolean leaving;
@@ -38,7 +41,7 @@ final class NodeSwitch {
      * cluster. The switch is cancelled if the node serves a request first.
      *
      * @param awaitsReply whether a request is unanswered. The node may have become the leader and queued that request,
-     *     so the client then leaves only at the next refusal
+     *     so the client then leaves only if another refusal follows soon
      */
     void leaveUnlessServed(SessionEnd reason, BooleanSupplier awaitsReply) {
         if (leavesAtNextRefusal) {
@@ -51,6 +54,7 @@ final class NodeSwitch {
     private void leaveUnlessQueued(SessionEnd reason, BooleanSupplier awaitsReply) {
         if (awaitsReply.getAsBoolean()) {
             leavesAtNextRefusal = true;
+            plan(reason, this::stay, SAME_OUTAGE_MILLIS);
         } else {
             leaveSoon(reason);
         }

@@ -128,13 +128,43 @@ class Nodes04Test {
     void aWaiterKeepsItsPlaceAtANodeThatRefusedItBeforeBecomingTheLeader() {
         var acquire = send("k", 60);
         reply(0, new ErrorReply(1, ErrorCode.NO_LEADER));
-        for (int step = 0; step < 30; step++) {
-            fixture.advanceTime(Duration.ofMillis(50));
-        }
+        passMillis(1_500);
 
         assertThat(nodes.get(0).peer().isOpen()).isTrue();
         reply(0, new Granted(2, 9));
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(9));
+    }
+
+    @Test
+    void oneRefusalLongAfterAnElectionDoesNotCostAWaiterItsPlace() {
+        var acquire = send("k", 60);
+        reply(0, new ErrorReply(1, ErrorCode.NO_LEADER));
+        passMillis(7_000);
+
+        var _ = send("other", 5);
+        reply(0, new ErrorReply(3, ErrorCode.NO_LEADER));
+        passMillis(500);
+
+        assertThat(nodes.get(0).peer().isOpen()).isTrue();
+        reply(0, new Granted(2, 9));
+        assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(9));
+    }
+
+    @Test
+    void aNodeThatIsSlowToRefuseIsLeftAtItsSecondRefusal() {
+        var _ = send("k", 60);
+        reply(0, new ErrorReply(1, ErrorCode.NO_LEADER));
+        passMillis(3_000);
+        reply(0, new ErrorReply(2, ErrorCode.NO_LEADER));
+        passMillis(250);
+
+        assertThat(nodes.get(0).peer().isOpen()).isFalse();
+    }
+
+    private void passMillis(int millis) {
+        for (int passed = 0; passed < millis; passed += 50) {
+            fixture.advanceTime(Duration.ofMillis(50));
+        }
     }
 
     @Test
