@@ -24,8 +24,12 @@ class TestScriptTest {
     }
 
     private String test(String arguments) throws Exception {
-        return shell.run("PATH=$PWD DISPLAY= JAVA_HOME='" + System.getProperty("java.home") + "' ./test " + arguments
-                + "; echo $?");
+        return test("CI=", arguments);
+    }
+
+    private String test(String environment, String arguments) throws Exception {
+        return shell.run(environment + " PATH=$PWD DISPLAY= JAVA_HOME='" + System.getProperty("java.home") + "' ./test "
+                + arguments + "; echo $?");
     }
 
     private void installDisplayTools() throws Exception {
@@ -77,6 +81,20 @@ class TestScriptTest {
         assertThat(shell.run("cat target/test.log"))
                 .contains("verify", "-Dgroups=fuzz")
                 .doesNotContain("checked");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"main, false, '', true", "main, true, '', false", "topic, false, '', false", "main, true, true, true"})
+    void everyPackageIsCheckedInCiAndOnAMainWithoutUpstream(
+            String branch, boolean hasUpstream, String ci, boolean checksAll) throws Exception {
+        shell.program(
+                "git",
+                "case $* in *upstream*) %s ;; symbolic-ref*) echo refs/heads/%s ;; esac"
+                        .formatted(hasUpstream, branch));
+
+        assertThat(test("CI=" + ci, "--fail-at-end")).endsWith("\n0\n");
+        assertThat(shell.run("cat target/test.log").contains("-Dunchanged.packages"))
+                .isEqualTo(!checksAll);
     }
 
     private void report(String cases, int exitCode) throws Exception {
