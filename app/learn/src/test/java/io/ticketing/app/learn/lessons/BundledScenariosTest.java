@@ -7,6 +7,7 @@ import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.learn.lessons.read.ScenarioReader;
 import io.ticketing.app.learn.lessons.run.ScenarioRun;
 import io.ticketing.app.learn.lessons.run.StepReport;
+import io.ticketing.app.learn.puzzles.PuzzleReader;
 import io.ticketing.app.learn.simulation.scene.ResourceState;
 import io.ticketing.protocol.MatrixRow;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,13 +107,26 @@ class BundledScenariosTest {
         assertThat(last.step().note().say()).contains(Long.toString(value));
     }
 
-    @Test
-    void theScenariosInTheManualPass() throws IOException {
-        List<ReadOutcome> examples = Pattern.compile("(?s)```yaml\\R(title:.*?)```")
+    private static Stream<String> examplesInTheManual(boolean arePuzzles) throws IOException {
+        return Pattern.compile("(?s)```yaml\\R(title:.*?)```")
                 .matcher(Files.readString(Path.of("../../docs/scenarios.md")))
                 .results()
-                .filter(example -> !example.group(1).contains("\nprograms:"))
-                .map(example -> ScenarioReader.read("example.yaml", example.group(1)))
+                .map(example -> example.group(1))
+                .filter(text -> text.contains("\nprograms:") == arePuzzles);
+    }
+
+    @Test
+    void thePuzzlesInTheManualAreValid() throws IOException {
+        assertThat(examplesInTheManual(true))
+                .map(text -> PuzzleReader.read("example.yaml", text))
+                .isNotEmpty()
+                .hasOnlyElementsOfType(PuzzleReader.Valid.class);
+    }
+
+    @Test
+    void theScenariosInTheManualPass() throws IOException {
+        List<ReadOutcome> examples = examplesInTheManual(false)
+                .map(text -> ScenarioReader.read("example.yaml", text))
                 .toList();
 
         assertThat(examples).isNotEmpty().allSatisfy(example -> assertThat(example)
