@@ -16,10 +16,12 @@ import java.util.stream.Stream;
 
 /**
  * The waits that ended without an outcome when a server lost its queues, and the rule by which a new request continues
- * one. The request must probably come from the same client, ask for the same keys and lease, and arrive before the
- * earlier request would have timed out. Wire 0.4 reveals only the client's host. Of several such waits, the one with the
- * same owner is taken, and otherwise the one with the nearest deadline: {@code Locks} asks again with a new owner for
- * the rest of its time. This class is not thread-safe.
+ * one. The protocols do not mark a repeated request. A request counts as one if it comes from the same host, asks for
+ * the same keys and lease, and arrives before the earlier request would have timed out. On wire 0.3 it must also have
+ * the same owner or series of owners.
+ *
+ * <p>If several waits fit, the one with the same owner is taken, and otherwise the one with the nearest deadline:
+ * {@code Locks} asks again with a new owner for the rest of its time. This class is not thread-safe.
  */
 final class InterruptedWaits {
     private static final Comparator<SeenWait> BY_DEADLINE = Comparator.comparingLong(SeenWait::deadlineNanos)
