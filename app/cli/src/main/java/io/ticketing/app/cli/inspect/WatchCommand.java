@@ -127,7 +127,7 @@ public final class WatchCommand extends BaseCommand {
 
     private ExitCode watch(Observation observation, FailIfEvaluator judge) throws InterruptedException {
         Store store = observation.store();
-        try (HistoryOnDemand history = new HistoryOnDemand(store)) {
+        try (HistoryOnDemand history = new HistoryOnDemand(store, System::nanoTime)) {
             Optional<ExitCode> ended = Optional.empty();
             while (ended.isEmpty()) {
                 long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(EVALUATE_EVERY_MILLIS);

@@ -73,7 +73,7 @@ public final class ObservedTable implements AutoCloseable {
         beganNanos = nanoTime.getAsLong();
         observation = new Observation(target, subscription, network, nanoTime, (_, _) -> {});
         store = observation.store();
-        history = new HistoryOnDemand(store);
+        history = new HistoryOnDemand(store, nanoTime);
     }
 
     /** Starts to observe this server or cluster over TCP, with its tunnel, TLS settings and observer token. */

@@ -4,30 +4,51 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.observer.ReportedKey;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Dates a store's waits from the server's history. A history can take seconds to read, so it is read only once, and only
- * if a wait needs it. Use this class on the store's thread.
+ * if a wait needs it. A failed attempt is repeated after a pause, which doubles each time. Use this class on the store's thread.
  */
 public final class HistoryOnDemand implements AutoCloseable {
+    private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final Store store;
+    private final LongSupplier nanoTime;
     private @Nullable Backfill backfill;
     private boolean isPending;
+    private long pauseNanos = FIRST_PAUSE_NANOS;
+    private OptionalLong retryNanos = OptionalLong.empty();
 
-    public HistoryOnDemand(Store store) {
+    public HistoryOnDemand(Store store, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.store = store;
     }
 
     /** Starts to read the history if a key with waiters meets the condition. */
     public void readIf(Predicate<ReportedKey> needsHistory) {
-        if (backfill == null && store.keys().contended().values().stream().anyMatch(needsHistory)) {
+        boolean isDue =
+                backfill == null || (retryNanos.isPresent() && nanoTime.getAsLong() - retryNanos.getAsLong() >= 0);
+        if (isDue && store.keys().contended().values().stream().anyMatch(needsHistory)) {
+            close();
+            retryNanos = OptionalLong.empty();
             isPending = true;
             backfill = new Backfill(
                     store,
                     () -> Analysis.ofAlarms(new AnalysisRequest(), Analysis::systemWallMillis, _ -> false),
-                    outcome -> isPending = outcome.isPending());
+                    this::onOutcome);
+        }
+    }
+
+    private void onOutcome(HistoryOutcome outcome) {
+        isPending = outcome.isPending();
+        if (outcome instanceof HistoryOutcome.Failed || outcome instanceof HistoryOutcome.Abandoned) {
+            retryNanos = OptionalLong.of(nanoTime.getAsLong() + pauseNanos);
+            pauseNanos *= 2;
         }
     }
 

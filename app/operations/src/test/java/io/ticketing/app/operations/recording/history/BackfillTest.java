@@ -21,6 +21,8 @@ import java.net.Socket;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,28 @@ class BackfillTest {
         assertThat(readers()).isEmpty();
         await().until(() -> analysis.alarms().newest().current().size() == 1);
         assertThat(problems).isEmpty();
+    }
+
+    @Test
+    void aHistoryOnDemandIsAskedForAgainAfterAGrowingPause() throws IOException {
+        backfill.close();
+        connect(true);
+        AtomicLong now = new AtomicLong();
+        try (HistoryOnDemand history = new HistoryOnDemand(store, now::get)) {
+            for (int pauseSeconds : List.of(10, 20, 40)) {
+                history.readIf(_ -> true);
+                assertThat(history.isPending()).isTrue();
+                store.dispatch(new Action.RequestsCleared());
+                silent.accept().close();
+                await().until(() -> readers().isEmpty());
+                store.dispatch(new Action.RequestsCleared());
+
+                now.addAndGet(TimeUnit.SECONDS.toNanos(pauseSeconds) - 1);
+                history.readIf(_ -> true);
+                assertThat(history.isPending()).isFalse();
+                now.incrementAndGet();
+            }
+        }
     }
 
     private void connect(boolean keepsHistory) {
