@@ -37,12 +37,11 @@ final class ThresholdGauge {
     }
 
     /** Records the contended keys that changed, the new events, and the times of leader changes. */
-    void accept(List<ReportedKey> keys, List<ReportedEvent> events, List<Long> leaderChanges) {
+    void accept(ThresholdInputs watched, List<ReportedKey> keys, List<ReportedEvent> events, List<Long> leaderChanges) {
         switch (threshold) {
             case Threshold.Waiters(int limit) -> keys.forEach(key -> note(key.key(), key.waiters(), limit));
             case Threshold.WaitTime(long limit) ->
-                events.forEach(
-                        event -> event.keys().forEach(key -> note(key, event.waitedMillis() * 1_000_000, limit)));
+                events.forEach(event -> event.keys().forEach(key -> note(key, watched.waitedNanos(event), limit)));
             case Threshold.Share share -> {
                 count(answers, events, RefusalKind::isAnswer);
                 count(hits, events, share.refusal()::is);

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.LeaderChange;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
 final class ThresholdInputs {
     private final Predicate<Key> keyFilter;
     private final Map<Key, ReportedKey> contended = new HashMap<>();
+    private final ResumedWaits resumed = new ResumedWaits();
     private final NodeAbsences absences;
     private List<LeaderChange> leaderChanges = List.of();
 
@@ -32,6 +34,7 @@ final class ThresholdInputs {
 
     void apply(ConsoleState next, Changes changes) {
         state = next;
+        resumed.accept(changes);
         if (changes.replaceAll()) {
             contended.clear();
         }
@@ -73,6 +76,10 @@ final class ThresholdInputs {
 
     void forEachContended(Consumer<ReportedKey> visitor) {
         contended.values().forEach(visitor);
+    }
+
+    long waitedNanos(ReportedEvent event) {
+        return resumed.waitedNanos(event);
     }
 
     boolean mayWaitLonger(Key key) {

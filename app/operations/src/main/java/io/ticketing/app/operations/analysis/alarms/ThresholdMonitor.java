@@ -63,7 +63,7 @@ public final class ThresholdMonitor {
                 .toList();
         List<ReportedEvent> events =
                 changes.events().stream().filter(this::counts).toList();
-        gauges.values().forEach(gauge -> gauge.accept(keys, events, leaderChanges));
+        gauges.values().forEach(gauge -> gauge.accept(watched, keys, events, leaderChanges));
     }
 
     private void reset(long nowNanos) {
