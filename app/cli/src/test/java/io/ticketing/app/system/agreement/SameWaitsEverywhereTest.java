@@ -9,7 +9,6 @@ import io.ticketing.app.cli.inspect.WatchScreen;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.TicketingProcess;
 import io.ticketing.app.console.testing.ConsoleTestBase;
-import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.FreePorts;
@@ -94,6 +93,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
         start(serve);
 
         assertThoseThatWatchedAgree();
+        views.assertServerCounts();
         assertThoseThatComeLaterAgree();
     }
 
@@ -120,8 +120,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
         closeConsole();
         openViews();
         holders.keySet().forEach(truth -> views.awaitWaiters(truth, 2));
-        await().untilAsserted(() -> assertThat(UiRobot.onFx(() -> ShownTexts.of(console.window)))
-                .anyMatch(text -> text.contains("may have waited before")));
+        holders.keySet().forEach(views::assertLowerBounds);
     }
 
     private Process start(String... serve) throws IOException {
@@ -203,6 +202,9 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
         closeConsole();
         openViews();
         holders.forEach(views::assertAllViews);
+        for (WaitingClients truth : holders.keySet()) {
+            views.assertEndedWait(truth, truth.handOver());
+        }
     }
 
     private void assertWatch(WatchScreen screen) {

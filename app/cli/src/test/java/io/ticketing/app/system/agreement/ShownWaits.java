@@ -3,24 +3,33 @@ package io.ticketing.app.system.agreement;
 import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static io.ticketing.app.system.agreement.WaitingClients.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.console.views.timeline.TimelineView;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 
 /** Reads the texts of the console's views, and compares them with what two waiting clients experience. */
 record ShownWaits(ConsoleFixture console) {
+    private static final int MAX_BARS = 10;
+
     /** Returns the address that Keys shows for the holder, once the key has this many waiters. */
     String awaitWaiters(WaitingClients truth, int count) {
         in("keys", () -> assertThat(keyRow(truth)).containsEntry("WAITERS", String.valueOf(count)));
@@ -58,10 +67,76 @@ record ShownWaits(ConsoleFixture console) {
                 () -> truth.assertAges(rows("events-table", "key", truth).stream()
                         .filter(row -> "waiting".equals(row.get("outcome")))
                         .map(row -> row.get("waited"))));
+        showTimeline(truth);
+        in("timeline", () -> {
+            List<String> bars = openWaitsInTimeline();
+            truth.assertAges(bars.stream());
+            assertThat(bars)
+                    .noneMatch(bar -> bar.contains("≥"))
+                    .map(bar -> bar.substring(0, bar.indexOf(' ')))
+                    .containsExactlyInAnyOrderElementsOf(waiters);
+        });
         in("overview", () -> {
             Activity charts = console.window.insights().newest().activity();
             truth.assertLongest(charts.waitSeconds().values().getLast());
             assertThat(charts.waiting().values()).endsWith(4.0).noneMatch(count -> count > 4.5);
+        });
+    }
+
+    /** Cluster shows waiters only for a single server. */
+    void assertServerCounts() {
+        in("cluster", () -> assertThat(String.join("|", onFx(() -> ShownTexts.of(console.window))))
+                .contains("Waiters|4 of ", "Waiters in the longest queue|2 of "));
+    }
+
+    /** Patterns counts a wait when it has ended. */
+    void assertEndedWait(WaitingClients truth, double waitedSeconds) {
+        in("patterns", () -> assertThat(rows("patterns-table", "PATTERN", truth))
+                .singleElement()
+                .satisfies(
+                        row -> assertThat(seconds(row.get("WAIT_P99"))).isCloseTo(waitedSeconds, withinPercentage(7))));
+    }
+
+    /** Checks the marks of two keys with two waiters each, whose first requests the console has not seen. */
+    void assertLowerBounds(WaitingClients truth) {
+        in("keys", () -> assertMarks("keys-table", 2));
+        in("blocking", () -> assertMarks("blockers-table", 2));
+        in("contention", () -> assertMarks("contention-table", 2));
+        in("waitgraph", () -> assertMarks("wait-table", 4));
+        in("events", () -> assertMarks("events-table", 4));
+        new UiRobot().interact(() -> console.window.show(Key.of(truth.key)));
+        in("keys", () -> assertThat(texts(".waiter-times")).hasSize(2).allMatch(text -> text.contains("≥")));
+        showTimeline(truth);
+        in("timeline", () -> assertThat(openWaitsInTimeline()).hasSize(2).allMatch(bar -> bar.contains("≥")));
+    }
+
+    private void assertMarks(String table, int count) {
+        assertThat(texts("#" + table + " .table-cell"))
+                .filteredOn(text -> text.contains("may have waited before"))
+                .hasSizeGreaterThanOrEqualTo(count);
+    }
+
+    private void showTimeline(WaitingClients truth) {
+        console.open("timeline");
+        new UiRobot().interact(() -> ((TimelineView) console.window.lookup(".timeline-view"))
+                .show(new Subject.OfKey(Key.of(truth.key))));
+    }
+
+    /** Steps to the newest bar and back with Shift and the arrow keys, and reads the line below the timeline. */
+    private List<String> openWaitsInTimeline() {
+        return onFx(() -> {
+            Set<String> lines = new HashSet<>();
+            for (KeyCode arrow : List.of(KeyCode.RIGHT, KeyCode.LEFT)) {
+                for (int step = 0; step < MAX_BARS; step++) {
+                    console.window
+                            .lookup("#timeline-canvas")
+                            .fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", arrow, true, false, false, false));
+                    lines.add(((Label) console.window.lookup("#timeline-summary")).getText());
+                }
+            }
+            return lines.stream()
+                    .filter(line -> line.contains("waited") && line.contains("in progress"))
+                    .toList();
         });
     }
 

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,13 +25,15 @@ final class WaitingClients implements AutoCloseable {
 
     final String key;
     private final ClientOptions options;
+    private final AutoCloseable held;
+    private final CompletableFuture<Double> firstGrantSeconds = new CompletableFuture<>();
     private final List<Locks> clients = new ArrayList<>();
     private final List<Long> askedNanos = new ArrayList<>();
 
     WaitingClients(String key, ClientOptions options) throws InterruptedException {
         this.key = key;
         this.options = options;
-        var _ = connect().acquire(key, LONG, LONG);
+        held = connect().acquire(key, LONG, LONG);
     }
 
     private Locks connect() {
@@ -41,8 +45,16 @@ final class WaitingClients implements AutoCloseable {
         Locks client = connect();
         // This proves the connection, so that the next request is queued at once.
         client.acquire("ready", LONG, LONG).close();
-        askedNanos.add(System.nanoTime());
-        var _ = client.acquireAsync(key, LONG, LONG);
+        long asked = System.nanoTime();
+        askedNanos.add(asked);
+        var _ = client.acquireAsync(key, LONG, LONG)
+                .thenRun(() -> firstGrantSeconds.complete((System.nanoTime() - asked) / 1e9));
+    }
+
+    /** Releases the key, and returns how many seconds the waiter that gets it has waited. */
+    double handOver() throws Exception {
+        held.close();
+        return firstGrantSeconds.get(30, TimeUnit.SECONDS);
     }
 
     /** Returns the true ages in seconds, the longest first. */

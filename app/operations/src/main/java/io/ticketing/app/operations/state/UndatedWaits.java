@@ -3,15 +3,18 @@ package io.ticketing.app.operations.state;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Tells which keys have a longest wait that may be older than is known. Its request was queued right after the server
  * or the leader had started, and nobody saw who waited before. The server's history may know. This class is immutable.
  */
 public final class UndatedWaits {
-    static final UndatedWaits NONE = of(new Tenure("", NodeState.NO_SLOT, 0, 0, 0), Set.of());
+    public static final UndatedWaits NONE = of(new Tenure("", NodeState.NO_SLOT, 0, 0, 0), Set.of());
 
     private final Tenure tenure;
     private final Optional<Set<Key>> keys;
@@ -39,15 +42,36 @@ public final class UndatedWaits {
 
     /** Returns whether the key's longest wait may be older than the key says. */
     public boolean includes(ReportedKey key) {
-        long sinceNanos = key.oldestWaiterSinceNanos();
-        return key.waiters() > 0
-                && tenure.allowsReturnAt(sinceNanos)
-                && keys.map(some -> some.contains(key.key())).orElseGet(() -> tenure.mayHaveBegunAt(sinceNanos));
+        return key.waiters() > 0 && includes(some -> some.contains(key.key()), key.oldestWaiterSinceNanos());
+    }
+
+    private boolean includes(Predicate<Set<Key>> isAmong, long sinceNanos) {
+        return tenure.allowsReturnAt(sinceNanos)
+                && keys.map(isAmong::test).orElseGet(() -> tenure.mayHaveBegunAt(sinceNanos));
     }
 
     /** Returns whether users should be told so. They are not told if this may just as well be the server's first start. */
     public boolean isLowerBound(ReportedKey key) {
+        return followsOutage && includes(key);
+    }
+
+    /** Returns the same for one wait in progress, which asks for these keys and is known since this instant. */
+    public boolean isLowerBound(List<Key> wanted, long sinceNanos) {
+        return followsOutage && includes(some -> wanted.stream().anyMatch(some::contains), sinceNanos);
+    }
+
+    /** Returns the same for a wait whose keys are not known, such as the longest of a host. */
+    public boolean isLowerBound(long sinceNanos) {
+        return followsOutage && includes(some -> !some.isEmpty(), sinceNanos);
+    }
+
+    /** Notes whether one of these locks is older than the tenure, which proves that there was an outage. */
+    UndatedWaits afterSeeing(Stream<ReportedKey> contended) {
+        return !followsOutage && contended.anyMatch(this::isInherited) ? new UndatedWaits(tenure, keys, true) : this;
+    }
+
+    private boolean isInherited(ReportedKey key) {
         ObservedHolder holder = key.holder();
-        return includes(key) && (followsOutage || (holder != null && !tenure.mayHaveBegunAt(holder.grantedNanos())));
+        return holder != null && !tenure.mayHaveBegunAt(holder.grantedNanos());
     }
 }

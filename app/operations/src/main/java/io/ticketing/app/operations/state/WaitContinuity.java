@@ -41,6 +41,7 @@ final class WaitContinuity {
         follow(state);
         changes.events().forEach(event -> waits.accept(event, serverId));
         queues.apply(changes, nowNanos);
+        undated = undated.afterSeeing(changes.keys().stream().filter(key -> key.waiters() > 0));
         if (isObserved && nowNanos - sweptNanos > SWEEP_NANOS) {
             sweptNanos = nowNanos;
             dropVanishedWaits();
@@ -101,7 +102,7 @@ final class WaitContinuity {
         waits.begin(next, observedNanos);
         undated = observedNanos + Tenure.RETURN_NANOS >= next.sinceNanos()
                 ? UndatedWaits.of(next, unidentified)
-                : UndatedWaits.ofAllKeys(next, before != null);
+                : UndatedWaits.ofAllKeys(next, before != null).afterSeeing(queues.lastQueues());
     }
 
     private void loseSight() {
@@ -153,7 +154,7 @@ final class WaitContinuity {
             past.enter(tenure);
             waits.learn(past.waits);
             if (undated.isOfAllKeys() || !past.undated.isOfAllKeys()) {
-                undated = past.undated;
+                undated = past.undated.afterSeeing(queues.lastQueues());
             }
         }
     }

@@ -12,6 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.alarms.Alarm;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;
@@ -40,7 +44,8 @@ class WaitContinuityTest {
     private long now = 100 * SECOND;
     private final EventScript script = new EventScript(now);
     private final List<ObservedWaiter> queue = new ArrayList<>();
-    private final Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+    private final AnalysisRequest request = new AnalysisRequest();
+    private final Analysis analysis = new Analysis(request, _ -> 0);
     private Store store = Store.onCallingThread(() -> now);
     private long term = 5;
     private long electedNanos = now;
@@ -95,12 +100,17 @@ class WaitContinuityTest {
         failOver();
         queue(7, ADDRESS);
         pass(10);
+        request.query(query -> query.withFocus(new Subject.OfKey(Key.of(KEY))));
         analysis.refresh(now);
 
         InsightSnapshot seen = analysis.insight();
         assertThat(seen.graph().links())
                 .extracting(link -> link.request().sinceNanos())
                 .containsExactly(FIRST_ASKED);
+        assertThat(seen.timeline().spans())
+                .filteredOn(span -> span.kind() == LockSpan.Kind.WAIT)
+                .extracting(LockSpan::sinceNanos)
+                .containsExactly(FIRST_ASKED, FIRST_ASKED);
         assertThat(seen.blockers().worst()).extracting(Blocker::causedNanos).containsExactly(now - FIRST_ASKED);
         assertThat(seen.activity().waitSeconds().values().getLast()).isEqualTo(77);
         assertThat(seen.activity().waiting().values()).contains(1.0).noneMatch(waiters -> waiters > 1);
@@ -294,6 +304,33 @@ class WaitContinuityTest {
 
         assertThat(starts()).containsExactly(FIRST_ASKED);
         assertThat(store.hasUndatedWaits()).isFalse();
+    }
+
+    @Test
+    void aWaitThatPassesAThresholdDuringTheOutageAndEndsAtOnceRaisesAnAlarm() {
+        request.watch(List.of(new Threshold.WaitTime(65 * SECOND)));
+        List<Alarm> alarms = new ArrayList<>();
+        analysis.onAlarm(alarms::add);
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        failOver();
+        queue(7, ADDRESS);
+        report(events().timedOut(7, 1, KEY));
+        emptyQueue();
+        pass(1);
+
+        assertThat(alarms).extracting(Alarm::worstInSeconds).containsExactly(67.0);
+    }
+
+    @Test
+    void aWaitStaysALowerBoundWhenItsKeyGetsAnotherHolder() {
+        now = 200 * SECOND;
+        electedNanos = now;
+        connect();
+        queue(7, ADDRESS);
+        pass(5);
+        deliver(new Signal.Delta(List.of(Observed.held(KEY, 6, now + 30 * SECOND, queue)), List.of(), 1, 1, now));
+
+        assertThat(store.state().undated().isLowerBound(key())).isTrue();
     }
 
     private void connect() {

@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.blocking;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
+import io.ticketing.app.operations.state.UndatedWaits;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -107,6 +108,10 @@ record BlockerRow(
      */
     boolean isConvoyHolder() {
         return blocker.convoy().isPresent() && snapshot.equals(blocker.client()) && kind != Kind.VICTIM;
+    }
+
+    boolean isLowerBound(UndatedWaits undated) {
+        return kind != Kind.UNLISTED && undated.isLowerBound(List.of(key), sinceNanos);
     }
 
     boolean isHolder() {

@@ -13,6 +13,7 @@ import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.pages.names.ContactPane;
+import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.console.views.blocking.waitgraph.CyclesPane;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
@@ -22,6 +23,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.UndatedWaits;
 import io.ticketing.observer.ObservedHolder;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,7 @@ final class BlockersPane extends BorderPane implements View {
     private final HBox selectionBar;
     private final Label leftOut = Labels.paragraph("", "hint", "left-out");
     private boolean mayRelease;
+    private UndatedWaits undated = UndatedWaits.NONE;
 
     BlockersPane(
             BlockersViewModel model,
@@ -109,6 +112,8 @@ final class BlockersPane extends BorderPane implements View {
         table.rowState("holder", row -> row.value().isRoot());
         table.rowState("convoy", row -> row.value().kind() == BlockerRow.Kind.CONVOY);
         table.rowState("key", row -> row.value().kind() == BlockerRow.Kind.KEY);
+        table.decorate(
+                "CAUSED", (cell, row) -> LowerBounds.mark(cell, row.value().isLowerBound(undated)));
         table.decorate("WHO", (cell, row) -> indent(cell, row.value()));
         table.decorate(
                 "TREND",
@@ -184,6 +189,7 @@ final class BlockersPane extends BorderPane implements View {
 
     @Override
     public void accept(Frame frame) {
+        undated = frame.state().undated();
         table.setStale(!frame.state().link().isLive());
         mayRelease = routes.forceReleaseClient().isPresent() && CyclesPane.allowsRelease(frame.state());
         explain(EmptyReason.of(frame.state()));

@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.console.kit.Clipboards;
 import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.columns.EventColumns;
 import io.ticketing.app.operations.output.export.FormulaEscaper;
@@ -79,6 +80,7 @@ final class EventTable extends LiveTable<EventRow> {
                 columns, rows, row -> row, nanoTime, (row, names) -> columns.line(row, nanoTime.getAsLong(), names));
         table.decorate(
                 "outcome", (cell, row) -> cell.icon(row.isMarker() ? null : iconOf(row.outcome()), "outcome-icon"));
+        table.decorate("waited", (cell, row) -> LowerBounds.mark(cell, earlier.isLowerBound(row)));
         table.tint("granted", EnumSet.of(Outcome.GRANTED));
         table.tint("expired", EnumSet.of(Outcome.EXPIRED, Outcome.FORCED));
         table.tint("waiting", EnumSet.of(Outcome.WAITING));

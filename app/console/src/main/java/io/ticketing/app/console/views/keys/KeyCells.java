@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LeaseBar;
 import io.ticketing.app.console.kit.LiveCell;
 import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.output.export.Cell;
@@ -28,7 +29,6 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
@@ -79,9 +79,7 @@ final class KeyCells {
     }
 
     private void markLowerBound(LiveCell<KeyRow> cell, KeyRow row) {
-        boolean mayBeLonger = state.get().undated().isLowerBound(row.state());
-        cell.icon(mayBeLonger ? MaterialDesignG.GREATER_THAN_OR_EQUAL : null, "set-icon");
-        cell.hint(mayBeLonger, () -> mayBeLonger ? texts.text("undated.hint") : "");
+        LowerBounds.mark(cell, state.get().undated().isLowerBound(row.state()));
     }
 
     private void markHolder(LiveCell<KeyRow> cell, KeyRow row) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.timeline;
 
+import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
@@ -11,6 +12,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NamedFields;
+import io.ticketing.app.operations.state.UndatedWaits;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
@@ -26,6 +28,7 @@ final class TimelineFormatter {
 
     private final Texts texts;
     private final NameLookup lookup;
+    private UndatedWaits undated = UndatedWaits.NONE;
 
     TimelineFormatter(Texts texts, NameLookup lookup) {
         this.lookup = lookup;
@@ -49,10 +52,20 @@ final class TimelineFormatter {
 
     /** Returns the possible labels of a bar in a lane, longest first. */
     List<String> labels(LockSpan bar, Lane lane, long nowNanos) {
-        String duration = Formats.duration(Bars.end(bar, nowNanos) - bar.fromNanos());
+        String duration = age(bar, nowNanos);
         String what = texts.text("bar." + bar.kind(), duration);
         String more = lane.kind() == Lane.Kind.PATTERN ? keys(bar) : remark(bar, nowNanos);
         return List.of(joined(what, more), what, duration);
+    }
+
+    void setUndated(UndatedWaits next) {
+        undated = next;
+    }
+
+    private String age(LockSpan bar, long nowNanos) {
+        return LowerBounds.marked(
+                Formats.duration(Bars.end(bar, nowNanos) - bar.sinceNanos()),
+                !Bars.isHold(bar) && Bars.isOpen(bar) && undated.isLowerBound(bar.keys(), bar.sinceNanos()));
     }
 
     private String remark(LockSpan bar, long nowNanos) {
@@ -92,7 +105,7 @@ final class TimelineFormatter {
     Details details(LockSpan bar, TimelineViewModel model) {
         long end = Bars.end(bar, model.nowNanos());
         String key = model.isSubjectAKey() && bar.keys().size() == 1 ? "" : keys(bar);
-        String summary = texts.text("details." + bar.kind(), client(bar), Formats.duration(end - bar.fromNanos()));
+        String summary = texts.text("details." + bar.kind(), client(bar), age(bar, model.nowNanos()));
         String times = texts.text(
                 bar.beginSeen() ? "times" : "times.unseen",
                 Formats.timeOfDay(model.wallAt(bar.fromNanos())),
@@ -102,9 +115,12 @@ final class TimelineFormatter {
                         "lease",
                         Formats.timeOfDay(model.wallAt(bar.leaseEndsNanos().getAsLong())))
                 : "";
+        String first = bar.sinceNanos() < bar.fromNanos()
+                ? texts.text("times.first", Formats.timeOfDay(model.wallAt(bar.sinceNanos())))
+                : "";
         return new Details(
                 joined(summary, outcome(bar), key),
-                joined(times, lease, token(bar), texts.text("owner", Formats.unsigned(bar.owner()))));
+                joined(times, first, lease, token(bar), texts.text("owner", Formats.unsigned(bar.owner()))));
     }
 
     private String client(LockSpan bar) {

@@ -339,6 +339,7 @@ public final class TimelineView extends BorderPane implements View {
 
     @Override
     public void accept(Frame frame) {
+        formatter.setUndated(frame.state().undated());
         boolean wasConnected = isConnected;
         isConnected = frame.state().target().isPresent();
         isRefreshDue |= isConnected != wasConnected;

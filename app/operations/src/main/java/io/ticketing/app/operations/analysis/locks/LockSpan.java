@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
  *     granted
  * @param previousToken the previous holder's token if the hold began with a handover, and otherwise 0
  * @param beginSeen true if the start was observed, false if it was inferred
+ * @param sinceNanos the instant from which the age counts. It precedes {@code fromNanos} if a waiting client has asked
+ *     again after a restart or a failover
  * @param toNanos the end, or the time of the snapshot if the hold or wait is still in progress
  * @param leaseEndsNanos when the lease of a hold ends, or would have ended without the release, if that is known
  * @param lateReleaseNanos when the holder sent its release, if that release was seen and came after the end of the lease
@@ -34,6 +36,7 @@ public record LockSpan(
         long fencingToken,
         long previousToken,
         boolean beginSeen,
+        long sinceNanos,
         long fromNanos,
         long toNanos,
         SpanOutcome outcome,
@@ -83,12 +86,19 @@ public record LockSpan(
                 begin.cause() == null ? 0 : begin.previousToken(),
                 true,
                 begin.atNanos(),
+                begin.atNanos(),
                 toNanos,
                 outcome,
                 isHold && begin.leaseSeconds() > 0
                         ? OptionalLong.of(begin.atNanos() + TimeUnit.SECONDS.toNanos(begin.leaseSeconds()))
                         : OptionalLong.empty(),
                 OptionalLong.empty());
+    }
+
+    /** Creates the span of a wait's newest request. */
+    public static LockSpan from(Wait wait, long toNanos, SpanOutcome outcome, long fencingToken) {
+        return from(wait.queued(), toNanos, outcome, fencingToken)
+                .with(wait.sinceNanos(), OptionalLong.empty(), OptionalLong.empty());
     }
 
     /**
@@ -108,6 +118,7 @@ public record LockSpan(
                 end.fencingToken(),
                 0,
                 false,
+                end.atNanos() - lastedNanos,
                 end.atNanos() - lastedNanos,
                 end.atNanos(),
                 outcome,
@@ -131,6 +142,7 @@ public record LockSpan(
                 0,
                 false,
                 holder.grantedNanos(),
+                holder.grantedNanos(),
                 nowNanos,
                 SpanOutcome.LASTS,
                 OptionalLong.of(holder.leaseEndsNanos()),
@@ -139,15 +151,15 @@ public record LockSpan(
 
     /** Returns a copy of this hold with the time at which its holder sent the release, after the end of the lease. */
     public LockSpan releasedLateAt(long nanos) {
-        return with(leaseEndsNanos, OptionalLong.of(nanos));
+        return with(sinceNanos, leaseEndsNanos, OptionalLong.of(nanos));
     }
 
     /** Returns a copy of this hold with another end of its lease, which is empty if it is unknown. */
     public LockSpan withLeaseEnd(OptionalLong nanos) {
-        return nanos.equals(leaseEndsNanos) ? this : with(nanos, lateReleaseNanos);
+        return nanos.equals(leaseEndsNanos) ? this : with(sinceNanos, nanos, lateReleaseNanos);
     }
 
-    private LockSpan with(OptionalLong leaseEnd, OptionalLong lateRelease) {
+    private LockSpan with(long since, OptionalLong leaseEnd, OptionalLong lateRelease) {
         return new LockSpan(
                 kind,
                 sequence,
@@ -158,6 +170,7 @@ public record LockSpan(
                 fencingToken,
                 previousToken,
                 beginSeen,
+                since,
                 fromNanos,
                 toNanos,
                 outcome,

@@ -340,7 +340,7 @@ public final class LockTracker {
                     0);
         } else {
             queues.remove(wait);
-            LockSpan span = LockSpan.from(wait.queued(), event.atNanos(), outcome, event.fencingToken());
+            LockSpan span = LockSpan.from(wait, event.atNanos(), outcome, event.fencingToken());
             ended = new EndedSpan(
                     span, wait.client(), wait.queued(), event, waited + wait.queuedNanos() - wait.sinceNanos(), 0);
         }
@@ -472,7 +472,7 @@ public final class LockTracker {
     private void endUnseen(Wait wait, long atNanos) {
         queues.remove(wait);
         EndedSpan ended = new EndedSpan(
-                LockSpan.from(wait.queued(), atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0),
+                LockSpan.from(wait, atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0),
                 wait.client(),
                 wait.queued(),
                 null,

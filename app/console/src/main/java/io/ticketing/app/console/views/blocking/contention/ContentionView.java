@@ -13,6 +13,7 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.ThemeColours;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.WindowClocks;
+import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.operations.analysis.client.Grouping;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -21,6 +22,7 @@ import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.UndatedWaits;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -42,6 +44,7 @@ public final class ContentionView extends BorderPane implements View {
     private final EmptyView empty;
     private final WindowClocks clocks;
     private final Runnable connect;
+    private UndatedWaits undated = UndatedWaits.NONE;
 
     /**
      * Creates the view.
@@ -69,6 +72,9 @@ public final class ContentionView extends BorderPane implements View {
         table.sortBy(model::sortBy, "WAITING", false);
         table.onOpen(row -> open.accept(row.value().subject()));
         table.onInteraction(() -> model.touch(clocks.paceNanos()));
+        table.decorate(
+                "LONGEST",
+                (cell, row) -> LowerBounds.mark(cell, row.value().waiting() > 0 && isLowerBound(row.value())));
         table.draw("TREND", cell -> {
             Sparkline sparkline = new Sparkline(colours);
             return (row, _) -> {
@@ -105,8 +111,15 @@ public final class ContentionView extends BorderPane implements View {
         return Charts.at(texts.text("title"), now.nowWallMillis(), Charts.WIDTH, chart.height(Charts.EM), chart::draw);
     }
 
+    private boolean isLowerBound(ContentionStatistics row) {
+        return row.subject() instanceof Subject.OfKey one
+                ? undated.isLowerBound(List.of(one.key()), row.longestSinceNanos())
+                : undated.isLowerBound(row.longestSinceNanos());
+    }
+
     @Override
     public void accept(Frame frame) {
+        undated = frame.state().undated();
         table.setStale(!frame.state().link().isLive() && !model.shown().isEmpty());
         explain(EmptyReason.of(frame.state()));
     }

@@ -10,6 +10,7 @@ import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.WindowClocks;
+import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitLink;
 import io.ticketing.app.operations.output.drawing.Drawing;
@@ -17,6 +18,7 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.UndatedWaits;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -51,6 +53,7 @@ public final class WaitGraphView extends BorderPane implements View {
     private final WindowClocks clocks;
     private final Runnable connect;
     private boolean isSeen;
+    private UndatedWaits undated = UndatedWaits.NONE;
 
     /** The ways to show who waits for whom. */
     enum DisplayMode {
@@ -87,6 +90,11 @@ public final class WaitGraphView extends BorderPane implements View {
         table.decorate(
                 "MARK",
                 (cell, link) -> cell.icon(model.isOnCycle(link) ? MaterialDesignA.ALERT_OCTAGON : null, "mark-alarm"));
+        table.decorate(
+                "SINCE",
+                (cell, link) -> LowerBounds.mark(
+                        cell,
+                        undated.isLowerBound(List.of(link.key()), link.request().sinceNanos())));
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
         BorderPane waits = new BorderPane(new StackPane(table, picture));
@@ -127,6 +135,7 @@ public final class WaitGraphView extends BorderPane implements View {
 
     @Override
     public void accept(Frame frame) {
+        undated = frame.state().undated();
         isSeen = frame.state().link().isLive();
         table.setStale(!isSeen);
         explain(EmptyReason.of(frame.state()));

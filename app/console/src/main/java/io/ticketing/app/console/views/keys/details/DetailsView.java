@@ -133,7 +133,11 @@ public final class DetailsView extends StackPane {
         contact.show(lastAddress.orElse(holder == null ? "" : holder.address()), details.key());
         chart.show(model.queueOf(details.key()), waiters, model.isLive(), now);
         estimatedOrder.setText(model.isRelay() && waiters > 1 ? texts.text("queue.estimated") : "");
-        queue.show(state == null ? List.of() : state.queue(), waiters, now);
+        queue.show(
+                state == null ? List.of() : state.queue(),
+                waiters,
+                waiter -> model.isLowerBound(details.key(), waiter),
+                now);
     }
 
     private void showStatus(KeyStatus next) {

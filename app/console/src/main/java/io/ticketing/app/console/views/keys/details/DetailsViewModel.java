@@ -8,7 +8,9 @@ import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -60,6 +62,10 @@ public final class DetailsViewModel {
     /** Returns whether lease ends and the order of waiters are a relay's estimates. */
     boolean isRelay() {
         return keys.state().nodes().isRelay();
+    }
+
+    boolean isLowerBound(Key key, ObservedWaiter waiter) {
+        return keys.state().undated().isLowerBound(List.of(key), waiter.queuedNanos());
     }
 
     /** Returns the holder's last known address, if the server no longer knows it. */

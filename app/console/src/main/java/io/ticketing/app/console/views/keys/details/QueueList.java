@@ -10,6 +10,7 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObservedWaiter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
@@ -35,7 +36,7 @@ final class QueueList extends VBox {
         getChildren().addAll(list, rest);
     }
 
-    void show(List<ObservedWaiter> next, int inAll, ClockMapping now) {
+    void show(List<ObservedWaiter> next, int inAll, Predicate<ObservedWaiter> isLowerBound, ClockMapping now) {
         if (!next.equals(waiters)) {
             waiters = next;
             clients = ClientSnapshot.group(next).stream().limit(MAX_CLIENTS).toList();
@@ -47,7 +48,7 @@ final class QueueList extends VBox {
             list.getChildren().addAll(rows.subList(kept, clients.size()));
         }
         for (int i = 0; i < clients.size(); i++) {
-            rows.get(i).show(clients.get(i), waiters, now);
+            rows.get(i).show(clients.get(i), waiters, isLowerBound, now);
         }
         int hidden = inAll - clients.stream().mapToInt(List::size).sum();
         rest.setText(hidden > 0 && !clients.isEmpty() ? texts.text("queue.more", Formats.count(hidden)) : "");

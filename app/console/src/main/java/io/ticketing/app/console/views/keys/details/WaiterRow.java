@@ -1,12 +1,14 @@
 package io.ticketing.app.console.views.keys.details;
 
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObservedWaiter;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -39,34 +41,41 @@ final class WaiterRow extends HBox {
         getChildren().addAll(positionLabel, new VBox(new HBox(4, who, requests), times));
     }
 
-    void show(List<ObservedWaiter> ofClient, List<ObservedWaiter> queue, ClockMapping now) {
+    void show(
+            List<ObservedWaiter> ofClient,
+            List<ObservedWaiter> queue,
+            Predicate<ObservedWaiter> isLowerBound,
+            ClockMapping now) {
         ObservedWaiter first = ofClient.getFirst();
         positionLabel.setText(Integer.toString(queue.indexOf(first) + 1));
         who.setText(lookup.client(first.address()));
         requests.setText(ofClient.size() == 1 ? "" : "× " + ofClient.size());
-        times.setText(times(first, now));
+        times.setText(times(first, isLowerBound.test(first), now));
         hint.setText(
                 who.isHover()
                         ? ofClient.stream()
                                 .limit(MAX_HINTED)
-                                .map(waiter -> line(waiter, queue.indexOf(waiter) + 1, now))
+                                .map(waiter -> line(
+                                        waiter,
+                                        queue.indexOf(waiter) + 1,
+                                        times(waiter, isLowerBound.test(waiter), now)))
                                 .collect(Collectors.joining("\n"))
                         : who.getText());
     }
 
-    private String line(ObservedWaiter waiter, int position, ClockMapping now) {
+    private String line(ObservedWaiter waiter, int position, String ownTimes) {
         return texts.text(
                 "queue.hint",
                 position,
                 Formats.unsigned(waiter.owner()),
                 lookup.client(waiter.address()),
                 Formats.leaseSeconds(waiter.leaseMillis()),
-                times(waiter, now));
+                ownTimes);
     }
 
-    private String times(ObservedWaiter waiter, ClockMapping now) {
+    private String times(ObservedWaiter waiter, boolean isLowerBound, ClockMapping now) {
         long leftNanos = waiter.waitEndsNanos() - now.nowNanos();
-        String waited = Formats.seconds(now.nowNanos() - waiter.queuedNanos());
+        String waited = LowerBounds.marked(Formats.seconds(now.nowNanos() - waiter.queuedNanos()), isLowerBound);
         return leftNanos > LONGER_THAN_ANY_WAIT_NANOS
                 ? texts.text("queue.times.forever", waited)
                 : texts.text("queue.times", waited, Formats.seconds(leftNanos).replace(' ', NO_BREAK_SPACE));

@@ -202,7 +202,7 @@ public final class TimelineTracker implements LockListener {
                 .filter(entry -> entry.span().belongsTo(subject))
                 .map(this::withReportedLease);
         Stream<Entry> waits = tracker.queues().of(subject).stream()
-                .map(wait -> lasting(wait.queued(), wait.client(), nowNanos))
+                .map(wait -> new Entry(LockSpan.from(wait, nowNanos, LockSpan.SpanOutcome.LASTS, 0), wait.client()))
                 .filter(entry -> entry.span().belongsTo(subject));
         return Stream.concat(unseenHolds(subject, nowNanos), Stream.concat(holds, waits));
     }
