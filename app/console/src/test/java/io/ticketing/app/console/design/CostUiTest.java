@@ -18,6 +18,7 @@ import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.SnapshotProgress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -84,16 +85,24 @@ class CostUiTest extends ConsoleTestBase {
     void aChangedCellDoesNotMakeTheTableRebuildItsRows() {
         console.network.snapshot(held("order:1", 1, System.nanoTime() + 60 * SECOND));
         await().until(() -> onFx(() -> console.window.keys().shown().size() == 1));
-        UiRobot.settle();
 
-        assertThat(onFx(() -> {
-                    TableCell<?, ?> cell =
-                            (TableCell<?, ?>) console.window.lookup("#keys-table .table-row-cell:filled .table-cell");
-                    cell.getTableRow().layout();
-                    cell.setText("changed");
-                    return cell.getTableRow().isNeedsLayout();
-                }))
-                .isFalse();
+        Optional<Boolean> rowNeedsLayout =
+                await("a row that is laid out").until(() -> onFx(this::changeCellOfCleanRow), Optional::isPresent);
+
+        assertThat(rowNeedsLayout).contains(false);
+    }
+
+    /**
+     * Returns whether the row needs a layout after the change, or empty if no row is laid out yet. A new table adds
+     * columns for several pulses, and a row that gains cells needs a layout for that reason.
+     */
+    private Optional<Boolean> changeCellOfCleanRow() {
+        if (console.window.lookup("#keys-table .table-row-cell:filled .table-cell") instanceof TableCell<?, ?> cell
+                && !cell.getTableRow().isNeedsLayout()) {
+            cell.setText("changed");
+            return Optional.of(cell.getTableRow().isNeedsLayout());
+        }
+        return Optional.empty();
     }
 
     @Test
