@@ -5,6 +5,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +18,18 @@ final class NodeSwitch {
     /** How long the client waits for outstanding answers before it leaves a node. */
     static final long LAST_ANSWERS_MILLIS = 200;
 
-    /** How long after a postponed switch a refusal still belongs to the same outage. */
+    /**
+     * A request that is sent up to this long after a postponed switch belongs to the same outage, however late its
+     * refusal arrives.
+     */
     private static final long SAME_OUTAGE_MILLIS = 5_000;
+
+    private static final long NO_REQUEST = 0;
 
     private final EventLoop loop;
     private final Consumer<SessionEnd> leave;
     private boolean leaving;
-    private boolean leavesAtNextRefusal;
+    private long lastRequestOfOutage = NO_REQUEST;
     private @Nullable SessionEnd end;
     private @Nullable ScheduledFuture<?> timer;
 
@@ -40,24 +46,31 @@ final class NodeSwitch {
      * Schedules a switch away from a node that refused a request, because the node may be cut off from the rest of the
      * cluster. The switch is cancelled if the node serves a request first.
      *
+     * @param requestId the id of the refused request; ids count up from 1
+     * @param lastRequestId the id of the newest request that was sent
      * @param awaitsReply whether a request is unanswered. The node may have become the leader and queued that request,
-     *     so the client then leaves only if another refusal follows soon
+     *     so the client then leaves only if the node refuses another request of the same outage
      */
-    void leaveUnlessServed(SessionEnd reason, BooleanSupplier awaitsReply) {
-        if (leavesAtNextRefusal) {
+    void leaveUnlessServed(SessionEnd reason, long requestId, LongSupplier lastRequestId, BooleanSupplier awaitsReply) {
+        if (requestId <= lastRequestOfOutage) {
             leaveSoon(reason);
         } else if (end == null) {
-            plan(reason, () -> leaveUnlessQueued(reason, awaitsReply), MAX_REFUSING_MILLIS);
+            plan(reason, () -> leaveUnlessQueued(reason, lastRequestId, awaitsReply), MAX_REFUSING_MILLIS);
         }
     }
 
-    private void leaveUnlessQueued(SessionEnd reason, BooleanSupplier awaitsReply) {
+    private void leaveUnlessQueued(SessionEnd reason, LongSupplier lastRequestId, BooleanSupplier awaitsReply) {
         if (awaitsReply.getAsBoolean()) {
-            leavesAtNextRefusal = true;
-            plan(reason, this::stay, SAME_OUTAGE_MILLIS);
+            lastRequestOfOutage = Long.MAX_VALUE;
+            plan(reason, () -> endOutageWith(lastRequestId.getAsLong()), SAME_OUTAGE_MILLIS);
         } else {
             leaveSoon(reason);
         }
+    }
+
+    private void endOutageWith(long requestId) {
+        cancel();
+        lastRequestOfOutage = requestId;
     }
 
     /** Cancels a scheduled switch because the node has served a request. A switch that has already begun continues. */
@@ -93,7 +106,7 @@ final class NodeSwitch {
     /** Cancels the scheduled switch and its timer. */
     void cancel() {
         end = null;
-        leavesAtNextRefusal = false;
+        lastRequestOfOutage = NO_REQUEST;
         if (timer != null) {
             timer.cancel(false);
             timer = null;

@@ -168,13 +168,15 @@ final class Session04 extends Session {
 
     private void servedOrNot(PendingRequest pending, Answer answer) {
         Answers04.retryableRefusal(answer)
-                .ifPresentOrElse(refusal -> notServed(pending, refusal), () -> served(pending, answer));
+                .ifPresentOrElse(
+                        refusal -> notServed(pending, answer.requestId(), refusal), () -> served(pending, answer));
     }
 
-    private void notServed(PendingRequest pending, Refusal refusal) {
+    private void notServed(PendingRequest pending, long requestId, Refusal refusal) {
         // Even a single address can lead to other nodes of the cluster.
         if (node.isPresent() || options.addresses().size() > 1) {
-            nodeSwitch.leaveUnlessServed(new SessionEnd.Declined(refusal, true), this::awaitsReply);
+            nodeSwitch.leaveUnlessServed(
+                    new SessionEnd.Declined(refusal, true), requestId, () -> lastRequestId, this::awaitsReply);
         }
         if (!pending.future().isDone()) {
             events.notServed(pending, refusal);

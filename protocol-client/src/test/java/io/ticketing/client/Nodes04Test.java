@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a client finds the leader on wire protocol 0.4. */
 class Nodes04Test {
@@ -150,11 +152,13 @@ class Nodes04Test {
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(9));
     }
 
-    @Test
-    void aNodeThatIsSlowToRefuseIsLeftAtItsSecondRefusal() {
+    @ParameterizedTest
+    @ValueSource(ints = {3_000, 7_000, 20_000})
+    void aNodeThatIsSlowToRefuseIsLeftAtItsSecondRefusal(int refusalMillis) {
         var _ = send("k", 60);
         reply(0, new ErrorReply(1, ErrorCode.NO_LEADER));
-        passMillis(3_000);
+        passMillis(refusalMillis);
+        assertThat(nodes.get(0).peer().isOpen()).isTrue();
         reply(0, new ErrorReply(2, ErrorCode.NO_LEADER));
         passMillis(250);
 
