@@ -8,6 +8,7 @@ import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.archive.Archive;
+import io.ticketing.app.operations.state.ResumedWaits;
 import java.util.stream.Collectors;
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.scene.control.Button;
@@ -46,7 +47,7 @@ final class ArchivedEvents extends BorderPane {
     private EventTable createTable(boolean isRaw) {
         EventTable table = isRaw
                 ? EventTable.ofRawEvents(model.rows(true), true)
-                : EventTable.ofRequests(model.rows(false), true, new EarlierWaits(), () -> 0);
+                : EventTable.ofRequests(model.rows(false), true, new ResumedWaits(), _ -> false, () -> 0);
         table.setId("archive-table");
         table.setPlaceholder(new EmptyView(MaterialDesignH.HARDDISK, texts, "unmatched"));
         return table;

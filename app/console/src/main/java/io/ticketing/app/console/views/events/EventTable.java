@@ -9,11 +9,13 @@ import io.ticketing.app.operations.output.export.FormulaEscaper;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ResumedWaits;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.collections.ObservableList;
 import javafx.scene.control.SelectionMode;
@@ -74,13 +76,17 @@ final class EventTable extends LiveTable<EventRow> {
      * @param nanoTime the instant up to which running waits are counted
      */
     static EventTable ofRequests(
-            ObservableList<EventRow> rows, boolean isArchived, EarlierWaits earlier, LongSupplier nanoTime) {
-        RequestRowColumns columns = new RequestRowColumns(isArchived, earlier);
+            ObservableList<EventRow> rows,
+            boolean isArchived,
+            ResumedWaits resumed,
+            Predicate<EventRow> isLowerBound,
+            LongSupplier nanoTime) {
+        RequestRowColumns columns = new RequestRowColumns(isArchived, resumed);
         EventTable table = new EventTable(
                 columns, rows, row -> row, nanoTime, (row, names) -> columns.line(row, nanoTime.getAsLong(), names));
         table.decorate(
                 "outcome", (cell, row) -> cell.icon(row.isMarker() ? null : iconOf(row.outcome()), "outcome-icon"));
-        table.decorate("waited", (cell, row) -> LowerBounds.mark(cell, earlier.isLowerBound(row)));
+        table.decorate("waited", (cell, row) -> LowerBounds.mark(cell, isLowerBound.test(row)));
         table.tint("granted", EnumSet.of(Outcome.GRANTED));
         table.tint("expired", EnumSet.of(Outcome.EXPIRED, Outcome.FORCED));
         table.tint("waiting", EnumSet.of(Outcome.WAITING));

@@ -9,6 +9,8 @@ import io.ticketing.app.operations.settings.Settings.EventLimits;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.HistoryEvents;
+import io.ticketing.app.operations.state.ResumedWaits;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.time.InstantSource;
@@ -30,7 +32,7 @@ public final class EventsViewModel {
     private final Executor worker;
     private final Executor fx;
     private final EventFilterForm form;
-    private final EarlierWaits earlierWaits = new EarlierWaits();
+    private final ResumedWaits resumedWaits = new ResumedWaits();
     private final RecentEvents recent = new RecentEvents(EventLimits.DEFAULT.events());
     private final KeyEventCache last = new KeyEventCache();
     private final BooleanProperty paused = new SimpleBooleanProperty();
@@ -141,7 +143,7 @@ public final class EventsViewModel {
             clear();
         }
         recent.add(frame);
-        earlierWaits.accept(frame);
+        resumedWaits.accept(frame.newServer(), frame.missedEvents(), frame.resumed(), frame.events());
         if (!earlier.equals(state.earlier())) {
             earlier = state.earlier();
             if (!earlier.batches().isEmpty()) {
@@ -150,8 +152,17 @@ public final class EventsViewModel {
         }
     }
 
-    EarlierWaits earlierWaits() {
-        return earlierWaits;
+    ResumedWaits resumedWaits() {
+        return resumedWaits;
+    }
+
+    /** Returns whether the row's request is waiting, and its client may have waited for longer than is known. */
+    boolean isLowerBound(EventRow row) {
+        if (row.isMarker() || row.outcome() != Outcome.WAITING) {
+            return false;
+        }
+        ReportedEvent queued = row.latest();
+        return state.undated().isLowerBound(queued.keys(), queued.atNanos() - resumedWaits.nanosBefore(queued));
     }
 
     /** Removes all events from memory. */

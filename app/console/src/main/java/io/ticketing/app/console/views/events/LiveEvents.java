@@ -65,7 +65,11 @@ final class LiveEvents extends StackPane {
         EventTable table = isRaw
                 ? EventTable.ofRawEvents(rawEvents.rows(), false)
                 : EventTable.ofRequests(
-                        requests.rows(), false, model.earlierWaits(), () -> model.knownUntilNanos(nowNanos));
+                        requests.rows(),
+                        false,
+                        model.resumedWaits(),
+                        model::isLowerBound,
+                        () -> model.knownUntilNanos(nowNanos));
         EmptyView empty = new EmptyView(MaterialDesignF.FORMAT_LIST_BULLETED, texts, "empty");
         model.form()
                 .filterProperty()

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NamedFields;
+import io.ticketing.app.operations.state.ResumedWaits;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 /** The columns of the table that has one row for each request. */
 final class RequestRowColumns extends Columns<EventRow> {
     /** Creates the columns. Those for the events on disk also show the date and the reporting node. */
-    RequestRowColumns(boolean isArchived, EarlierWaits earlier) {
+    RequestRowColumns(boolean isArchived, ResumedWaits resumed) {
         shown("time", isArchived ? 184 : 104, (row, _) -> EventColumns.time(row.line(), isArchived))
                 .styled("mono", "time-cell");
         shown("request", 80, ofEvents((row, _) -> RequestType.of(row.latest()).label()))
@@ -37,7 +38,7 @@ final class RequestRowColumns extends Columns<EventRow> {
         shown("outcome", 120, ofEvents((row, _) -> row.outcome().label()))
                 .styled("outcome-cell")
                 .essential();
-        shown("waited", 76, ofEvents((row, now) -> waited(row, earlier.nanosBefore(row), now)))
+        shown("waited", 76, ofEvents((row, now) -> waited(row, nanosBefore(row, resumed), now)))
                 .alignedRight()
                 .essential();
         shown("held", 76, ofEvents((row, _) -> held(row))).alignedRight().essential();
@@ -60,6 +61,11 @@ final class RequestRowColumns extends Columns<EventRow> {
 
     private static Column.Text<EventRow> ofEvents(Column.Text<EventRow> text) {
         return (row, nowNanos) -> row.isMarker() ? "" : text.of(row, nowNanos);
+    }
+
+    /** After missed events, only the event that queued the request is known to belong to a resumed wait. */
+    private static long nanosBefore(EventRow row, ResumedWaits resumed) {
+        return row.events().stream().mapToLong(resumed::nanosBefore).max().orElse(0);
     }
 
     /** A wait that is still running is shown in whole seconds, so that its cell changes only once a second. */

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Outage;
+import io.ticketing.app.operations.state.ResumedWaits;
 import io.ticketing.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -209,7 +210,7 @@ class RequestPairingTest {
     void aCopiedRowHasEveryColumn() {
         Request waiter = script.request(1, 7, "a", "b").arrives().queues();
         paired();
-        RequestRowColumns columns = new RequestRowColumns(false, new EarlierWaits());
+        RequestRowColumns columns = new RequestRowColumns(false, new ResumedWaits());
         assertThat(columns.line(rows.getFirst(), script.after(2_400).nowNanos(), NameTable.EMPTY))
                 .endsWith("\tacquire\ta + b\t10.0.3.1:4000\twaiting\t2 s\t\t");
 

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.LeaderChange;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.ResumedWaits;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -34,7 +35,7 @@ final class ThresholdInputs {
 
     void apply(ConsoleState next, Changes changes) {
         state = next;
-        resumed.accept(changes);
+        resumed.accept(changes.newServer(), changes.missedEvents(), changes.resumed(), changes.events());
         if (changes.replaceAll()) {
             contended.clear();
         }
