@@ -13,6 +13,7 @@ import io.ticketing.app.console.views.timeline.TimelineView;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.protocol.Key;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,15 +21,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import javafx.event.EventType;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 
 /** Reads the texts of the console's views, and compares them with what two waiting clients experience. */
 record ShownWaits(ConsoleFixture console) {
     private static final int MAX_BARS = 10;
+
+    /** This height on the timeline of a key is within its chart of waiters, at the default text size. */
+    private static final double WAITERS_CHART_Y = 85;
 
     /** Returns the address that Keys shows for the holder, once the key has this many waiters. */
     String awaitWaiters(WaitingClients truth, int count) {
@@ -76,6 +84,11 @@ record ShownWaits(ConsoleFixture console) {
                     .map(bar -> bar.substring(0, bar.indexOf(' ')))
                     .containsExactlyInAnyOrderElementsOf(waiters);
         });
+        in("timeline", () -> assertThat(waiterCountsInTimeline()).endsWith(2).allMatch(count -> count <= 2));
+        in("patterns", () -> assertThat(rows("patterns-table", "PATTERN", truth))
+                .singleElement()
+                .satisfies(
+                        row -> assertThat(row).containsEntry("CLIENTS", String.valueOf(truth.clientsAfterOutage()))));
         in("overview", () -> {
             Activity charts = console.window.insights().newest().activity();
             truth.assertLongest(charts.waitSeconds().values().getLast());
@@ -131,13 +144,57 @@ record ShownWaits(ConsoleFixture console) {
                     console.window
                             .lookup("#timeline-canvas")
                             .fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", arrow, true, false, false, false));
-                    lines.add(((Label) console.window.lookup("#timeline-summary")).getText());
+                    lines.add(timelineSummary());
                 }
             }
             return lines.stream()
                     .filter(line -> line.contains("waited") && line.contains("in progress"))
                     .toList();
         });
+    }
+
+    /** Moves the pointer along the chart of waiters from left to right, and reads the line below the timeline. */
+    private List<Integer> waiterCountsInTimeline() {
+        return onFx(() -> {
+            Node canvas = console.window.lookup("#timeline-canvas");
+            List<Integer> counts = new ArrayList<>();
+            for (int x = 0; x < canvas.getLayoutBounds().getWidth(); x++) {
+                point(canvas, MouseEvent.MOUSE_MOVED, x);
+                String line = timelineSummary();
+                if (line.contains(" waiting at ")) {
+                    counts.add(Integer.valueOf(line.substring(0, line.indexOf(' '))));
+                }
+            }
+            point(canvas, MouseEvent.MOUSE_EXITED, 0);
+            return counts;
+        });
+    }
+
+    private static void point(Node canvas, EventType<MouseEvent> type, double x) {
+        Point2D at = canvas.localToScene(x, WAITERS_CHART_Y);
+        canvas.fireEvent(new MouseEvent(
+                type,
+                at.getX(),
+                at.getY(),
+                0,
+                0,
+                MouseButton.NONE,
+                0,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                null));
+    }
+
+    private String timelineSummary() {
+        return ((Label) console.window.lookup("#timeline-summary")).getText();
     }
 
     private void assertBlockers(WaitingClients truth, String holder) {

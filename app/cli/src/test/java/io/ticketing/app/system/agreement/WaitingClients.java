@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.ticketing.client.ClientOptions;
 import io.ticketing.lock.Locks;
+import io.ticketing.protocol.WireVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,6 +56,11 @@ final class WaitingClients implements AutoCloseable {
     double handOver() throws Exception {
         held.close();
         return firstGrantSeconds.get(30, TimeUnit.SECONDS);
+    }
+
+    /** Wire 0.4 does not identify clients, so a waiter counts again with its new connection. */
+    int clientsAfterOutage() {
+        return clients.size() + (options.wire().orElseThrow() == WireVersion.V0_4 ? askedNanos.size() : 0);
     }
 
     /** Returns the true ages in seconds, the longest first. */
