@@ -2,8 +2,8 @@ package io.ticketing.client;
 
 import io.netty.channel.Channel;
 import io.ticketing.problem.Problem;
-import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.wire.KeepAliveProbe;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +23,7 @@ final class KeepAliveTimer {
      * A release request that tests whether the server is alive. Every server answers it, and it changes nothing,
      * because its token is the highest possible one and is never granted.
      */
-    static final ReleaseRequest PROBE = new ReleaseRequest(KeySet.of(Key.of("ticketing:keep-alive")), -1L);
+    static final ReleaseRequest PROBE = new ReleaseRequest(KeySet.of(KeepAliveProbe.KEY), KeepAliveProbe.TOKEN);
 
     private static final int PROBE_AFTER_SECONDS = 25;
     /** The number of ticks within which a server that is suspected to be gone must answer. */

@@ -5,6 +5,7 @@ import io.ticketing.observer.proto.Event;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.wire.KeepAliveProbe;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -104,5 +105,10 @@ public record ReportedEvent(
                 "",
                 false,
                 Event.getDefaultInstance());
+    }
+
+    /** Returns whether this event belongs to a release that a client sent only to keep its connection open. */
+    public boolean isKeepAlive() {
+        return fencingToken == KeepAliveProbe.TOKEN && keys.contains(KeepAliveProbe.KEY);
     }
 }

@@ -12,6 +12,7 @@ import io.ticketing.server.loop.EnumCounts;
 import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.loop.LockWatcher;
 import io.ticketing.server.observer.StatisticsSource;
+import io.ticketing.wire.KeepAliveProbe;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -22,12 +23,6 @@ import java.util.concurrent.TimeUnit;
 final class LockMetrics implements LockWatcher {
     private static final List<MatrixRow> REFUSING =
             List.of(MatrixRow.A3, MatrixRow.A4, MatrixRow.A5, MatrixRow.R3, MatrixRow.R4);
-
-    /**
-     * Clients send a release with this fencing token as a keep-alive, so a refusal of such a release does not indicate
-     * a lost lock. See "idle connections" in {@code docs/wire.md}.
-     */
-    private static final long PROBE_TOKEN = -1L;
 
     private final StatisticsSource figures;
     private final EnumCounts<GrantCause> grants = new EnumCounts<>(GrantCause.class);
@@ -73,7 +68,7 @@ final class LockMetrics implements LockWatcher {
                 busy.add(refused.limit(), 1);
                 refused(refused, nowNanos);
             }
-            case Effect.NotCurrent probe when probe.fencingToken() == PROBE_TOKEN -> {}
+            case Effect.NotCurrent probe when probe.fencingToken() == KeepAliveProbe.TOKEN -> {}
             case Effect.NotCurrent refused -> refused(refused, nowNanos);
             case Effect.OtherKeySet refused -> refused(refused, nowNanos);
             case Effect.Expired _ -> expiries++;

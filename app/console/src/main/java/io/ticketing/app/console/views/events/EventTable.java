@@ -126,6 +126,7 @@ final class EventTable extends LiveTable<EventRow> {
             case GRANTED -> MaterialDesignL.LOCK;
             case RELEASED -> MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE;
             case FORCED -> MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE;
+            case KEEP_ALIVE -> MaterialDesignL.LAN_CONNECT;
             case TIMED_OUT -> MaterialDesignT.TIMER_OFF_OUTLINE;
             case EXPIRED -> MaterialDesignC.CLOCK_ALERT_OUTLINE;
             case DISCONNECTED, UNDELIVERED -> MaterialDesignL.LAN_DISCONNECT;

@@ -21,6 +21,8 @@ enum Outcome {
     /** The release named a current token, but not exactly the set of keys that the token holds. */
     WRONG_KEYS,
     NOT_HELD,
+    /** The client sent the release only to keep its connection open. */
+    KEEP_ALIVE,
     EXPIRED,
     UNDELIVERED;
 
@@ -34,13 +36,17 @@ enum Outcome {
             case BUSY -> BUSY;
             case WAITER_DROPPED -> DISCONNECTED;
             case RELEASED -> event.forced() ? FORCED : RELEASED;
-            case NOT_CURRENT ->
-                event.currentToken() == 0
-                        ? NOT_HELD
-                        : event.currentToken() == event.fencingToken() ? WRONG_KEYS : WRONG_TOKEN;
+            case NOT_CURRENT -> event.isKeepAlive() ? KEEP_ALIVE : ofRefusedRelease(event);
             case EXPIRED -> EXPIRED;
             case GRANT_RETURNED -> UNDELIVERED;
         };
+    }
+
+    private static Outcome ofRefusedRelease(ReportedEvent event) {
+        if (event.currentToken() == 0) {
+            return NOT_HELD;
+        }
+        return event.currentToken() == event.fencingToken() ? WRONG_KEYS : WRONG_TOKEN;
     }
 
     /** Returns whether a later event may still bring the request's real outcome. */

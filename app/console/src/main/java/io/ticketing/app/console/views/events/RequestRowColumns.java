@@ -81,8 +81,17 @@ final class RequestRowColumns extends Columns<EventRow> {
             case GRANTED, TIMED_OUT, DISCONNECTED ->
                 EventFormatter.duration(TimeUnit.NANOSECONDS.toMillis(earlierNanos)
                         + row.latest().waitedMillis());
-            case PENDING, UNKNOWN, BUSY, RELEASED, FORCED, WRONG_TOKEN, WRONG_KEYS, NOT_HELD, EXPIRED, UNDELIVERED ->
-                "";
+            case PENDING,
+                    UNKNOWN,
+                    BUSY,
+                    RELEASED,
+                    FORCED,
+                    WRONG_TOKEN,
+                    WRONG_KEYS,
+                    NOT_HELD,
+                    KEEP_ALIVE,
+                    EXPIRED,
+                    UNDELIVERED -> "";
         };
     }
 
@@ -93,6 +102,6 @@ final class RequestRowColumns extends Columns<EventRow> {
     }
 
     private static String token(ReportedEvent event) {
-        return event.fencingToken() == 0 ? "" : Formats.unsigned(event.fencingToken());
+        return event.fencingToken() == 0 || event.isKeepAlive() ? "" : Formats.unsigned(event.fencingToken());
     }
 }

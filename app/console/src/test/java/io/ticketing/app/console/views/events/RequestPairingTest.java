@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.console.views.events.RequestScript.Request;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Outage;
@@ -204,6 +205,17 @@ class RequestPairingTest {
         assertThat(all.getLast()).startsWith("GRANTED");
         assertThat(all.stream().filter(row -> row.startsWith("PENDING")).count())
                 .isEqualTo(RequestPairing.MAX_OPEN);
+    }
+
+    @Test
+    void aKeepAliveIsNotAFailedRelease() {
+        script.request(1, 7, "ticketing:keep-alive").asksToRelease(-1).isNotHeld(-1);
+        script.request(1, 7, "k").asksToRelease(-1).isNotHeld(-1);
+
+        assertThat(paired()).containsExactly("KEEP_ALIVE [1, 2]", "NOT_HELD [3, 4]");
+        assertThat(new RequestRowColumns(false, new ResumedWaits()).line(rows.getFirst(), 0, NameTable.EMPTY))
+                .endsWith("\tkeep-alive\t\t\t");
+        assertThat(new EventFormatter().describe(rows.getFirst().latest())).startsWith("keep-alive");
     }
 
     @Test

@@ -53,6 +53,9 @@ public final class EventFormatter {
     }
 
     private String notCurrent(ReportedEvent event) {
+        if (event.isKeepAlive()) {
+            return texts.text("kind.NOT_CURRENT.probe");
+        }
         if (event.currentToken() == 0) {
             return texts.text("kind.NOT_CURRENT.free");
         }

@@ -81,6 +81,9 @@ public record RecordingTotals(
 
         private void add(ReportedEvent event) {
             events++;
+            if (event.isKeepAlive()) {
+                return;
+            }
             boolean endsHold =
                     event.kind() == ObservedEvent.Kind.RELEASED || event.kind() == ObservedEvent.Kind.EXPIRED;
             long millis = endsHold ? event.heldMillis() : event.waitedMillis();

@@ -77,6 +77,15 @@ class ComparisonTest {
         }
     }
 
+    @Test
+    void aKeepAliveIsNotComparedAsAKey() throws IOException {
+        Path file = record("idle", 0, new EventScript(0).granted(1, 1, "a").notCurrent(2, -1, "ticketing:keep-alive"));
+
+        try (Comparison comparison = Comparison.open(file, file)) {
+            assertThat(comparison.keyTotals()).extracting(KeyTotals::key).containsExactly(Key.of("a"));
+        }
+    }
+
     /** When monitoring starts, a server also sends the earlier events that it still has. They must not be counted. */
     @Test
     void eventsFromBeforeTheRecordingAreNotCounted() throws IOException {
