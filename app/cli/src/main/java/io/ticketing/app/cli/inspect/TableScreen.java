@@ -2,6 +2,7 @@ package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.terminal.StandardStreams;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -120,7 +121,8 @@ final class TableScreen implements AutoCloseable {
             display.reset();
             terminal.puts(Capability.clear_screen);
         }
-        display.update(withLineEnds(lines.get()), 0);
+        // JLine keeps this list, and edits it when the next update scrolls some of its lines.
+        display.update(new ArrayList<>(withLineEnds(lines.get())), 0);
     }
 
     /**
