@@ -111,7 +111,7 @@ class TextSizeUiTest extends ConsoleTestBase {
         TableView<?> table = robot.lookup(".keys-table").query();
         TableColumn<?, ?> token = table.getColumns().get(2);
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
-        UiRobot.settle();
+        UiRobot.settleTables();
         double before = onFx(token::getWidth);
         resize(200);
 
