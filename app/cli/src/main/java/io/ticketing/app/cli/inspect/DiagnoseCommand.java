@@ -99,7 +99,7 @@ public final class DiagnoseCommand extends BaseCommand {
         try (ServerAssessor assessor = new ServerAssessor(
                 target,
                 ObservedTable.overTcp(target),
-                InsightQuery.DEFAULT.withPrefixes(lookup.prefixes()),
+                InsightQuery.DEFAULT.withDeclared(lookup.declared()),
                 thresholds)) {
             if (moment.isEmpty()) {
                 return diagnoseNow(assessor, lookup);
@@ -113,7 +113,7 @@ public final class DiagnoseCommand extends BaseCommand {
                     assessor.state(),
                     age.plusMillis(System.currentTimeMillis() - nowMillis),
                     history -> RecordingAssessor.at(
-                            history, moment.get().inHistory(history, nowMillis), lookup.prefixes(), thresholds));
+                            history, moment.get().inHistory(history, nowMillis), lookup.declared(), thresholds));
             return reportMoment(then, lookup);
         } catch (IOException | UncheckedIOException unread) {
             return fail(ExitCode.NO_CONNECTION, "--at needs the server's history. " + Problem.from(unread));
@@ -169,9 +169,9 @@ public final class DiagnoseCommand extends BaseCommand {
         if (at != null) {
             long nanos = new MomentArgument(at, this).in(recording);
             return reportMoment(
-                    RecordingAssessor.at(recording, nanos, lookup.prefixes(), thresholdsOf(target)), lookup);
+                    RecordingAssessor.at(recording, nanos, lookup.declared(), thresholdsOf(target)), lookup);
         }
-        Assessment whole = RecordingAssessor.whole(recording, lookup.prefixes(), thresholdsOf(target));
+        Assessment whole = RecordingAssessor.whole(recording, lookup.declared(), thresholdsOf(target));
         FindingPrinter printer = printer(whole, lookup);
         List<Finding> all = Stream.concat(whole.diagnosis().active().stream(), whole.diagnosis().ended().stream())
                 .sorted(Finding.BY_IMPORTANCE)

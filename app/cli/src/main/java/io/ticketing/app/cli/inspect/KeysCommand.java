@@ -101,7 +101,7 @@ public final class KeysCommand extends BaseCommand {
         filter.warnWithoutTable("patterns");
         Target target = server.observedTarget();
         NameLookup lookup = server.names();
-        InsightQuery query = InsightQuery.DEFAULT.withPrefixes(lookup.prefixes());
+        InsightQuery query = InsightQuery.DEFAULT.withDeclared(lookup.declared());
         try (ServerAssessor assessor = new ServerAssessor(target, ObservedTable.overTcp(target), query, List.of())) {
             Assessment now = assessor.assess();
             if (!assessor.state().link().isLive()) {

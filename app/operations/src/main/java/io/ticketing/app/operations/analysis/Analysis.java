@@ -88,7 +88,7 @@ public final class Analysis {
         nodes = state.nodes();
         advance(nowNanos);
         insight.ifPresent(stage -> {
-            stage.usePrefixes(request.query().prefixes());
+            stage.declare(request.query().declared());
             stage.accept(state, changes, nowNanos);
         });
         monitor.accept(state, changes, nowNanos);

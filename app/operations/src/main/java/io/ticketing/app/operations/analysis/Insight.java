@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.KeyMirror;
@@ -36,7 +37,7 @@ final class Insight {
     private final InsightLimits limits;
     private final NodeAbsences absences;
     private InsightStatistics statistics;
-    private List<String> prefixes = List.of();
+    private DeclaredKeys declared = DeclaredKeys.NONE;
     private ConsoleState state = ConsoleState.EMPTY;
     private boolean isLoadingHistory;
     private long begunNanos;
@@ -82,7 +83,7 @@ final class Insight {
 
     private void reset(long nowNanos) {
         statistics = new InsightStatistics(limits, absences);
-        statistics.patterns.usePrefixes(prefixes);
+        statistics.patterns.declare(declared);
         state = ConsoleState.EMPTY;
         begunNanos = nowNanos;
         serverId = "";
@@ -152,13 +153,12 @@ final class Insight {
     }
 
     /**
-     * Sets the key prefixes that the user has given service names, which help to group keys into patterns.
-     * {@link #snapshot} overwrites them with those of its query.
+     * Sets what the table of names says about keys. {@link #snapshot} takes it from its query.
      */
-    void usePrefixes(List<String> next) {
-        if (!next.equals(prefixes)) {
-            prefixes = next;
-            statistics.patterns.usePrefixes(next);
+    void declare(DeclaredKeys next) {
+        if (!next.equals(declared)) {
+            declared = next;
+            statistics.patterns.declare(next);
         }
     }
 
@@ -190,7 +190,7 @@ final class Insight {
 
     /** Returns the findings and the current statistics that this query selects. */
     InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
-        usePrefixes(query.prefixes());
+        declare(query.declared());
         advance(nowNanos);
         return statistics.snapshot(query, nowNanos);
     }

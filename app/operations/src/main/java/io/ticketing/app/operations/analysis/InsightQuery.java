@@ -3,8 +3,8 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.client.Grouping;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.protocol.Key;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param focus the key, owner id, connection or host whose timeline is wanted
  * @param selected the key whose queue length over time is wanted
  * @param patternWindow the time window of the statistics for key patterns such as {@code user:*}
- * @param prefixes the key prefixes that the user has given service names; they add patterns to those that are detected
- *     automatically
+ * @param declared what the table of names says about keys
  */
 public record InsightQuery(
         Grouping grouping,
@@ -24,7 +23,7 @@ public record InsightQuery(
         Optional<Subject> focus,
         Optional<Key> selected,
         TimeWindow patternWindow,
-        List<String> prefixes) {
+        DeclaredKeys declared) {
     /** The default query, which is used until a view changes it. */
     public static final InsightQuery DEFAULT = new InsightQuery(
             Grouping.KEY,
@@ -32,35 +31,35 @@ public record InsightQuery(
             Optional.empty(),
             Optional.empty(),
             TimeWindow.FIVE_MINUTES,
-            List.of());
+            DeclaredKeys.NONE);
 
     /** Returns a copy that groups the contention statistics in another way: by key, owner id, connection or host. */
     public InsightQuery withGrouping(Grouping next) {
-        return new InsightQuery(next, window, focus, selected, patternWindow, prefixes);
+        return new InsightQuery(next, window, focus, selected, patternWindow, declared);
     }
 
     /** Returns this query with another window for the contention statistics and the heat map. */
     public InsightQuery withWindow(TimeWindow next) {
-        return new InsightQuery(grouping, next, focus, selected, patternWindow, prefixes);
+        return new InsightQuery(grouping, next, focus, selected, patternWindow, declared);
     }
 
     /** Returns a copy that asks for the timeline of another key, owner id, connection or host. */
     public InsightQuery withFocus(Subject next) {
-        return new InsightQuery(grouping, window, Optional.of(next), selected, patternWindow, prefixes);
+        return new InsightQuery(grouping, window, Optional.of(next), selected, patternWindow, declared);
     }
 
     /** Returns this query with another selected key, or with none. */
     public InsightQuery withSelected(Optional<Key> next) {
-        return new InsightQuery(grouping, window, focus, next, patternWindow, prefixes);
+        return new InsightQuery(grouping, window, focus, next, patternWindow, declared);
     }
 
     /** Returns a copy with another time window for the statistics of key patterns such as {@code user:*}. */
     public InsightQuery withPatternWindow(TimeWindow next) {
-        return new InsightQuery(grouping, window, focus, selected, next, prefixes);
+        return new InsightQuery(grouping, window, focus, selected, next, declared);
     }
 
-    /** Returns this query with other key prefixes. */
-    public InsightQuery withPrefixes(List<String> next) {
+    /** Returns this query with another table of names. */
+    public InsightQuery withDeclared(DeclaredKeys next) {
         return new InsightQuery(grouping, window, focus, selected, patternWindow, next);
     }
 }

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.PatternColumns;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class PatternsViewModel {
     private final RecentInteraction interaction = new RecentInteraction();
     private List<LiveRow<PatternSummary>> rows = List.of();
     private List<PatternSummary> taken = List.of();
-    private List<String> prefixes = List.of();
+    private DeclaredKeys declared = DeclaredKeys.NONE;
     private Optional<KeyPattern> chosen = Optional.empty();
     private String column = DEFAULT_SORT_COLUMN;
     private boolean ascending = true;
@@ -50,10 +51,10 @@ public final class PatternsViewModel {
      * Findings also refer to the resulting key patterns, so this runs whichever view is open.
      */
     public void followNames() {
-        List<String> next = lookup.prefixes();
-        if (!next.equals(prefixes)) {
-            prefixes = next;
-            source.query(query -> query.withPrefixes(next));
+        DeclaredKeys next = lookup.declared();
+        if (!next.equals(declared)) {
+            declared = next;
+            source.query(query -> query.withDeclared(next));
         }
     }
 

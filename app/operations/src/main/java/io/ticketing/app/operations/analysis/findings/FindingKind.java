@@ -20,6 +20,18 @@ public enum FindingKind {
     LEAK,
     /** Clients wait for each other, or a client waits for itself. */
     DEADLOCK,
+    /** One client holds keys far longer than the others, which wait for it. */
+    SLOW_CLIENT,
+    /** Holds take longer than they used to, for all clients. */
+    SLOWDOWN,
+    /** Locks that others wait for end by their leases, again and again. */
+    UNRELEASED_LOCKS,
+    /** Clients are harmed, and no other finding explains why. */
+    DEGRADED,
+    /** The server keeps refusing connections. */
+    REFUSED_CONNECTIONS,
+    /** Steady traffic has stopped or multiplied. */
+    TRAFFIC_CHANGE,
     /** A server limit has been reached or is almost reached. */
     CAPACITY,
     /** A single server has restarted and lost its locks. */

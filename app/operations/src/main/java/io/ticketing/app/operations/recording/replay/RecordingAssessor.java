@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,10 +37,10 @@ public final class RecordingAssessor {
     private long collectedNanos = Long.MIN_VALUE;
     private final Set<Long> leftOut = new HashSet<>();
 
-    private RecordingAssessor(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
+    private RecordingAssessor(Recording recording, DeclaredKeys declared, List<Threshold> thresholds) {
         seeker = new StoreSeeker(recording, TimeWindow.HOUR.nanos());
         analysis = new Analysis(
-                new AnalysisRequest(InsightQuery.DEFAULT.withPrefixes(prefixes), thresholds), recording::wallMillis);
+                new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(declared), thresholds), recording::wallMillis);
         var _ = seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
     }
 
@@ -47,8 +48,8 @@ public final class RecordingAssessor {
      * Returns the problems that were active at an instant of the recording, and those that had ended in the hour
      * before.
      */
-    public static Assessment at(Recording recording, long nanos, List<String> prefixes, List<Threshold> thresholds) {
-        RecordingAssessor assessor = new RecordingAssessor(recording, prefixes, thresholds);
+    public static Assessment at(Recording recording, long nanos, DeclaredKeys declared, List<Threshold> thresholds) {
+        RecordingAssessor assessor = new RecordingAssessor(recording, declared, thresholds);
         assessor.seeker.goTo(nanos);
         return assessor.analysis.assess(nanos);
     }
@@ -57,8 +58,8 @@ public final class RecordingAssessor {
      * Returns the problems that were active at the end of the recording, and the 5,000 most important problems that had
      * ended at any time before. The observed period in the result covers the whole recording.
      */
-    public static Assessment whole(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
-        return new RecordingAssessor(recording, prefixes, thresholds).playWhole(recording);
+    public static Assessment whole(Recording recording, DeclaredKeys declared, List<Threshold> thresholds) {
+        return new RecordingAssessor(recording, declared, thresholds).playWhole(recording);
     }
 
     private Assessment playWhole(Recording recording) {

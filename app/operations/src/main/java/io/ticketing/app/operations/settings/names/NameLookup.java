@@ -3,7 +3,6 @@ package io.ticketing.app.operations.settings.names;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,8 +25,8 @@ public interface NameLookup {
      */
     Optional<String> hostName(String address);
 
-    /** Returns the key prefixes that are assigned to a service. */
-    List<String> prefixes();
+    /** Returns what the analysis needs to know about keys. */
+    DeclaredKeys declared();
 
     /** Returns whether there are no names to look up: no services are configured, and reverse DNS lookups are off. */
     boolean isEmpty();

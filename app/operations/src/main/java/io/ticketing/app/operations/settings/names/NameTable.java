@@ -23,7 +23,7 @@ public final class NameTable implements NameLookup {
 
     private final Map<String, Service> byPrefix = new HashMap<>();
     private final Map<String, Service> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final List<String> prefixes;
+    private final DeclaredKeys declared;
     private final List<Integer> longestFirst;
     private final List<Map.Entry<AddressRange, Service>> narrowestFirst = new ArrayList<>();
     /** Caches the results by address, because a filter looks up the same few clients once for each key. */
@@ -38,7 +38,7 @@ public final class NameTable implements NameLookup {
             AddressRange.parse(row.addresses()).ifPresent(range -> narrowestFirst.add(Map.entry(range, row.service())));
         }
         narrowestFirst.sort(Comparator.comparing(entry -> entry.getKey().width()));
-        prefixes = byPrefix.keySet().stream().sorted().toList();
+        declared = new DeclaredKeys(byPrefix.keySet().stream().sorted().toList(), Map.of());
         longestFirst = byPrefix.keySet().stream()
                 .map(String::length)
                 .distinct()
@@ -88,8 +88,8 @@ public final class NameTable implements NameLookup {
     }
 
     @Override
-    public List<String> prefixes() {
-        return prefixes;
+    public DeclaredKeys declared() {
+        return declared;
     }
 
     @Override

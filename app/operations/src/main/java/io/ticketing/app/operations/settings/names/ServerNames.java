@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.settings.names;
 
 import io.ticketing.observer.ClientAddress;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -65,8 +64,8 @@ public final class ServerNames implements NameLookup {
     }
 
     @Override
-    public List<String> prefixes() {
-        return current().prefixes();
+    public DeclaredKeys declared() {
+        return current().declared();
     }
 
     @Override

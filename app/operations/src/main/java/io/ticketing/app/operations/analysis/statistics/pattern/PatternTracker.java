@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -43,9 +44,9 @@ public final class PatternTracker implements LockListener {
         this.tracker = tracker;
     }
 
-    /** Sets the key prefixes that the user has given service names, which help to group keys into patterns. */
-    public void usePrefixes(List<String> prefixes) {
-        detector.usePrefixes(prefixes);
+    /** Sets what the table of names says about keys. */
+    public void declare(DeclaredKeys next) {
+        detector.usePrefixes(next.prefixes());
     }
 
     public KeyPattern patternOf(Key key) {
