@@ -4,7 +4,7 @@ import io.ticketing.app.console.views.overview.OverviewRoutes;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.NextStep;
-import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.function.Predicate;
 

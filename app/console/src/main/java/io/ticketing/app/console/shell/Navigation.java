@@ -12,7 +12,7 @@ import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.time.Instant;

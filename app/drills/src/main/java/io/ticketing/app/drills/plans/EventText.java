@@ -1,7 +1,7 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.clients.ClientEvent;
-import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

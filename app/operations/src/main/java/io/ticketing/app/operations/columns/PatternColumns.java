@@ -1,11 +1,11 @@
 package io.ticketing.app.operations.columns;
 
-import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
-import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.protocol.Key;
 import java.util.List;

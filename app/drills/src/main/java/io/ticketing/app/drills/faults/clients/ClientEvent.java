@@ -1,6 +1,6 @@
 package io.ticketing.app.drills.faults.clients;
 
-import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;

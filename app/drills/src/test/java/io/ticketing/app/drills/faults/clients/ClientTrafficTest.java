@@ -7,7 +7,7 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
 import io.ticketing.app.drills.faults.clients.ClientEvent.Kind;
 import io.ticketing.app.drills.faults.clients.InjectedFault.State;
-import io.ticketing.app.operations.analysis.statistics.pattern.KeyPattern;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.server.relay.RelayedConnection;
 import io.ticketing.server.relay.RelayedReply;
 import io.ticketing.server.relay.ReplyGate;

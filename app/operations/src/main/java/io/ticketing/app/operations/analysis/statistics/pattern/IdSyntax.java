@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.HexFormat;
 
 /**

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.SlidingWindow;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.EnumMap;

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.statistics.pattern;
 
 import io.ticketing.app.operations.analysis.locks.LateRelease;
 import io.ticketing.app.operations.analysis.series.Samples;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
+import io.ticketing.app.operations.state.keys.KeyPattern;
+
 /**
  * The statistics of the keys that match one pattern, such as {@code user:*}, over a {@link TimeWindow}. Durations are
  * in nanoseconds, and 0 if there are no samples. Percentiles are within a sixteenth of the true value. Instances are

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.statistics.pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.analysis.statistics.pattern;
+package io.ticketing.app.operations.state.keys;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -14,7 +14,7 @@ public record KeyPattern(String text) {
      * The characters that separate the segments of a key. An id, the varying part that a star replaces, never contains
      * one of them.
      */
-    static final String SEPARATORS = ":/|#=,;";
+    public static final String SEPARATORS = ":/|#=,;";
 
     /** Returns whether the pattern contains a star and can therefore match several keys. */
     public boolean hasId() {
