@@ -49,7 +49,7 @@ class HeatMapTest {
     void tooManyPatternsEndInOneRowOfAllOthers() {
         locks.hold(1, "k");
         for (int i = 0; i < 600; i++) {
-            locks.after(1).script.timedOut(3, 1_000, "%c%c:1".formatted('a' + i / 26, 'a' + i % 26));
+            locks.after(1).script.timedOut(3, 1_000, "%c%c:%d".formatted('a' + i / 52, 'a' + i / 2 % 26, i));
         }
         assertThat(rows()).hasSize(HeatMap.MAX_ROWS).last().returns("", HeatMap.Row::name);
         assertThat(waitedSeconds(rows())).isCloseTo(600, within(0.001));

@@ -2,14 +2,26 @@ package io.ticketing.app.operations.analysis.statistics.pattern;
 
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Recognises the words in a key that are ids by their form alone: numbers, UUIDs, hashes, dates and e-mail addresses.
+ * Recognises the words in a key that are ids by their form alone: numbers, UUIDs, hashes, dates and addresses.
  */
 final class IdSyntax {
     /** Characters that end a word but may also occur inside an id, as in a UUID or a date. */
     private static final String JOINERS = "-_.@+~";
 
+    /** Characters that end both a word and an id, but not a segment. */
+    private static final String DELIMITERS = "\\?&$(){}[]<>\"'";
+
+    /** Matches a MAC address, or an IPv6 address that is global or local to a site or link. */
+    private static final Pattern NETWORK_ADDRESS = Pattern.compile(
+            "(?:HH(?::HH){5}|(?:2HHH|f[cd]HH|fe80)(?:(?::H{1,4}){7}|(?::H{1,4}){0,6}:(?::H{1,4}){1,6}))(?![\\p{L}\\d*%])"
+                    .replace("H", "\\p{XDigit}"),
+            Pattern.CASE_INSENSITIVE);
+
+    private static final double MIN_READABLE_SHARE = 0.6;
     private static final int MIN_HASH_LENGTH = 8;
     private static final int MAX_ABBREVIATION_LENGTH = 3;
 
@@ -18,32 +30,68 @@ final class IdSyntax {
     /** Returns where the word that begins at {@code from} ends. */
     static int wordEnd(String text, int from) {
         int end = from;
-        while (end < text.length() && !isSeparator(text.charAt(end)) && JOINERS.indexOf(text.charAt(end)) < 0) {
+        while (end < text.length() && !endsWord(text.charAt(end))) {
             end++;
         }
         return end;
     }
 
-    static boolean isSeparator(char letter) {
+    /** Returns where the word that ends at {@code end} begins. */
+    static int wordStart(String text, int end) {
+        int start = end;
+        while (start > 0 && !endsWord(text.charAt(start - 1))) {
+            start--;
+        }
+        return start;
+    }
+
+    /** Returns the position of the next separator, or the end of the text. */
+    static int segmentEnd(String text, int from) {
+        int end = from;
+        while (end < text.length() && !isSeparator(text.charAt(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    /** Returns whether a part of a pattern has more than stars and punctuation. */
+    static boolean hasName(String text) {
+        return text.codePoints().anyMatch(Character::isLetter);
+    }
+
+    /** Returns where the e-mail or network address that begins at {@code from} ends, or {@code from} if none does. */
+    static int addressEnd(String text, int from) {
+        int at = text.indexOf('@', from);
+        if (at > from && (from == 0 || isSeparator(text.charAt(from - 1)))) {
+            int end = segmentEnd(text, from);
+            if (at < end && text.indexOf('.', at, end) > 0) {
+                return end;
+            }
+        }
+        int colon = text.indexOf(':', from);
+        if ((colon != from + 2 && colon != from + 4) || !isHex(text, from, colon)) {
+            return from;
+        }
+        Matcher address = NETWORK_ADDRESS.matcher(text).region(from, text.length());
+        return address.lookingAt() ? address.end() : from;
+    }
+
+    private static boolean endsWord(char letter) {
+        return !Character.isLetterOrDigit(letter)
+                && (isSeparator(letter) || JOINERS.indexOf(letter) >= 0 || DELIMITERS.indexOf(letter) >= 0);
+    }
+
+    private static boolean isSeparator(char letter) {
         return KeyPattern.SEPARATORS.indexOf(letter) >= 0;
     }
 
     /** Returns where the id that begins at {@code from} ends, or {@code from} if no id begins there. */
     static int idEnd(String text, int from) {
         int end = wordEnd(text, from);
-        if (from == 0 || isSeparator(text.charAt(from - 1))) {
-            int segmentEnd = end;
-            while (segmentEnd < text.length() && !isSeparator(text.charAt(segmentEnd))) {
-                segmentEnd++;
-            }
-            if (from > 0 && text.indexOf('@', from, segmentEnd) > from) {
-                return segmentEnd;
-            }
-        }
         if (!isId(text, from, end)) {
             return from;
         }
-        while (end < text.length() && !isSeparator(text.charAt(end))) {
+        while (end < text.length() && JOINERS.indexOf(text.charAt(end)) >= 0) {
             int next = wordEnd(text, end + 1);
             if (!hasDigit(text, end + 1, next) && !(next - end > 4 && isHex(text, end + 1, next))) {
                 break;
@@ -60,7 +108,16 @@ final class IdSyntax {
         // Short names such as s3, k8s and v2 contain digits but are not ids.
         boolean isShortName =
                 end - from <= MAX_ABBREVIATION_LENGTH && end < text.length() && Character.isLetter(text.charAt(from));
-        return !(isShortName && (from == 0 || text.charAt(from) == 'v'));
+        return !(isShortName && (from == 0 || text.charAt(from) == 'v')) && !isCamelCase(text, from, end);
+    }
+
+    /** Returns whether the word is a name with a single digit inside, such as "syncS3Buckets". */
+    private static boolean isCamelCase(String text, int from, int end) {
+        return end - from > MIN_HASH_LENGTH
+                && Character.isLetter(text.charAt(end - 1))
+                && RandomTokens.readableShare(text, from, end) >= MIN_READABLE_SHARE
+                && RandomTokens.caseChanges(text, from, end) > 1
+                && text.substring(from, end).chars().filter(Character::isDigit).count() == 1;
     }
 
     /**

@@ -93,6 +93,7 @@ public final class PatternTracker implements LockListener {
     public void granted(Hold hold) {
         ReportedEvent grant = hold.grant();
         for (Key key : grant.keys()) {
+            detector.granted(key, grant.waitSeconds() != 0, grant.atNanos());
             PatternActivity activity = of(key);
             activity.used(key, hold.client(), 1, grant.atNanos());
             activity.count(grant.atNanos(), counts -> {
@@ -180,7 +181,7 @@ public final class PatternTracker implements LockListener {
         }
         List<PatternActivity> merged = new ArrayList<>();
         before.forEach((pattern, history) -> {
-            if (pattern.equals(OTHERS) || detector.of(history.example()).equals(pattern)) {
+            if (pattern.equals(OTHERS) || detector.isCurrent(pattern, history.example())) {
                 activities.put(pattern, history);
             } else {
                 merged.add(history);

@@ -45,10 +45,37 @@ class PatternDetectorTest {
         assertThat(of("user:alice:profile")).isEqualTo("user:alice:profile");
         int version = detector.version();
 
-        words(40).forEach(name -> of("user:" + name + ":profile"));
+        words(25).forEach(name -> detector.granted(Key.of("user:" + name + ":profile"), true, 0));
 
         assertThat(of("user:alice:profile")).isEqualTo("user:*:profile");
         assertThat(detector.version()).isGreaterThan(version);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a:%s, true, 24, a:*",
+        "a:%s, false, 100, a:*",
+        "a:%s:order:1, false, 24, a:*:order:*",
+        "a:%s:1, true, 64, a:*:*",
+        "%s, true, 200, *"
+    })
+    void namesStayApartUpToTheLimitOfTheirPlace(String scheme, boolean waits, int limit, String merged) {
+        words(limit).forEach(name -> detector.granted(Key.of(scheme.formatted(name)), waits, 0));
+        assertThat(of(scheme.formatted("wk"))).contains("wk");
+
+        detector.granted(Key.of(scheme.formatted("last")), waits, 0);
+        assertThat(of(scheme.formatted("wk"))).isEqualTo(merged);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 30, lock:closeBooks", "3, 29, lock:*", "2, 60, lock:*"})
+    void aJobThatRecursSurvivesAFloodOfNamesBesideIt(int runs, long periodSeconds, String pattern) {
+        for (int run = 0; run < runs; run++) {
+            detector.granted(Key.of("lock:closeBooks"), false, run * periodSeconds * 1_000_000_000L);
+        }
+        words(1_000).forEach(name -> of("lock:" + name));
+
+        assertThat(of("lock:closeBooks")).isEqualTo(pattern);
     }
 
     @Test
@@ -76,6 +103,12 @@ class PatternDetectorTest {
     @Test
     void aStarDoesNotReachAcrossASeparator() {
         assertThat(new KeyPattern("order:*").matches(Key.of("order:17:lines"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a:**, a:b/c, true", "a:**/*.x, a:b/c/d.x, true", "a:**:z, a:b:z:y, false", "**a*b, a:b, false"})
+    void twoStarsReachAcrossSeparators(String pattern, String key, boolean matches) {
+        assertThat(new KeyPattern(pattern).matches(key)).isEqualTo(matches);
     }
 
     private String of(String key) {
