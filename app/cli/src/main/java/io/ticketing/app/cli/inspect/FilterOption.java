@@ -3,6 +3,7 @@ package io.ticketing.app.cli.inspect;
 import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.arguments.EscapedOption;
 import io.ticketing.app.operations.state.clients.HolderStates;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.FirstFew;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
@@ -23,7 +24,10 @@ import picocli.CommandLine.Option;
 
 /** The options that filter and sort keys. The server does as much of the filtering as it can. */
 final class FilterOption extends CommandPart {
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Show only keys that start with this text.")
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "Show only keys that start with this text, or with a pattern such as order:*.")
     private String prefix = "";
 
     @Mixin
@@ -32,9 +36,8 @@ final class FilterOption extends CommandPart {
     @Option(
             names = "--filter",
             paramLabel = "TEXT",
-            description =
-                    "Show only keys that contain this text, ignoring case. Text between slashes is a case-sensitive"
-                            + " regular expression.")
+            description = "Show only keys that contain this text or match this pattern, ignoring case. Text between"
+                    + " slashes is a case-sensitive regular expression.")
     private String filter = "";
 
     @Option(names = "--contended", description = "Show only keys that have waiters.")
@@ -99,10 +102,10 @@ final class FilterOption extends CommandPart {
             throw usageError("--first must be a positive count, or 0 for all keys, not " + first + ".");
         }
         return new ObserverSubscription(
-                prefix(),
+                prefix().literalPrefix(),
                 contended,
                 expired,
-                filter.isEmpty() && !gone ? count : 0,
+                filter.isEmpty() && !gone && !prefix().hasId() ? count : 0,
                 sort.order,
                 Set.of(),
                 events,
@@ -179,14 +182,13 @@ final class FilterOption extends CommandPart {
      * this filter, because a recording contains all keys.
      */
     Predicate<ReportedKey> subscribedAt(long nanos) {
-        String beginning = prefix();
-        return key -> key.key().text().startsWith(beginning)
-                && (!contended || key.waiters() > 0)
-                && (!expired || key.isExpiredAt(nanos));
+        Predicate<Key> hasPrefix = prefixMatcher();
+        return key ->
+                hasPrefix.test(key.key()) && (!contended || key.waiters() > 0) && (!expired || key.isExpiredAt(nanos));
     }
 
     private Predicate<ReportedKey> matcher(List<ReportedKey> keys) {
-        Predicate<Key> passes = keyMatcher();
+        Predicate<Key> passes = prefixMatcher().and(keyMatcher());
         Predicate<ReportedKey> isWantedHolder = gone ? HolderStates.among(keys::stream)::isGone : _ -> true;
         return key -> passes.test(key.key()) && isWantedHolder.test(key);
     }
@@ -198,42 +200,48 @@ final class FilterOption extends CommandPart {
         if (filter.isEmpty()) {
             return _ -> true;
         }
-        if (isPattern()) {
-            return problem().isEmpty() ? matching(pattern().asPredicate()) : _ -> false;
+        if (isRegex()) {
+            // A pattern of paths, such as /home/*/, also stands between slashes.
+            KeyPattern paths = new KeyPattern(filter);
+            Predicate<Key> isPath = key -> paths.hasId() && paths.matches(key);
+            return problem().isEmpty() ? matching(regex().asPredicate()).or(isPath) : _ -> false;
         }
         String wanted = filter.toLowerCase(Locale.ROOT);
-        return key -> KeyText.escaped(key).toLowerCase(Locale.ROOT).contains(wanted)
-                || key.text().toLowerCase(Locale.ROOT).contains(wanted);
+        return key -> KeyPattern.finds(wanted, KeyText.escaped(key).toLowerCase(Locale.ROOT))
+                || KeyPattern.finds(wanted, key.text().toLowerCase(Locale.ROOT));
     }
 
     /** Returns the predicate for {@code --prefix} and {@code --filter}. An invalid filter is a usage error. */
     Predicate<Key> validatedKeyMatcher() {
         var _ = subscription(false);
-        Predicate<Key> passes = keyMatcher();
-        String beginning = prefix();
-        return key -> key.text().startsWith(beginning) && passes.test(key);
+        return prefixMatcher().and(keyMatcher());
     }
 
-    private String prefix() {
-        return escaped.read(prefix);
+    /** The server knows no patterns, so it applies only the part of the prefix before the first star. */
+    private Predicate<Key> prefixMatcher() {
+        return prefix.isEmpty() ? _ -> true : new KeyPattern(prefix().text() + "**")::matches;
     }
 
-    private boolean isPattern() {
-        return filter.length() > 1 && filter.startsWith("/") && filter.endsWith("/");
+    private KeyPattern prefix() {
+        return new KeyPattern(escaped.read(prefix));
+    }
+
+    private boolean isRegex() {
+        return filter.length() > 1 && filter.startsWith("/") && filter.endsWith("/") && !filter.contains("/**");
     }
 
     private static Predicate<Key> matching(Predicate<String> pattern) {
         return key -> pattern.test(key.text());
     }
 
-    private Pattern pattern() {
+    private Pattern regex() {
         return Pattern.compile(filter.substring(1, filter.length() - 1));
     }
 
     /** Returns the syntax error in the regular expression, or an empty string if there is none. */
     String problem() {
         try {
-            var _ = isPattern() ? pattern() : null;
+            var _ = isRegex() ? regex() : null;
             return "";
         } catch (PatternSyntaxException bad) {
             return bad.getDescription();

@@ -47,6 +47,7 @@ import picocli.CommandLine.Option;
         customSynopsis = {
             "ticketing force-release [OPTIONS] KEY [--same-client [--probable]]",
             "   or: ticketing force-release [OPTIONS] [--gone] [--prefix=TEXT]",
+            "   or: ticketing force-release [OPTIONS] [--gone] --pattern=PATTERN",
             "   or: ticketing force-release [OPTIONS] --from=FILE"
         },
         modelTransformer = ForceReleaseCommand.OptionalKey.class,

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.app.operations.state.clients.HolderStates;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -48,6 +49,13 @@ final class LockSelectionOptions extends CommandPart {
     private String prefix = "";
 
     @Option(
+            names = "--pattern",
+            paramLabel = "PATTERN",
+            description = "Like --prefix, but release the keys that match a pattern such as user:*:profile. In KEY and"
+                    + " --prefix, a star is an ordinary character.")
+    private String pattern = "";
+
+    @Option(
             names = "--from",
             paramLabel = "FILE",
             description =
@@ -58,6 +66,7 @@ final class LockSelectionOptions extends CommandPart {
     private Optional<Key> key = Optional.empty();
     private Optional<Long> token = Optional.empty();
     private String beginning = "";
+    private KeyPattern wanted = new KeyPattern("**");
     private List<SeenLock> listed = List.of();
 
     /** Validates the options together with the command's key and token, and reads the file of {@code --from}. */
@@ -65,6 +74,12 @@ final class LockSelectionOptions extends CommandPart {
         key = namedKey;
         token = namedToken;
         beginning = likeKey.apply(prefix);
+        if (isGiven("--pattern")) {
+            if (pattern.replace("*", "").isEmpty()) {
+                throw usageError("--pattern could match every key. Give some text besides the stars.");
+            }
+            wanted = new KeyPattern(likeKey.apply(pattern));
+        }
         checkCombination();
         if (from != null) {
             listed = LockListFile.read(from, this::usageError);
@@ -72,9 +87,12 @@ final class LockSelectionOptions extends CommandPart {
     }
 
     private void checkCombination() {
-        boolean isFiltered = gone || !prefix.isEmpty();
+        boolean isFiltered = gone || !prefix.isEmpty() || !pattern.isEmpty();
         if (isGiven("--prefix") && prefix.isEmpty()) {
             throw usageError("--prefix is empty, which would match every key. Give the text that the keys start with.");
+        }
+        if (!pattern.isEmpty() && (isListed() || (key.isPresent() && !sameClient))) {
+            throw usageError("--pattern cannot be combined with --from, and with a KEY only if you add --same-client.");
         }
         if (probable && !sameClient) {
             throw usageError("--probable needs --same-client.");
@@ -127,9 +145,10 @@ final class LockSelectionOptions extends CommandPart {
                     .filter(now -> now.fencingToken() == lock.fencingToken())
                     .orElse(lock)));
         }
-        Predicate<ReportedKey> hasPrefix = state -> state.key().text().startsWith(beginning);
-        List<ReportedKey> chosen = key.map(named -> chosenBy(named, keys, hasPrefix, server)).orElse(keys).stream()
-                .filter(hasPrefix)
+        Predicate<ReportedKey> isWanted =
+                state -> state.key().text().startsWith(beginning) && wanted.matches(state.key());
+        List<ReportedKey> chosen = key.map(named -> chosenBy(named, keys, isWanted, server)).orElse(keys).stream()
+                .filter(isWanted)
                 .toList();
         return sorted(gone ? onlyGone(chosen, HolderStates.among(keys::stream)) : chosen.stream());
     }
@@ -158,7 +177,7 @@ final class LockSelectionOptions extends CommandPart {
     }
 
     private List<ReportedKey> chosenBy(
-            Key named, List<ReportedKey> keys, Predicate<ReportedKey> hasPrefix, ConsoleState server) {
+            Key named, List<ReportedKey> keys, Predicate<ReportedKey> isWanted, ConsoleState server) {
         Optional<ObservedHolder> holder = keys.stream()
                 .filter(state -> state.key().equals(named))
                 .findAny()
@@ -178,7 +197,7 @@ final class LockSelectionOptions extends CommandPart {
         long inheritedUntilNanos = InheritedHolders.inheritedUntilNanos(server);
         ClientLocks locks = ClientLocks.of(
                 ClientId.of(holder.get(), inheritedUntilNanos),
-                keys.stream().filter(hasPrefix),
+                keys.stream().filter(isWanted),
                 (_, other) -> ClientId.of(other, inheritedUntilNanos));
         if (probable) {
             return locks.all();
@@ -197,7 +216,10 @@ final class LockSelectionOptions extends CommandPart {
         if (isListed()) {
             return "The list contains no locks.";
         }
-        if (key.isEmpty() || gone || !prefix.isEmpty()) {
+        if (prefix.contains("*")) {
+            return "No held key matches. Here, --prefix takes a star literally. Use --pattern for a pattern.";
+        }
+        if (key.isEmpty() || gone || !prefix.isEmpty() || !pattern.isEmpty()) {
             return "No held key matches.";
         }
         return "Nobody holds " + key.get() + (token.isPresent() ? " with this token." : ".");

@@ -26,6 +26,8 @@ class FilterOptionTest {
         "--first=0,   0, '',       6",
         "--filter=B,  2, b1 b2,    3",
         "--filter=B,  9, b1 b2 b3, 3",
+        "--filter=B*, 9, b1 b2 b3, 3",
+        "--prefix=*2, 9, b2,       1",
         "--first=4,   2, a b1,     4",
         "--first=1,   2, a,        1"
     })
@@ -38,6 +40,28 @@ class FilterOptionTest {
                         " ", page.keys().stream().map(key -> key.key().text()).toList()))
                 .isEqualTo(shown);
         assertThat(page.total()).isEqualTo(total).isEqualTo(filter.apply(KEYS).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--prefix=order:*, order:1:lines, reorder:1",
+        "--filter=order:*, order:1, order:1:lines",
+        "--filter=a*b, xa*by, xacby",
+        "--filter=/home/*/, /home/anna/, /srv/anna/",
+        "--filter=/home/**/, /home/anna/mail/, /home/anna",
+        "--filter=/^ab*$/, abb, abc",
+        "--filter=App\\\\Job*, App\\Job7, App"
+    })
+    void patternsWorkBesideLiteralStarsAndRegularExpressions(String option, String found, String other) {
+        assertThat(filter(option).validatedKeyMatcher()).accepts(Key.of(found)).rejects(Key.of(other));
+    }
+
+    @Test
+    void theServerSendsAllKeysThatAPatternMayMatch() {
+        ObserverSubscription asked = filter("--prefix=user:*:cart", "--first=2").subscription(false);
+
+        assertThat(asked.keyPrefix()).isEqualTo("user:");
+        assertThat(asked.firstCount()).isZero();
     }
 
     @Test

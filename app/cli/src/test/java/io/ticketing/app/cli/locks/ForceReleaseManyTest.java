@@ -188,6 +188,15 @@ class ForceReleaseManyTest {
     }
 
     @Test
+    void aStarSelectsKeysOnlyInThePatternOption() {
+        assertThat(run("force-release", "--prefix=shard:*", "--dry-run")).isEqualTo(ExitCode.NOT_CURRENT.number());
+        assertThat(err.toString()).contains("Use --pattern");
+
+        assertThat(run("force-release", "--pattern=*:1", "--dry-run")).isZero();
+        assertThat(out.toString()).contains("shard:1").doesNotContain("shard:0");
+    }
+
+    @Test
     void ambiguousOrUnobservedSelectionsReleaseNothing() {
         type("shard:0 1\nshard:1\n");
         for (String options : List.of(
@@ -196,6 +205,10 @@ class ForceReleaseManyTest {
                 "--same-client",
                 "shard:0 --gone",
                 "--prefix=",
+                "--pattern= --gone --dry-run",
+                "--pattern=** --dry-run",
+                "shard:0 --pattern=shard:* --dry-run",
+                "--pattern=shard:* --yes",
                 "shard:0 --probable",
                 "shard:0 --same-client --probable --yes --token 1",
                 "--from -",

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
  * results of {@code lookup}, and any thread may use it.
  *
  * @param words lower-case words that must each occur somewhere in the event
- * @param key lower-case text that must occur in one of the event's keys; empty matches all
+ * @param key lower-case text that must occur in one of the event's keys, or be its pattern; empty matches all
  * @param token an unsigned token that must be the event's own, previous or current token
  * @param node lower-case text that must occur in the name of the reporting node; empty matches all
  * @param lookup lets the words also match the services and teams of keys and clients
@@ -147,7 +148,7 @@ record EventFilter(
     }
 
     private static boolean hasKey(ReportedEvent event, String wanted) {
-        if (wanted.isEmpty() || event.keys().stream().anyMatch(key -> within(wanted, KeyText.escaped(key)))) {
+        if (wanted.isEmpty() || event.keys().stream().anyMatch(key -> findsKey(wanted, KeyText.escaped(key)))) {
             return true;
         }
         if (!wanted.contains("\\u{")) {
@@ -155,7 +156,11 @@ record EventFilter(
         }
         // The table shows an escape for a letter that no font has, and the user may type what the table shows.
         String meant = KeyText.ofField(wanted).toLowerCase(Locale.ROOT);
-        return event.keys().stream().anyMatch(key -> within(meant, key.text()));
+        return event.keys().stream().anyMatch(key -> findsKey(meant, key.text()));
+    }
+
+    private static boolean findsKey(String wanted, String key) {
+        return KeyPattern.finds(wanted, key.toLowerCase(Locale.ROOT));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.clients.HolderStates;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * An immutable filter for the key table. The text is searched for in the key, in the holder's address, owner and token,
- * and in the names of their services. Text between slashes is a regular expression.
+ * and in the names of their services. A {@link KeyPattern} finds its keys. Text between slashes is a regular expression.
  */
 public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly, boolean goneOnly) {
     /** The filter that lets every row pass. */
@@ -40,7 +41,7 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
     }
 
     private boolean isRegex() {
-        return text.length() > 1 && text.startsWith("/") && text.endsWith("/");
+        return text.length() > 1 && text.startsWith("/") && text.endsWith("/") && !text.contains("/**");
     }
 
     private String regex() {
@@ -54,11 +55,14 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
     Predicate<KeyRow> at(long nowNanos, NameLookup lookup, LiveKeys keys) {
         HolderStates holders = HolderStates.among(goneOnly ? keys::states : Stream::empty);
         Predicate<String> matcher = matcher();
+        Predicate<KeyRow> hasPattern = patternMatcher();
         return row -> (!contendedOnly || row.state().waiters() > 0)
                 && (!expiredOnly || row.status(nowNanos) == KeyStatus.EXPIRED)
                 && (!oursOnly || row.isOurs())
                 && (!goneOnly || holders.isGone(keys.corrected(row.state())))
-                && (matches(row, matcher) || (!lookup.isEmpty() && matchesService(row.state(), lookup, matcher)));
+                && (hasPattern.test(row)
+                        || matches(row, matcher)
+                        || (!lookup.isEmpty() && matchesService(row.state(), lookup, matcher)));
     }
 
     private static boolean matchesService(ReportedKey state, NameLookup lookup, Predicate<String> matcher) {
@@ -67,6 +71,12 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
         return lookup.ofKey(state.key().text()).filter(fits).isPresent()
                 || (holder != null
                         && lookup.ofAddress(holder.address()).filter(fits).isPresent());
+    }
+
+    /** A pattern applies only to the key, because one such as {@code *:*} would match every holder's address. */
+    private Predicate<KeyRow> patternMatcher() {
+        KeyPattern pattern = new KeyPattern(KeyText.ofField(text.strip()).toLowerCase(Locale.ROOT));
+        return pattern.hasId() ? row -> pattern.matches(row.key().text().toLowerCase(Locale.ROOT)) : _ -> false;
     }
 
     private Predicate<String> matcher() {

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.keys;
 
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.Comparator;
@@ -82,7 +83,7 @@ public final class KeySearch {
     private static int rankOf(String name, List<String> words, String exact) {
         String text = folded(name);
         for (String word : words) {
-            if (!text.contains(word)) {
+            if (!KeyPattern.finds(word, text)) {
                 return NO_MATCH;
             }
         }

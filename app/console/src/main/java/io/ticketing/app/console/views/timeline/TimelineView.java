@@ -204,7 +204,10 @@ public final class TimelineView extends BorderPane implements View {
     /** Shows the timeline of the given key or client. */
     public void show(Subject next) {
         model.show(next);
-        kind.set(next instanceof Subject.OfKey ? SubjectKind.KEY : SubjectKind.CLIENT);
+        kind.set(
+                next instanceof Subject.OfKey || next instanceof Subject.OfPattern
+                        ? SubjectKind.KEY
+                        : SubjectKind.CLIENT);
         subject.setText(
                 next instanceof Subject.OfKey ofKey ? MissingLetters.forField(ofKey.key()) : SubjectNames.name(next));
         problem.setText("");

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
@@ -116,7 +117,8 @@ public final class TimelineViewModel {
         if (Key.problemOf(text).isPresent()) {
             return Optional.of(InputError.NO_KEY);
         }
-        show(new Subject.OfKey(Key.of(text)));
+        KeyPattern pattern = new KeyPattern(text);
+        show(pattern.hasId() ? new Subject.OfPattern(pattern) : new Subject.OfKey(Key.of(text)));
         return Optional.empty();
     }
 

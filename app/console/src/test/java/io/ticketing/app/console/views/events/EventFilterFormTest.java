@@ -35,6 +35,8 @@ class EventFilterFormTest {
     @ParameterizedTest
     @CsvSource({
         "KEY, ORDER, stock",
+        "KEY, Order:*, order:*:lines",
+        "TEXT, granted order:*, granted stock:*",
         "OWNER, 5000, 500",
         "TOKEN, 5, 50",
         "NODE, N2, n1",

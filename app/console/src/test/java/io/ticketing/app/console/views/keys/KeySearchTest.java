@@ -10,6 +10,11 @@ import org.junit.jupiter.api.Test;
 
 class KeySearchTest {
     @Test
+    void aPatternFindsItsKeys() {
+        assertThat(found("job:*", "job:1", "job:1:log", "my:job:1")).containsExactly("job:1");
+    }
+
+    @Test
     void theExactNameComesFirstThenNamesThatStartWithItThenShortOnes() {
         assertThat(found("job:1", "my:job:1", "job:100", "JOB:1", "job:12", "other", "job:1"))
                 .containsExactly("job:1", "JOB:1", "job:12", "job:100", "my:job:1");

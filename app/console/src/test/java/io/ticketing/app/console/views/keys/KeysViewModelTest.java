@@ -31,6 +31,13 @@ class KeysViewModelTest {
             new KeysViewModel(WindowClocks.live(() -> now), NameTable.EMPTY, Runnable::run, Runnable::run);
 
     @Test
+    void aPatternFindsItsKeysAndNoAddresses() {
+        accept(true, held("mail", 1, now + SECOND), held("shard:2", 2, now + SECOND));
+        model.filterProperty().set(new KeyFilter("*:*", false, false, false));
+        assertThat(shownKeys()).containsExactly("shard:2");
+    }
+
+    @Test
     void rowsComeInTheOrderOfTheirKeys() {
         accept(true, held("b", 2, now + SECOND), held("a", 1, now + SECOND));
 

@@ -50,6 +50,18 @@ class TimelineViewModelTest {
     }
 
     @Test
+    void aPatternHasALaneForEachOfItsKeys() {
+        script.granted(1, 5, "order:1")
+                .granted(2, 6, "stock:1")
+                .after(SECOND)
+                .queued(3, "order:2")
+                .after(SECOND);
+        assertThat(model.showTyped("order:*", false)).isEmpty();
+        show();
+        assertThat(rows()).containsExactly("order:1 [HOLD]", "order:2 [WAIT]");
+    }
+
+    @Test
     void eachClientOfAKeyHasALaneWithItsWaitsAndHolds() {
         scriptHandover();
         showKey();

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.client;
 
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.OwnerSeries;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
@@ -11,6 +12,9 @@ import java.util.List;
 /** Something that statistics and timelines are kept for: a key, an owner id, a connection or a host. */
 public sealed interface Subject {
     record OfKey(Key key) implements Subject {}
+
+    /** All keys that match a pattern. It has a timeline, but no statistics. */
+    record OfPattern(KeyPattern pattern) implements Subject {}
 
     /** An owner, or a whole {@link OwnerSeries}, which its first owner represents. */
     record OfOwner(long owner) implements Subject {
@@ -42,7 +46,7 @@ public sealed interface Subject {
     /** Returns whether this is a key, an owner id, a connection or a host. */
     default Grouping grouping() {
         return switch (this) {
-            case OfKey _ -> Grouping.KEY;
+            case OfKey _, OfPattern _ -> Grouping.KEY;
             case OfOwner _ -> Grouping.OWNER;
             case OfConnection _ -> Grouping.CONNECTION;
             case OfAddress _ -> Grouping.ADDRESS;

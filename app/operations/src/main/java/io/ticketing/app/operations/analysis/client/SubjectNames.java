@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.client;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public final class SubjectNames {
     public static String name(Subject subject, NameLookup lookup) {
         return switch (subject) {
             case Subject.OfKey(Key key) -> lookup.key(key);
+            case Subject.OfPattern(KeyPattern pattern) -> pattern.shown();
             case Subject.OfOwner owner -> owner.isSeries() ? series(owner) : Formats.unsigned(owner.owner());
             case Subject.OfConnection(long number, String address) ->
                 Formats.unsigned(number) + "  " + lookup.client(address);

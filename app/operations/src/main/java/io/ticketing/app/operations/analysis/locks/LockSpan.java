@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
@@ -182,6 +183,7 @@ public record LockSpan(
     public boolean belongsTo(Subject subject) {
         return switch (subject) {
             case Subject.OfKey(Key key) -> keys.contains(key);
+            case Subject.OfPattern(KeyPattern pattern) -> keys.stream().anyMatch(pattern::matches);
             case Subject.OfOwner wanted -> wanted.equals(new Subject.OfOwner(owner));
             case Subject.OfConnection(long number, String _) -> connection == number;
             case Subject.OfAddress wanted -> wanted.includes(address);

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.locks;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.state.QueuedRequest;
 import io.ticketing.app.operations.state.WaitStart;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedEvent;
 import java.util.Collection;
 import java.util.HashMap;
@@ -51,8 +52,13 @@ public final class WaitQueues {
         byRequest.getOrDefault(start.request(), Set.of()).forEach(wait -> wait.date(start));
     }
 
-    /** Returns the waits of a key, owner id, connection or host in order of arrival. */
+    /** Returns the waits of a key, pattern, owner id, connection or host in order of arrival. */
     public Collection<Wait> of(Subject subject) {
+        if (subject instanceof Subject.OfPattern(KeyPattern pattern)) {
+            return all.stream()
+                    .filter(wait -> wait.queued().keys().stream().anyMatch(pattern::matches))
+                    .toList();
+        }
         return bySubject.getOrDefault(subject, Set.of());
     }
 

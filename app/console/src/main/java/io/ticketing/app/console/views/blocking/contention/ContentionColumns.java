@@ -108,7 +108,7 @@ final class ContentionColumns extends Columns<ContentionStatistics> {
         return switch (subject) {
             case Subject.OfConnection(var _, String address) -> new Cell.Text(address);
             case Subject.OfAddress(String host) -> new Cell.Text(host);
-            case Subject.OfKey _, Subject.OfOwner _ -> Cell.NOTHING;
+            case Subject.OfKey _, Subject.OfPattern _, Subject.OfOwner _ -> Cell.NOTHING;
         };
     }
 }
