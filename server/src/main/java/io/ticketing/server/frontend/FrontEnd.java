@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelInitializer;
+import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.ServerTls;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
     }
 
     private void turnAway(Channel channel) {
-        context.counters().refused();
+        context.countRefusal(channel, ConnectionRefusal.CONNECTION_REFUSAL_LIMIT);
         context.log()
                 .line(
                         "{}: connection closed because the limit of {} connections is reached; to allow more, raise"

@@ -3,6 +3,7 @@ package io.ticketing.server.frontend;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.socket.DuplexChannel;
+import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.server.auth.AcceptedTokens;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.AbstractLockLoop;
@@ -52,5 +53,9 @@ public record FrontEndContext(
             LOG.error("{}: connection closed after an unexpected failure", Ports.remoteOf(channel), cause);
         }
         var _ = channel.close();
+    }
+
+    void countRefusal(Channel channel, ConnectionRefusal reason) {
+        counters.refused(Ports.remoteOf(channel).host(), reason, loop.nowNanos());
     }
 }

@@ -7,7 +7,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.concurrent.Future;
+import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.server.auth.Credential;
 import io.ticketing.server.net.LingeringClose;
 import io.ticketing.server.net.PeerErrorText;
@@ -50,7 +52,10 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
      * a client that was merely slow would never reconnect.
      */
     private void timeOut(ChannelHandlerContext context) {
-        note(context, "no handshake within " + LIMIT_SECONDS + " seconds");
+        note(
+                context,
+                ConnectionRefusal.CONNECTION_REFUSAL_TIMEOUT,
+                "no handshake within " + LIMIT_SECONDS + " seconds");
         var _ = context.close();
     }
 
@@ -68,8 +73,15 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         frontEnd.tokens()
                 .get()
                 .identify(token -> handshake.verify(answer, token))
-                .ifPresentOrElse(
-                        credential -> accept(context, credential), () -> refuse(context, "the client token is wrong"));
+                .ifPresentOrElse(credential -> accept(context, credential), () -> refuseAnswer(context, answer));
+    }
+
+    private void refuseAnswer(ChannelHandlerContext context, Object answer) {
+        if (handshake.isDigest(answer)) {
+            refuse(context, ConnectionRefusal.CONNECTION_REFUSAL_TOKEN, "the client token is wrong");
+        } else {
+            refuse(context, ConnectionRefusal.CONNECTION_REFUSAL_MALFORMED, "the answer is not a handshake");
+        }
     }
 
     /**
@@ -90,18 +102,18 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         pipeline.remove(decoder);
     }
 
-    private void refuse(ChannelHandlerContext context, String reason) {
+    private void refuse(ChannelHandlerContext context, ConnectionRefusal kind, String reason) {
         if (refused) {
             return;
         }
-        note(context, reason);
+        note(context, kind, reason);
         LingeringClose.after(context.channel(), written(context, handshake::writeRefusal));
     }
 
-    private void note(ChannelHandlerContext context, String reason) {
+    private void note(ChannelHandlerContext context, ConnectionRefusal kind, String reason) {
         refused = true;
         stopLimit();
-        frontEnd.counters().refused();
+        frontEnd.countRefusal(context.channel(), kind);
         frontEnd.log().line("{}: connection refused, {}", Ports.remoteOf(context.channel()), reason);
     }
 
@@ -120,7 +132,12 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
                 && !ended.isSuccess()
                 && !(ended.cause() instanceof ClosedChannelException)
                 && !refused) {
-            note(context, PeerErrorText.describe(ended.cause()));
+            note(
+                    context,
+                    ended.cause() instanceof SslHandshakeTimeoutException
+                            ? ConnectionRefusal.CONNECTION_REFUSAL_TIMEOUT
+                            : ConnectionRefusal.CONNECTION_REFUSAL_TLS,
+                    PeerErrorText.describe(ended.cause()));
         }
         context.fireUserEventTriggered(event);
     }
@@ -134,7 +151,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof DecoderException) {
             frontEnd.counters().protocolError();
-            refuse(context, PeerErrorText.describe(cause));
+            refuse(context, ConnectionRefusal.CONNECTION_REFUSAL_MALFORMED, PeerErrorText.describe(cause));
         } else {
             frontEnd.closeAfter(cause, context.channel());
         }

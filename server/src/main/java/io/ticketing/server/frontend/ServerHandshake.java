@@ -17,6 +17,11 @@ public interface ServerHandshake {
     /** Returns whether the answer proves that the client knows the token. The comparison takes constant time. */
     boolean verify(Object answer, byte[] clientToken);
 
+    /** Returns whether the answer has the form of a digest. If it has not, the peer speaks another protocol. */
+    default boolean isDigest(Object answer) {
+        return true;
+    }
+
     /** Writes the message that accepts the client, or nothing if this wire protocol has no such message. */
     void writeAcceptance(ByteBuf out);
 

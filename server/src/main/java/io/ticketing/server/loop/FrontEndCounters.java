@@ -1,7 +1,12 @@
 package io.ticketing.server.loop;
 
+import io.ticketing.observer.proto.ConnectionRefusal;
+import io.ticketing.observer.proto.RefusedConnections;
+import java.util.List;
+
 /** The connection counters of the client ports since the server started. Use it only on the loop thread. */
 public final class FrontEndCounters {
+    private final RecentRefusals recent = new RecentRefusals();
     private int open;
     private long accepted;
     private long refused;
@@ -19,8 +24,9 @@ public final class FrontEndCounters {
     }
 
     /** Counts a connection that was refused because of the connection limit or a failed handshake. */
-    public void refused() {
+    public void refused(String host, ConnectionRefusal reason, long nowNanos) {
         refused++;
+        recent.add(host, reason, nowNanos);
     }
 
     /** Counts a request or handshake that violates the protocol. */
@@ -43,5 +49,10 @@ public final class FrontEndCounters {
 
     public long protocolErrorCount() {
         return protocolErrors;
+    }
+
+    /** Returns from where and why connections were refused lately, with times that count from {@code startedNanos}. */
+    public List<RefusedConnections> recentRefusals(long startedNanos, long nowNanos) {
+        return recent.report(startedNanos, nowNanos);
     }
 }

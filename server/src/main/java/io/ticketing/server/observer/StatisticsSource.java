@@ -43,7 +43,8 @@ public record StatisticsSource(
                         .setWaitersPerKey(state.longestQueue())
                         .setPipelinedPerConnection(loop.connections().maxUnanswered()))
                 .setProtocolErrors(frontEnds.protocolErrorCount())
-                .setConnectionsRefused(frontEnds.refusedCount());
+                .setConnectionsRefused(frontEnds.refusedCount())
+                .addAllRecentRefusals(frontEnds.recentRefusals(startedNanos, loop.nowNanos()));
         for (MatrixRow row : MatrixRow.values()) {
             figures.addRowCounts(
                     RowCount.newBuilder().setRow(MessageEncoder.row(row)).setCount(rows.of(row)));

@@ -8,7 +8,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.ticketing.net.TcpDialer;
+import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.net.LingeringClose;
 import io.ticketing.server.net.Ports;
@@ -20,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +64,7 @@ final class ConnectionPair {
     }
 
     /** Connects to the server. The client gets no byte before that, not even of a TLS handshake. */
-    void connect(TcpDialer dialer, Optional<ServerTls> clientSideTls, TlsSetup serverSideTls) {
+    void connect(TcpDialer dialer, Runnable onUnreachable, Optional<ServerTls> clientSideTls, TlsSetup serverSideTls) {
         client.config().setAutoRead(false).setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         client.pipeline().addLast(new ClientSide());
         var _ = dialer.dial(
@@ -72,6 +76,7 @@ final class ConnectionPair {
                 .addListener(dialed -> {
                     if (!dialed.isSuccess()) {
                         refuse(dialed.cause());
+                        onUnreachable.run();
                     }
                 });
     }
@@ -201,6 +206,23 @@ final class ConnectionPair {
     }
 
     private final class ClientSide extends Side {
+        @Override
+        public void userEventTriggered(ChannelHandlerContext handler, Object event) {
+            if (event instanceof SslHandshakeCompletionEvent ended
+                    && ended.cause() instanceof SSLException
+                    && !isCut
+                    && !hasClientEnded
+                    && !hasServerEnded) {
+                context.reportRefusal(
+                        route,
+                        Ports.remoteOf(client),
+                        ended.cause() instanceof SslHandshakeTimeoutException
+                                ? ConnectionRefusal.CONNECTION_REFUSAL_TIMEOUT
+                                : ConnectionRefusal.CONNECTION_REFUSAL_TLS);
+            }
+            super.userEventTriggered(handler, event);
+        }
+
         @Override
         public void channelRead(ChannelHandlerContext handler, Object message) {
             ByteBuf bytes = (ByteBuf) message;

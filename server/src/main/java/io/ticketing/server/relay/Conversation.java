@@ -1,6 +1,7 @@
 package io.ticketing.server.relay;
 
 import io.netty.buffer.ByteBuf;
+import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.wire.WireReader;
@@ -73,6 +74,9 @@ final class Conversation {
             int start = in.readerIndex();
             if (!isEnded && handshake.skipServerPart(in) && in.isReadable()) {
                 return passReplies(open(), in, start);
+            }
+            if (handshake.takeRejection()) {
+                context.reportRefusal(route, client, ConnectionRefusal.CONNECTION_REFUSAL_TOKEN);
             }
             pass(in, start, in.writerIndex());
             output.flush();

@@ -1,5 +1,7 @@
 package io.ticketing.server.relay;
 
+import io.ticketing.observer.proto.ConnectionRefusal;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.net.RateLimitedLog;
 
 /** Logs a listener's exceptions, so that a bug in the listener cannot disturb a client's connection. */
@@ -27,6 +29,16 @@ record GuardedListener(RelayListener listener, RateLimitedLog log) implements Re
     @Override
     public void unreachable(int node, long atNanos) {
         guard(() -> listener.unreachable(node, atNanos));
+    }
+
+    @Override
+    public void reachable(int node, long atNanos) {
+        guard(() -> listener.reachable(node, atNanos));
+    }
+
+    @Override
+    public void refused(int node, HostPort client, ConnectionRefusal reason, long atNanos) {
+        guard(() -> listener.refused(node, client, reason, atNanos));
     }
 
     private void guard(Runnable call) {

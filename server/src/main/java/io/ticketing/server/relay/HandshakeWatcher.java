@@ -21,6 +21,7 @@ final class HandshakeWatcher {
     private boolean isServerDone;
     private boolean isClientDone;
     private boolean isUnknown;
+    private boolean isRejected;
 
     /** Skips the server's handshake bytes, and returns whether the rest of the buffer consists of replies. */
     boolean skipServerPart(ByteBuf in) {
@@ -30,6 +31,7 @@ final class HandshakeWatcher {
                 readHello(next);
             } else {
                 // This is the byte with which a server of wire 0.4 accepts or rejects the client.
+                isRejected = next != Handshake.ACCEPTED;
                 isServerDone = true;
             }
         }
@@ -85,5 +87,12 @@ final class HandshakeWatcher {
     /** Returns whether the bytes are not a handshake of either wire. */
     boolean isUnknown() {
         return isUnknown;
+    }
+
+    /** Returns true once if a server of wire 0.4 has rejected the client's answer. */
+    boolean takeRejection() {
+        boolean wasRejected = isRejected;
+        isRejected = false;
+        return wasRejected;
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.server.relay;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.ticketing.net.TcpDialer;
+import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class Relay implements AutoCloseable {
     private final Ports ports = new Ports("ticketing-relay");
     private final TcpDialer dialer = new TcpDialer();
+    private final RecoveryProbe recovery = new RecoveryProbe(dialer, ports.thread());
     private final Map<Long, ConnectionPair> pairs = new HashMap<>();
     private final LongSupplier nanoTime;
     private long lastConnectionId;
@@ -83,6 +85,7 @@ public final class Relay implements AutoCloseable {
                             "{}: connection closed because the limit of {} connections is reached",
                             Ports.remoteOf(client),
                             options.maxConnections());
+            context.reportRefusal(route, Ports.remoteOf(client), ConnectionRefusal.CONNECTION_REFUSAL_LIMIT);
             var _ = client.close();
             return;
         }
@@ -90,7 +93,7 @@ public final class Relay implements AutoCloseable {
         ConnectionPair pair = new ConnectionPair(context, id, route, client, () -> pairs.remove(id));
         pairs.put(id, pair);
         ports.connections().add(client);
-        pair.connect(dialer, options.clientSideTls(), serverSideTls);
+        pair.connect(dialer, () -> recovery.watch(route, context), options.clientSideTls(), serverSideTls);
     }
 
     /** Closes both sides of the connection, unless it is already closed. Any thread may call this. */

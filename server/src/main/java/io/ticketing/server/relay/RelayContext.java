@@ -1,5 +1,7 @@
 package io.ticketing.server.relay;
 
+import io.ticketing.observer.proto.ConnectionRefusal;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.net.RateLimitedLog;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -11,4 +13,9 @@ record RelayContext(
         @Nullable ReplyGate gate,
         LeaderRoutes nodes,
         RequestBudget budget,
-        RateLimitedLog log) {}
+        RateLimitedLog log) {
+
+    void reportRefusal(int route, HostPort client, ConnectionRefusal reason) {
+        listener.refused(nodes.route(route).node(), client, reason, nanoTime.getAsLong());
+    }
+}

@@ -1,5 +1,8 @@
 package io.ticketing.server.relay;
 
+import io.ticketing.observer.proto.ConnectionRefusal;
+import io.ticketing.protocol.HostPort;
+
 /**
  * Receives what passes through a {@link Relay}. All methods run on the relay's thread, and must not block. The relay
  * does not report keep-alives of wire 0.3, invalid requests and their errors, or bytes that it cannot parse.
@@ -19,4 +22,10 @@ public interface RelayListener {
 
     /** Called each time the relay fails to connect to a node for a client. */
     default void unreachable(int node, long atNanos) {}
+
+    /** Called when a node that was unreachable has accepted a connection that the relay opened only to test it. */
+    default void reachable(int node, long atNanos) {}
+
+    /** Called when a node or the relay itself has refused a client's connection. */
+    default void refused(int node, HostPort client, ConnectionRefusal reason, long atNanos) {}
 }

@@ -2,6 +2,7 @@ package io.ticketing.server.relay;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.relay.RelayedReply.Outcome;
@@ -96,6 +97,11 @@ final class Translator03 implements WireTranslator {
                         Optional.empty(), context.nodes().redirected(route, leader, nowNanos), nowNanos);
             case LeaderChanged(String leader) ->
                 new RelayedReply.LeaderChange(context.nodes().announced(leader, nowNanos), nowNanos);
+            case ErrorReply(String reason)
+            when reason.equals(ErrorReply.AUTH_FAILED) -> {
+                context.reportRefusal(route, connection.client(), ConnectionRefusal.CONNECTION_REFUSAL_TOKEN);
+                yield null;
+            }
             case ErrorReply(String reason) ->
                 reason.equals(ErrorReply.NO_LEADER) || reason.equals(ErrorReply.NOT_ACTIVE)
                         ? new RelayedReply.Unavailable(Optional.empty(), nowNanos)

@@ -11,6 +11,7 @@ import io.ticketing.wire.v03.reply.ErrorReply;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
  * The wire 0.3 handshake: the server sends a line with a nonce, and the client answers with a line that contains a
@@ -19,6 +20,7 @@ import java.util.HexFormat;
 final class Handshake03 implements ServerHandshake {
     private static final String WORD = "TICKETING ";
     private static final int NONCE_BYTES = 16;
+    private static final Pattern DIGEST = Pattern.compile("[\\w-]{43}");
 
     private final byte[] nonce;
 
@@ -42,6 +44,12 @@ final class Handshake03 implements ServerHandshake {
     @Override
     public boolean verify(Object answer, byte[] clientToken) {
         return Handshake.isRight(((HandshakeLine) answer).bytes(), clientToken, nonce);
+    }
+
+    @Override
+    public boolean isDigest(Object answer) {
+        return DIGEST.matcher(new String(((HandshakeLine) answer).bytes(), StandardCharsets.US_ASCII))
+                .matches();
     }
 
     /** Writes nothing, because wire 0.3 has no acceptance message. */

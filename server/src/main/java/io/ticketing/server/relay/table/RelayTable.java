@@ -1,6 +1,8 @@
 package io.ticketing.server.relay.table;
 
 import io.netty.util.collection.LongObjectHashMap;
+import io.ticketing.observer.proto.ConnectionRefusal;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.lock.LockState;
 import io.ticketing.server.loop.ConnectionDirectory;
 import io.ticketing.server.loop.FrontEndCounters;
@@ -115,6 +117,16 @@ public final class RelayTable implements RelayListener {
         if (nodes.get(node).counters.openCount() == 0) {
             leader.unreachable(node, atNanos);
         }
+    }
+
+    @Override
+    public void reachable(int node, long atNanos) {
+        leader.reached(node, atNanos);
+    }
+
+    @Override
+    public void refused(int node, HostPort client, ConnectionRefusal reason, long atNanos) {
+        nodes.get(node).counters.refused(client.host(), reason, atNanos);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.ticketing.app.drills.faults.clients;
 
+import io.ticketing.observer.proto.ConnectionRefusal;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.relay.RelayListener;
 import io.ticketing.server.relay.RelayedConnection;
 import io.ticketing.server.relay.RelayedReply;
@@ -35,5 +37,17 @@ record ListenerPair(RelayListener first, RelayListener second) implements RelayL
     public void unreachable(int node, long atNanos) {
         first.unreachable(node, atNanos);
         second.unreachable(node, atNanos);
+    }
+
+    @Override
+    public void reachable(int node, long atNanos) {
+        first.reachable(node, atNanos);
+        second.reachable(node, atNanos);
+    }
+
+    @Override
+    public void refused(int node, HostPort client, ConnectionRefusal reason, long atNanos) {
+        first.refused(node, client, reason, atNanos);
+        second.refused(node, client, reason, atNanos);
     }
 }

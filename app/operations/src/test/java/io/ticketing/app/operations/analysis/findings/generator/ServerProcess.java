@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.generator;
 
+import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.loop.ConnectionInfo;
@@ -55,7 +56,7 @@ final class ServerProcess {
     boolean admits() {
         boolean hasRoom = frontEnd.openCount() < maxConnections;
         if (!hasRoom) {
-            frontEnd.refused();
+            frontEnd.refused("", ConnectionRefusal.CONNECTION_REFUSAL_LIMIT, loop.nowNanos());
         }
         return hasRoom;
     }
