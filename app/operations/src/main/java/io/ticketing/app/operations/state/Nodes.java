@@ -62,6 +62,12 @@ public record Nodes(
         return all.stream().anyMatch(NodeState::isRelay);
     }
 
+    /** Returns whether a relay cannot connect to its only server, or to so many nodes that no leader can be elected. */
+    public boolean isDownBehindRelay() {
+        long down = all.stream().filter(NodeState::isUnreachableForRelay).count();
+        return down > 0 && 2 * down >= all.size() && all.stream().noneMatch(NodeState::leads);
+    }
+
     /** Returns the current leader, if there is one. */
     public Optional<NodeState> leader() {
         return ObservedLeadership.leaderOf(all);

@@ -64,15 +64,22 @@ record StatusText(Signed state, String nodes, String waiters, Optional<Signed> f
         Optional<Finding> worst = server.findings().stream().findFirst();
         String quiet = server.waiters().isPresent() ? "finding.none" : "finding.unseen";
         return new StatusText(
-                server.answering() == server.nodes()
-                        ? new Signed(Sign.REACHABLE, TEXTS.text("state.reachable"))
-                        : new Signed(Sign.WARNING, TEXTS.text("state.some", server.answering(), server.nodes())),
+                stateOf(server),
                 nodesOf(server),
                 server.waiters().isPresent() ? Formats.count(server.waiters().getAsInt()) : "",
                 Optional.of(
                         worst.map(finding -> titleOf(finding, server.findings().size() - 1, formatter))
                                 .orElseGet(() -> new Signed(Sign.NONE, TEXTS.text(quiet)))),
                 worst.map(formatter::summary).orElse(""));
+    }
+
+    private static Signed stateOf(ServerStatus.Answered server) {
+        if (server.answering() == 0) {
+            return new Signed(Sign.CRITICAL, TEXTS.text("state.unreachable"));
+        }
+        return server.answering() == server.nodes()
+                ? new Signed(Sign.REACHABLE, TEXTS.text("state.reachable"))
+                : new Signed(Sign.WARNING, TEXTS.text("state.some", server.answering(), server.nodes()));
     }
 
     private static String nodesOf(ServerStatus.Answered server) {

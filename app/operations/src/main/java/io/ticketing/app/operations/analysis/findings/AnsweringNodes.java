@@ -18,7 +18,7 @@ final class AnsweringNodes {
     void update(Nodes nodes, long nowNanos) {
         if (nodes.all().stream().noneMatch(NodeState::lacksHistory)) {
             answering.at(nowNanos)[0] =
-                    (double) nodes.all().stream().filter(NodeState::isLive).count();
+                    (double) nodes.all().stream().filter(NodeState::isReachable).count();
         }
     }
 

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals;
 import io.ticketing.app.operations.analysis.series.RateCounter;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.ServerFacts;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +37,7 @@ final class CapacityCheck implements Check {
 
     private final LockTracker tracker;
     private final Map<ReachedLimit, Refusals> refusals = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final ConnectionRefusals connections = new ConnectionRefusals();
     private ServerFacts facts = ServerFacts.NONE;
 
     /** A server limit. The constants are named after the server's settings. */
@@ -90,7 +91,7 @@ final class CapacityCheck implements Check {
     @Override
     public void refused(ReportedEvent event, Client client) {
         if (event.kind() == ObservedEvent.Kind.BUSY) {
-            count(reachedLimitOf(event), event.atNanos()).clients.add(client);
+            count(reachedLimitOf(event), 1, event.atNanos()).clients.add(client);
         }
     }
 
@@ -109,12 +110,12 @@ final class CapacityCheck implements Check {
         return new ReachedLimit(limit, Optional.empty());
     }
 
-    private Refusals count(ReachedLimit limit, long atNanos) {
+    private Refusals count(ReachedLimit limit, long refused, long atNanos) {
         Refusals known = refusals.compute(
                 limit, (_, old) -> old == null || atNanos - old.lastNanos > QUIET_NANOS ? new Refusals(atNanos) : old);
-        known.rate.count(atNanos);
+        known.rate.count(atNanos, refused);
         known.lastNanos = atNanos;
-        known.count++;
+        known.count += refused;
         known.maxUsed = Math.max(known.maxUsed, used(limit));
         return known;
     }
@@ -158,14 +159,14 @@ final class CapacityCheck implements Check {
 
     @Override
     public void examine(CheckRound now) {
-        ServerFacts before = facts;
         facts = now.state().facts();
-        if (before.welcome().getServerId().equals(facts.welcome().getServerId())
-                && isAbove(LIKELY, Limit.CONNECTIONS)) {
-            long more =
-                    facts.figures().getConnectionsRefused() - before.figures().getConnectionsRefused();
-            LongStream.range(0, Math.min(more, 100_000))
-                    .forEach(_ -> count(new ReachedLimit(Limit.CONNECTIONS, Optional.empty()), now.nanos()));
+        for (ConnectionRefusals.Increment more : connections.read(now.state().nodes())) {
+            if (more.reason() == ConnectionRefusals.Reason.LIMIT) {
+                Refusals known =
+                        count(new ReachedLimit(Limit.CONNECTIONS, Optional.empty()), more.count(), now.nanos());
+                // A node that names the host has also named the reason, so the limit is no guess.
+                known.maxUsed = more.host().isEmpty() ? known.maxUsed : limit(Limit.CONNECTIONS);
+            }
         }
         refusals.values().removeIf(known -> !now.isWithin(QUIET_NANOS, known.lastNanos));
         if (refusals.size() > 1) {

@@ -46,6 +46,7 @@ public final class DiagnosisEngine {
                 new LeaseOverrunCheck(observations.patterns()),
                 new LeakCheck(),
                 new CapacityCheck(observations.tracker()),
+                new RefusedConnectionsCheck(),
                 new HotKeyCheck(),
                 new StarvationCheck());
         checks.forEach(observations.tracker()::listen);

@@ -145,12 +145,14 @@ final class EpisodeTracker {
     }
 
     /**
-     * Adds a problem to the list of ended ones. An "unreachable" problem is lowered to the severity notice, because it
+     * Adds a problem to the list of ended ones. An "unreachable" warning is lowered to the severity notice, because it
      * needs no action once this program has reconnected.
      */
     private void end(Episode episode) {
         Severity severity =
-                episode.symptom.kind() == FindingKind.UNREACHABLE ? Severity.NOTICE : episode.symptom.severity();
+                episode.symptom.kind() == FindingKind.UNREACHABLE && episode.symptom.severity() == Severity.WARNING
+                        ? Severity.NOTICE
+                        : episode.symptom.severity();
         ended.addFirst(episode.symptom.toFinding(
                 episode.number, severity, episode.sinceNanos, OptionalLong.of(episode.seenNanos)));
         if (ended.size() > MAX_ENDED) {

@@ -144,6 +144,7 @@ public final class FindingFormatter {
             case Key key -> lookup.key(key);
             case KeyPattern pattern -> pattern.shown();
             case ClientSnapshot snapshot -> lookup.client(snapshot.host());
+            case FindingMessage.Host host -> lookup.client(host.host());
             case FindingMessage.Span span -> span(span.nanos());
             case FindingMessage.Time time -> time(time.nanos());
             case FindingMessage.Worst worst -> new AlarmFormatter().worst(worst.alarm());

@@ -20,6 +20,9 @@ public record FindingMessage(String name, List<Object> arguments) {
     /** A message argument that is formatted as the highest value that the alarm has measured, with its unit. */
     record Worst(Alarm alarm) {}
 
+    /** A message argument that is formatted as a client's host, with its name if it has one. */
+    record Host(String host) {}
+
     static FindingMessage of(String name, Object... arguments) {
         return new FindingMessage(name, List.of(arguments));
     }

@@ -1,11 +1,13 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import java.util.List;
 
 /**
- * Finds a node that has lost contact with its cluster. The check relies on the leader's report, because this program
+ * Finds a node that has lost contact with its cluster. The check relies on the report of the leader or of a relay, because this program
  * may itself be cut off from a healthy node.
  */
 final class NodeDownCheck implements Check {
@@ -30,11 +32,6 @@ final class NodeDownCheck implements Check {
     }
 
     @Override
-    public boolean worksThroughRelay() {
-        return false;
-    }
-
-    @Override
     public boolean needsKeys() {
         return false;
     }
@@ -42,6 +39,12 @@ final class NodeDownCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
+        boolean awaitsRelay = nodes.isRelay()
+                && nodes.all().stream()
+                        .anyMatch(node -> !node.hasStatistics() && node.link() instanceof Link.Connecting);
+        if (awaitsRelay || nodes.isDownBehindRelay()) {
+            return;
+        }
         nodes.all().forEach(node -> absences.missedSince(node).ifPresent(sinceNanos -> report(node, sinceNanos, now)));
     }
 
@@ -51,16 +54,23 @@ final class NodeDownCheck implements Check {
                         .filter(each -> absences.missedSince(each).isEmpty())
                         .count()
                 - AnsweringNodes.majority(nodes);
-        Severity severity = now.nanos() - sinceNanos < RESTART_NANOS ? Severity.NOTICE : Severity.WARNING;
+        // No other check reports that the clients of a relay have no leader.
+        boolean mayBeUnserved = nodes.isRelay()
+                && (spare < 0
+                        || (nodes.leader().isEmpty()
+                                && now.nanos() - node.claimedSinceNanos() >= NoLeaderCheck.ELECTION_NANOS));
+        Severity severity =
+                now.nanos() - sinceNanos < RESTART_NANOS && !mayBeUnserved ? Severity.NOTICE : Severity.WARNING;
         Symptom symptom = new Symptom(kind(), node.id(), severity, sinceNanos)
                 .withSubject(node.name())
                 .addSentence(
-                        node.isLive() ? "down.cut" : "down.away",
+                        nodes.isRelay() ? "relay.node" : node.isLive() ? "down.cut" : "down.away",
                         nameWithAddress(node, nodes),
                         FindingMessage.time(sinceNanos))
                 .seconds("awaySeconds", now.nanos() - sinceNanos)
                 .count("nodes", nodes.all().size())
-                .withAdvice(new NextStep.ShowNodes(), node.isLive() ? "down.advice.cut" : "down.advice", node.name())
+                .withAdvice(
+                        new NextStep.ShowNodes(), node.isReachable() ? "down.advice.cut" : "down.advice", node.name())
                 .chart(() -> counts.chart(nodes, now.nanos()));
         now.report(nodes.leader().isPresent() && spare == 0 ? symptom.addSentence("down.last") : symptom);
     }
@@ -70,6 +80,10 @@ final class NodeDownCheck implements Check {
      * address, so the client address is taken from the node lists that the nodes send.
      */
     static String nameWithAddress(NodeState node, Nodes nodes) {
+        List<String> behindRelay = node.facts().welcome().getRelay().getServersList();
+        if (node.slot() >= 0 && node.slot() < behindRelay.size()) {
+            return node.name() + " (" + behindRelay.get(node.slot()) + ")";
+        }
         return nodes.all().stream()
                 .map(each -> each.facts().welcome().getNodesList())
                 .filter(told -> node.slot() >= 0

@@ -7,12 +7,13 @@ import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.MissingObserverPort;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.ObservedRelay;
 import java.util.List;
 import java.util.OptionalLong;
 
 /**
  * Reports that this program cannot reach the server, the leader or a node. Lock clients may still be able to reach that
- * machine.
+ * machine. It also reports a relay that cannot reach its server or a majority of its cluster.
  */
 final class UnreachableCheck implements Check {
     /** How long the server must be unreachable to be reported. A planned restart usually takes less time. */
@@ -39,7 +40,9 @@ final class UnreachableCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
-        if (nodes.link() instanceof Link.NoLeader none) {
+        if (nodes.isDownBehindRelay()) {
+            reportBehindRelay(nodes, now);
+        } else if (nodes.link() instanceof Link.NoLeader none) {
             absences.withoutLeaderSince(now.nanos() - NoLeaderCheck.ELECTION_NANOS)
                     .ifPresent(sinceNanos -> examineLeader(none.claimed(), sinceNanos, now));
         } else if (nodes.leader().isPresent()) {
@@ -48,6 +51,24 @@ final class UnreachableCheck implements Check {
                 && nodes.all().stream().allMatch(node -> absences.unseen(node).isPresent())) {
             examineServer(nodes, now);
         }
+    }
+
+    /** There is no grace period, because the relay knows this only from having turned a client away. */
+    private void reportBehindRelay(Nodes nodes, CheckRound now) {
+        List<String> servers = ObservedRelay.of(nodes).orElseThrow().unreachable();
+        long sinceNanos = nodes.all().stream()
+                .flatMapToLong(node -> absences.missedSince(node).stream())
+                .max()
+                .orElse(now.nanos());
+        now.report(symptom("relay", Severity.CRITICAL, sinceNanos, now)
+                .withSubject(String.join(",", servers))
+                .withLostTime(now.nanos() - sinceNanos)
+                .addSentence(
+                        nodes.isCluster() ? "relay.cluster" : "relay.server",
+                        servers,
+                        servers.size(),
+                        nodes.all().size())
+                .withAdvice(new NextStep.ShowNodes(), "relay.advice", servers));
     }
 
     private void examineServer(Nodes nodes, CheckRound now) {

@@ -82,6 +82,11 @@ public final class NodeAbsences {
 
     /** A leader's report stays valid after that leader has gone, until somebody hears from the node again. */
     private OptionalLong findMissed(NodeState node, long nowNanos) {
+        if (nodes.isRelay()) {
+            return node.isUnreachableForRelay()
+                    ? OptionalLong.of(nodes.isCluster() ? nowNanos : node.claimedSinceNanos())
+                    : OptionalLong.empty();
+        }
         if (missedSinceNanos.containsKey(node.id())
                 && !node.isLive()
                 && lastReplyNanos(node).isEmpty()
@@ -111,7 +116,7 @@ public final class NodeAbsences {
                 .filter(_ -> !node.link().isReading());
     }
 
-    /** Returns since when the node has not answered its leader, if that has lasted for {@link #GRACE_NANOS}. */
+    /** Returns since when the node has not answered its leader, if that has lasted for {@link #GRACE_NANOS}. Behind a relay, it returns since when the relay is known to have failed to connect to the node. */
     public OptionalLong missedSince(NodeState node) {
         Long sinceNanos = missedSinceNanos.get(node.id());
         return sinceNanos == null ? OptionalLong.empty() : OptionalLong.of(sinceNanos);

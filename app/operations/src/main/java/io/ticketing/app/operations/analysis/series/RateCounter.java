@@ -11,7 +11,11 @@ public final class RateCounter {
 
     /** Counts one occurrence at this time of the monotonic clock. */
     public void count(long atNanos) {
-        counts.at(atNanos)[0]++;
+        count(atNanos, 1);
+    }
+
+    public void count(long atNanos, long occurrences) {
+        counts.at(atNanos)[0] += occurrences;
     }
 
     /** Returns the rate per second over the last 10 to 15 seconds, or since {@code firstNanos} if that is later. */

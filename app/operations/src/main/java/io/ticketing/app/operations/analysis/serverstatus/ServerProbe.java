@@ -116,7 +116,9 @@ final class ServerProbe {
         return new ServerStatus.Answered(
                 nodes.isCluster(),
                 nodes.all().size(),
-                answering(),
+                (int) nodes.all().stream()
+                        .filter(node -> hasAnswered(node) && node.isReachable())
+                        .count(),
                 nodes.leader().filter(_ -> nodes.isCluster()).map(NodeState::name),
                 nodes.link().isLive() ? OptionalInt.of(nodes.facts().figures().getWaiters()) : OptionalInt.empty(),
                 analysis.diagnoseNow(nowNanos).active(),

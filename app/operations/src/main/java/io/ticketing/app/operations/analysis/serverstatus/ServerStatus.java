@@ -31,7 +31,7 @@ public sealed interface ServerStatus {
     /**
      * The server, or at least one node of the cluster, answered.
      *
-     * @param answering how many of the nodes answered
+     * @param answering how many of the nodes answered, without those that their relay cannot reach
      * @param leader the name of the leader, if the server is a cluster and its leader answered
      * @param waiters the number of waiting requests, or empty if neither a single server nor a leader reported it
      * @param findings the most important first. Only some checks can run on so little data, so an empty list does not

@@ -1,0 +1,97 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.Welcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A server or a cluster whose statistics and events a test passes through a store into an analysis. */
+final class ReportingNodes {
+    final EventScript script = new EventScript(1_000 * Check.SECOND);
+    final List<NodeFigures.Builder> figures = new ArrayList<>();
+    long startNanos;
+
+    private final Target target;
+    private final Store store = Store.onCallingThread(() -> script.now);
+    private final Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+
+    ReportingNodes(int count, boolean isRelay) {
+        target = count == 1 ? Target.at(ClusterObservations.client(0)) : ClusterObservations.cluster();
+        var _ = store.listen((state, changes) -> analysis.accept(state, changes, script.now));
+        store.dispatch(new Action.TargetChosen(target, false));
+        for (int slot = 0; slot < count; slot++) {
+            Welcome.Builder welcome =
+                    ClusterObservations.welcome(slot).toBuilder().setKeepsLocks(true);
+            if (count == 1) {
+                welcome.setMode(Mode.MODE_SINGLE).clearNodes();
+            }
+            if (isRelay) {
+                welcome.getRelayBuilder()
+                        .addAllServers(List.of("a:1", "b:1", "c:1").subList(0, count));
+            } else {
+                welcome.getLimitsBuilder().setConnections(100);
+            }
+            send(slot, new Signal.Connected(ClusterObservations.observer(slot), welcome.build()));
+            Role inCluster = slot == 0 ? Role.ROLE_LEADER : Role.ROLE_FOLLOWER;
+            figures.add(NodeFigures.newBuilder().setRole(count == 1 ? Role.ROLE_SINGLE : inCluster));
+        }
+    }
+
+    void send(int slot, Signal signal) {
+        store.dispatch(new Action.Observed(target, ClusterObservations.observer(slot), signal));
+    }
+
+    long uptimeMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(script.now - startNanos);
+    }
+
+    /** Sends the script's new events, and then each node's statistics once a second. */
+    void run(int seconds) {
+        send(0, new Signal.Events(script.take(), 0));
+        for (int second = 0; second < seconds; second++) {
+            script.after(Check.SECOND);
+            for (int slot = 0; slot < figures.size(); slot++) {
+                NodeFigures.Builder node =
+                        figures.get(slot).setUptimeMillis(uptimeMillis()).setLeaderClaimMillis(uptimeMillis());
+                node.getClockBuilder()
+                        .setMonotonicNanos(script.now)
+                        .setWallMillis(ClusterObservations.NOON_MILLIS + TimeUnit.NANOSECONDS.toMillis(script.now));
+                send(slot, ClusterObservations.statisticsSignal(node, script.now));
+            }
+            if (!store.state().link().isLive()) {
+                send(0, new Signal.Snapshot(List.of(), 0, script.now));
+            }
+        }
+    }
+
+    Diagnosis diagnosis() {
+        return analysis.diagnoseNow(script.now);
+    }
+
+    /** Returns the active findings, each as its severity, its kind and its sentences. */
+    List<String> findings() {
+        FindingFormatter formatter = new FindingFormatter(NameTable.EMPTY, new ClockMapping(script.now, 0));
+        return diagnosis().active().stream()
+                .map(finding -> String.join(
+                                " ",
+                                finding.severity().id(),
+                                finding.kind().id(),
+                                formatter.summary(finding),
+                                formatter.advice(finding))
+                        .replace('\u00a0', ' '))
+                .toList();
+    }
+}
