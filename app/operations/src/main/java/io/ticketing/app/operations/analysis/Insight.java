@@ -71,6 +71,7 @@ final class Insight {
             noteProcess(lackedHistory, nowNanos);
         }
         tracker.setForcedReleaseTest(this::isOwnForcedRelease);
+        tracker.findOutages(next.nodes(), changes, nowNanos);
         tracker.accept(changes, nowNanos);
         noteTotals(nowNanos);
         // A recording begins with several updates at the same instant. The server was already connected before them, so

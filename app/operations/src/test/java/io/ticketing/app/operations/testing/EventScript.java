@@ -83,6 +83,10 @@ public final class EventScript {
         return add(Kind.RELEASED, row, null, who, token, 0, 0, heldMillis, keys);
     }
 
+    public EventScript releaseRequested(long who, long token, String... keys) {
+        return add(Kind.RELEASE_REQUESTED, null, null, who, token, 0, 0, 0, keys);
+    }
+
     /** Adds an expiry. No client requested it, so the event has no connection. */
     public EventScript expired(long who, long token, long heldMillis, String... keys) {
         return add(Kind.EXPIRED, MatrixRow.EXPIRY, null, who, token, 0, 0, heldMillis, keys);
@@ -108,7 +112,7 @@ public final class EventScript {
 
     private EventScript add(
             Kind kind,
-            MatrixRow row,
+            @Nullable MatrixRow row,
             @Nullable MatrixRow cause,
             long who,
             long token,

@@ -1,17 +1,28 @@
 package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Remembers the {@value #MAX_REMEMBERED} most recently expired holds in order to recognise late releases. */
 final class ExpiredHolds {
     private static final int MAX_REMEMBERED = 50_000;
+
+    /** How long after an outage a delayed release may arrive on a connection that stayed open. */
+    private static final long RESUME_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The same for a client that has to find the server again, with growing pauses between its attempts. */
+    private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private final Coverage coverage;
 
     private final Map<Long, Expired> byToken = new BoundedMap<>(MAX_REMEMBERED, false);
     private final Map<Key, Expired> notTakenOver = new BoundedMap<>(MAX_REMEMBERED, false);
@@ -22,7 +33,12 @@ final class ExpiredHolds {
         final long grantedNanos;
         final long leaseNanos;
         final long endedNanos;
-        boolean wasTakenOver;
+
+        /** The grant or, if that was not seen, the expiry. */
+        final ReportedEvent firstEvent;
+
+        final long heldAtFirstEventNanos;
+        long takenOverNanos = Long.MAX_VALUE;
 
         Expired(EndedSpan hold) {
             key = hold.span().keys().getFirst();
@@ -34,7 +50,13 @@ final class ExpiredHolds {
                             .truncatedTo(ChronoUnit.SECONDS)
                             .toNanos();
             endedNanos = hold.span().toNanos();
+            firstEvent = hold.request();
+            heldAtFirstEventNanos = firstEvent.kind() == ObservedEvent.Kind.GRANTED ? 0 : hold.lastedNanos();
         }
+    }
+
+    ExpiredHolds(Coverage coverage) {
+        this.coverage = coverage;
     }
 
     void add(EndedSpan hold) {
@@ -47,7 +69,7 @@ final class ExpiredHolds {
         for (Key key : grant.keys()) {
             Expired expired = notTakenOver.remove(key);
             if (expired != null) {
-                expired.wasTakenOver = true;
+                expired.takenOverNanos = Math.min(expired.takenOverNanos, grant.atNanos());
             }
         }
     }
@@ -65,6 +87,25 @@ final class ExpiredHolds {
             return Optional.empty();
         }
         byToken.remove(release.fencingToken());
+        return judge(expired, release);
+    }
+
+    /** If something may have delayed the release, it counts only if the holder was still at work when another got the key. */
+    private Optional<LateRelease> judge(Expired expired, ReportedEvent release) {
+        long workedNanos = expired.heldAtFirstEventNanos + ServerTime.betweenNanos(expired.firstEvent, release);
+        // The next grant may be among missed events, but the refusal names the current holder too.
+        boolean wasTakenOver = expired.takenOverNanos != Long.MAX_VALUE || release.currentToken() != 0;
+        if (coverage.hasOutage(expired.grantedNanos, release.atNanos())) {
+            long attemptNanos = coverage.earliestAttemptNanos(
+                    release.atNanos(),
+                    release.address().equals(expired.firstEvent.address()) ? RESUME_NANOS : RECONNECT_NANOS);
+            if (!wasTakenOver || Math.min(expired.takenOverNanos, release.atNanos()) > attemptNanos) {
+                return Optional.empty();
+            }
+            workedNanos -= release.atNanos() - attemptNanos;
+        } else if (!wasTakenOver && LockTracker.hadToReconnect(expired.client.current(), expired.firstEvent, release)) {
+            return Optional.empty();
+        }
         return Optional.of(new LateRelease(
                 expired.key,
                 release.fencingToken(),
@@ -73,7 +114,8 @@ final class ExpiredHolds {
                 expired.leaseNanos,
                 expired.endedNanos,
                 Math.max(release.atNanos(), expired.endedNanos + 1),
-                expired.wasTakenOver));
+                Math.max(workedNanos, expired.leaseNanos),
+                wasTakenOver));
     }
 
     void clear() {

@@ -9,6 +9,7 @@ import io.ticketing.protocol.Key;
  *
  * @param key the key, or the first key of a set
  * @param endedNanos when the server expired the grant; equal to {@code releasedNanos} if it had not done so yet
+ * @param workedNanos the time from the grant to the release by the server's clock, or to the start of an outage that may have delayed the release
  * @param wasTakenOver whether the key was granted again before the release arrived
  */
 public record LateRelease(
@@ -19,12 +20,8 @@ public record LateRelease(
         long leaseNanos,
         long endedNanos,
         long releasedNanos,
+        long workedNanos,
         boolean wasTakenOver) {
-
-    /** Returns the time from the grant to the release. */
-    public long workedNanos() {
-        return releasedNanos - grantedNanos;
-    }
 
     /**
      * Returns whether the server replied N (not the current token) rather than R (released). A single server still

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.app.operations.state.clients.ClientId;
@@ -45,7 +46,8 @@ public final class LockTracker {
     private final Coverage coverage = new Coverage();
     private final EventLag lag = new EventLag();
     private final ClientRegistry registry = new ClientRegistry();
-    private final ExpiredHolds expired = new ExpiredHolds();
+    private final ExpiredHolds expired = new ExpiredHolds(coverage);
+    private final ServiceOutages outages = new ServiceOutages(coverage);
     /**
      * Former holders whose grant event was not seen, by fencing token. The server may report a key without its holder
      * before the event that ends the hold arrives.
@@ -77,6 +79,11 @@ public final class LockTracker {
     public <L extends LockListener> L listen(L listener) {
         listeners.add(listener);
         return listener;
+    }
+
+    /** Looks for outages in one update of the console's state. Call this method before {@link #accept}. */
+    public void findOutages(Nodes nodes, Changes changes, long nowNanos) {
+        outages.update(nodes, changes.events(), nowNanos);
     }
 
     /** Applies the changed keys and new events of one update of the console's state. */
@@ -273,6 +280,7 @@ public final class LockTracker {
             endWaits(this::isOfEarlierTerm, termSinceNanos);
         }
         coverage.include(event.atNanos());
+        outages.onEvent(event);
         events++;
         lastEventNanos = event.atNanos();
         listeners.forEach(listener -> listener.onEvent(event));
@@ -361,7 +369,7 @@ public final class LockTracker {
         if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED) {
             registry.noteRelease(event, hold.client());
             lastReleaser = hold.client().current();
-            if (hold.leaseNanos() > 0 && hold.lastedNanos() > hold.leaseNanos()) {
+            if (hold.leaseNanos() > 0 && hold.lastedNanos() > hold.leaseNanos() && showsWork(hold)) {
                 releasedLate(new LateRelease(
                         event.keys().getFirst(),
                         event.fencingToken(),
@@ -370,19 +378,32 @@ public final class LockTracker {
                         hold.leaseNanos(),
                         event.atNanos(),
                         event.atNanos(),
+                        hold.lastedNanos(),
                         false));
             }
         }
     }
 
     /**
-     * Reports a late release unless the hold overlapped an outage. A release that an outage delayed does not show how
-     * long the holder worked, and a new leader extends leases.
+     * Returns whether a hold's duration shows how long its holder worked: the holder itself released, and neither an outage nor a lost connection can have delayed that.
      */
+    public boolean showsWork(EndedSpan hold) {
+        ReportedEvent release = hold.end();
+        return release != null
+                && hold.span().outcome() == LockSpan.SpanOutcome.RELEASED
+                && !coverage.hasOutage(hold.span().fromNanos(), hold.span().toNanos())
+                && !hadToReconnect(hold.client().current(), hold.request(), release);
+    }
+
+    /** A client with only one grant is left out, because a script acquires and releases with separate commands. */
+    static boolean hadToReconnect(Client holder, ReportedEvent grant, ReportedEvent release) {
+        return holder.grants() > 1
+                && holder.disconnectedNanos() >= grant.atNanos()
+                && !release.address().equals(grant.address());
+    }
+
     private void releasedLate(LateRelease release) {
-        if (!coverage.hasOutage(release.grantedNanos(), release.releasedNanos())) {
-            listeners.forEach(listener -> listener.releasedLate(release));
-        }
+        listeners.forEach(listener -> listener.releasedLate(release));
     }
 
     static boolean isFromOtherHost(ReportedEvent release, Client holder) {
@@ -411,6 +432,7 @@ public final class LockTracker {
             ended = new EndedSpan(
                     bar, hold.client(), hold.grant(), event, held, hold.grant().leaseSeconds() * SECOND);
         }
+        outages.holdEnded(ended);
         listeners.forEach(listener -> listener.holdEnded(ended));
         return ended;
     }

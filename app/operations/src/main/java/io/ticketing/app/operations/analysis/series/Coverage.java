@@ -3,6 +3,9 @@ package io.ticketing.app.operations.analysis.series;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * Tracks in which periods the server was observed: all the time since its first keys or event, except for gaps (periods
@@ -12,6 +15,10 @@ public final class Coverage {
     private static final int MAX_GAPS = 1_000;
 
     private final ArrayDeque<Gap> gaps = new ArrayDeque<>();
+
+    /** The start of each period in which the service did not answer its clients, by the period's end. */
+    private final NavigableMap<Long, Long> outages = new TreeMap<>();
+
     private long fromNanos = Long.MAX_VALUE;
     private long lastContactNanos = Long.MIN_VALUE;
     private boolean isConnected = true;
@@ -28,10 +35,27 @@ public final class Coverage {
     }
 
     public void add(Gap gap) {
+        if (gap.missed() == 0) {
+            addOutage(gap.fromNanos(), gap.toNanos());
+        }
         gaps.addLast(gap);
         if (gaps.size() > MAX_GAPS) {
             gaps.removeFirst();
         }
+    }
+
+    /** Records a period in which the service did not answer its clients. The period still counts as observed. */
+    public void addOutage(long from, long to) {
+        outages.subMap(Math.min(from, to), true, to, false).values().removeIf(start -> start >= from);
+        outages.merge(to, from, Math::min);
+        if (outages.size() > MAX_GAPS) {
+            outages.pollFirstEntry();
+        }
+    }
+
+    /** Takes back an outage that was only suspected. */
+    public void removeOutage(long from, long to) {
+        outages.remove(to, from);
     }
 
     public List<Gap> gaps() {
@@ -95,13 +119,29 @@ public final class Coverage {
     }
 
     /**
-     * Returns whether this time span contains a change of leader, a restart, or a period of which the server kept no
+     * Returns whether this time span contains a change of leader, a restart, another period without service, or a period of which the server kept no
      * history.
      */
     public boolean hasOutage(long from, long to) {
-        return gaps.reversed().stream()
-                .takeWhile(gap -> gap.toNanos() > from)
-                .anyMatch(gap -> gap.missed() == 0 && gap.fromNanos() < to);
+        return !outages.isEmpty()
+                && outages.lastKey() > from
+                && outages.tailMap(from, false).values().stream().anyMatch(start -> start < to);
+    }
+
+    /**
+     * Returns the earliest time at which a client may have tried to send a request that arrived at this time.
+     *
+     * @param returnNanos how long after an outage the client may need to get its request through
+     */
+    public long earliestAttemptNanos(long arrivedNanos, long returnNanos) {
+        long earliest = arrivedNanos;
+        for (Map.Entry<Long, Long> outage : outages.descendingMap().entrySet()) {
+            if (outage.getKey() < earliest - returnNanos) {
+                break;
+            }
+            earliest = Math.min(earliest, outage.getValue());
+        }
+        return earliest;
     }
 
     private long missedNanos(long from, long to) {

@@ -125,8 +125,7 @@ public final class PatternTracker implements LockListener {
             activity.used(key, hold.client(), -1, atNanos);
             if (hold.span().outcome() == LockSpan.SpanOutcome.EXPIRED) {
                 activity.count(atNanos, counts -> counts.expired(hold.leaseNanos()));
-            } else if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED
-                    && !tracker.coverage().hasOutage(hold.span().fromNanos(), atNanos)) {
+            } else if (tracker.showsWork(hold)) {
                 activity.count(atNanos, counts -> counts.released(hold.lastedNanos(), hold.leaseNanos()));
                 activity.recordHold(hold.lastedNanos(), hold.leaseNanos(), atNanos);
             }
