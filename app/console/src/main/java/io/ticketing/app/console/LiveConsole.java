@@ -147,6 +147,11 @@ public final class LiveConsole implements AutoCloseable {
         RecordingsViewModel recordings = new RecordingsViewModel(
                 recorder, nanoTime, replays::open, LiveConsole::openInBackground, FxBridge::later);
         ServerNames names = new ServerNames(environment.hostNames().get());
+        backfill.prepareWith(server -> {
+            if (!shared.settings().current().namesOf(server).file().isEmpty()) {
+                names.awaitReadFor(server, SharedServices.NAMES_TIMEOUT);
+            }
+        });
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
                 shared.settings(),
                 servers,

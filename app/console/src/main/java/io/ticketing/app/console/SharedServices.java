@@ -3,13 +3,20 @@ package io.ticketing.app.console;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.analysis.serverstatus.ServerCheck;
 import io.ticketing.app.operations.analysis.serverstatus.StatusBoard;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.SerialExecutor;
 import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.keyring.TokenStore;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -32,6 +39,8 @@ public record SharedServices(
         ExecutorService reader,
         ExecutorService slowWork)
         implements AutoCloseable {
+    /** How long a diagnosis waits for the table of names before it begins without it. */
+    static final Duration NAMES_TIMEOUT = Duration.ofSeconds(5);
 
     public static SharedServices of(SettingsFile file, SettingsStore settings, ConsoleSecrets secrets) {
         TokenStore tokens = TokenStore.beside(file);
@@ -41,7 +50,18 @@ public record SharedServices(
                 settings,
                 secrets,
                 tokens,
-                nodes -> new ServerCheck(server -> quiet.findWithoutPrompt(server.tokens(), server.id()), nodes));
+                nodes -> new ServerCheck(
+                        server -> quiet.findWithoutPrompt(server.tokens(), server.id()), nodes, declarationsIn(file)));
+    }
+
+    /** Reads tables of names on a thread of their own, because a shared folder that hangs must not stop the checks. */
+    private static Function<Target, DeclaredKeys> declarationsIn(SettingsFile file) {
+        Executor disk = Executors.newSingleThreadExecutor(
+                Thread.ofVirtual().name("start-page-names").factory());
+        return server -> CompletableFuture.supplyAsync(
+                        () -> file.readNames(server, _ -> {}).declared(), disk)
+                .completeOnTimeout(DeclaredKeys.NONE, NAMES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Creates the services with the given store of tokens, and the given check of the servers on the start page. */

@@ -106,11 +106,12 @@ public final class WatchCommand extends BaseCommand {
                     "--fail-if prints alarms, so it cannot be combined with --events or --csv, which print events.");
         }
         filter.warnWithoutTable("alarms");
+        NameLookup lookup = server.names();
         Analysis analysis = Analysis.ofAlarms(
-                new AnalysisRequest(InsightQuery.DEFAULT, thresholds),
+                new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(lookup.declared()), thresholds),
                 Analysis::systemWallMillis,
                 filter.validatedKeyMatcher());
-        AlarmPrinter printer = new AlarmPrinter(new Printer(out(), json), server.names());
+        AlarmPrinter printer = new AlarmPrinter(new Printer(out(), json), lookup);
         Target target = server.observedTarget();
         FailIfEvaluator judge =
                 new FailIfEvaluator(thresholds, analysis, printer, errors(), System.nanoTime(), endAfter.seconds());

@@ -111,6 +111,7 @@ public final class ConsoleWindow extends BorderPane {
                         Thread.ofVirtual().name("console-names").factory()),
                 services.fx(),
                 problem -> showNotice(Texts.localized(problem)));
+        services.names().onDeclared(declared -> services.source().query(query -> query.withDeclared(declared)));
         LiveTable.installNames(this, services.names());
         views.setViews(new ViewFactory(services, navigation, keysPage, dialogs)
                 .createViews(overview, names, this::beginTour, notices::show));
@@ -245,7 +246,6 @@ public final class ConsoleWindow extends BorderPane {
     public void tick(long nowNanos) {
         footer.tick(state, nowNanos);
         announce(nowNanos);
-        navigation.patterns().followNames();
         views.tick(nowNanos);
         topBar.tick(state, overview.situation(), nowNanos);
         tour.tick();

@@ -42,7 +42,7 @@ record Navigation(
                         views::openConnect,
                         () -> views.open(Views.KEYS)),
                 new PatternsView(
-                        new PatternsViewModel(services.source(), services.names()),
+                        new PatternsViewModel(services.source()),
                         services.clocks(),
                         pattern -> {
                             keys.showOnly(pattern.shown(), pattern::matches);

@@ -25,7 +25,7 @@ public final class AnalysisRequest {
         this.thresholds = List.copyOf(thresholds);
     }
 
-    InsightQuery query() {
+    public InsightQuery query() {
         return query;
     }
 

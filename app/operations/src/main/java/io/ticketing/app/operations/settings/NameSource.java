@@ -54,4 +54,10 @@ public record NameSource(String client, String observer, String file, boolean re
     public NameSource withLookup(boolean isAllowed) {
         return new NameSource(client, observer, file, isAllowed);
     }
+
+    /** Returns the name of the file with the user's personal declarations. The hash tells clusters and tunnels apart. */
+    String personalFileName() {
+        String firstNode = client.split("[, ]", 2)[0].replaceAll("[^\\w.-]", "_");
+        return firstNode + "-" + Integer.toHexString(client.hashCode()) + "-personal.yaml";
+    }
 }

@@ -2,15 +2,22 @@ package io.ticketing.app.operations.settings;
 
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.NamesFile;
+import io.ticketing.app.operations.settings.names.StoredNames;
+import io.ticketing.file.PathText;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UserFolders;
 import io.ticketing.file.WholeFile;
+import io.ticketing.problem.InvalidValue;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -106,10 +113,25 @@ public final class SettingsFile {
     }
 
     /**
-     * Returns the path of the file that maps this server's keys and clients to services, if it has one. A damaged
-     * settings file is left in place, not renamed.
+     * Reads this server's table of names, and passes a sentence about each mistake in it to {@code warn}. A damaged
+     * settings file gives an empty table, and is left in place.
      */
-    public Optional<String> namesFileOf(Target target) throws IOException {
+    public NameTable readNames(Target target, Consumer<String> warn) {
+        try {
+            return nameSourceOf(target)
+                    .filter(source -> !source.file().isEmpty())
+                    .map(source -> storedNames(source, PathText.readPasted(source.file()))
+                            .read(warn))
+                    .orElse(NameTable.EMPTY);
+        } catch (InvalidValue | InvalidPathException wrong) {
+            warn.accept("The table of names is ignored. " + wrong.getMessage());
+            return NameTable.EMPTY;
+        } catch (IOException _) {
+            return NameTable.EMPTY;
+        }
+    }
+
+    private Optional<NameSource> nameSourceOf(Target target) throws IOException {
         if (!Files.exists(path)) {
             return Optional.empty();
         }
@@ -117,10 +139,12 @@ public final class SettingsFile {
         // Most users have configured no service names, so spare their commands the time of deserializing all settings.
         return file.path("names").isEmpty()
                 ? Optional.empty()
-                : Optional.of(SettingsJson.read(file, Settings.class)
-                                .namesOf(target)
-                                .file())
-                        .filter(name -> !name.isEmpty());
+                : Optional.of(SettingsJson.read(file, Settings.class).namesOf(target));
+    }
+
+    StoredNames storedNames(NameSource source, Path main) {
+        return new StoredNames(
+                new NamesFile(main), new NamesFile(path.resolveSibling("names").resolve(source.personalFileName())));
     }
 
     private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {

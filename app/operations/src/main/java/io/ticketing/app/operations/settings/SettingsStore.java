@@ -3,6 +3,7 @@ package io.ticketing.app.operations.settings;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
+import io.ticketing.app.operations.settings.names.StoredNames;
 import io.ticketing.problem.Problem;
 import java.io.File;
 import java.nio.file.Path;
@@ -69,6 +70,11 @@ public final class SettingsStore implements AutoCloseable {
         return file.path()
                 .resolveSibling("names")
                 .resolve(target.client().toString().replaceAll("[^\\w.-]", "_") + tunnel + ".yaml");
+    }
+
+    /** Returns the files of a server's table of names, given the one that the user has chosen. */
+    public StoredNames storedNames(Target target, Path main) {
+        return file.storedNames(current().namesOf(target), main);
     }
 
     /** Applies a change and schedules a write. */

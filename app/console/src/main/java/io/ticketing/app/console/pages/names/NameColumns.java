@@ -9,11 +9,13 @@ import io.ticketing.app.operations.settings.names.NameRow;
 final class NameColumns extends Columns<NameRow> {
     NameColumns() {
         for (NameField field : NameField.values()) {
-            Column<NameRow> column = shown(field.id(), 140, (row, _) -> field.of(row));
+            Column<NameRow> column = shown(
+                    field.id(), 140, (row, _) -> field == NameField.PATTERN ? field.escapedValue(row) : field.of(row));
             switch (field) {
-                case PREFIX, ADDRESSES -> column.styled("mono").essential().cutInMiddle();
+                case PREFIX, ADDRESSES, PATTERN ->
+                    column.styled("mono").essential().cutInMiddle();
                 case SERVICE -> column.essential().cutAtEnd();
-                case TEAM, CONTACT -> column.cutAtEnd();
+                case TEAM, CONTACT, USE, LONGEST_HOLD -> column.cutAtEnd();
                 case RUNBOOK -> column.optional().cutInMiddle();
             }
         }

@@ -14,7 +14,6 @@ import io.ticketing.app.console.kit.View;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameField;
 import io.ticketing.app.operations.settings.names.NameRow;
-import io.ticketing.app.operations.settings.names.NamesFile;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -53,6 +52,7 @@ public final class NamesView extends BorderPane implements View {
     private final Map<NameField, TextField> fields = new EnumMap<>(NameField.class);
     private final CheckBox lookup = new CheckBox(texts.text("lookup"));
     private final Label where = Labels.note("names-file", "hint");
+    private final Label personal = Labels.note("names-personal", "hint");
     private final Label warnings = Labels.note("names-warnings", "warning-line");
     private final Label problem = Labels.note("names-problem", "problem");
     private final List<Node> needServer;
@@ -75,7 +75,8 @@ public final class NamesView extends BorderPane implements View {
         Toolbar toolbar = new Toolbar(Labels.of(texts.text("title"), "view-title"));
         toolbar.getChildren().addAll(tools);
         setTop(toolbar);
-        ScrollPane page = Panes.scrolling(new VBox(table, Panes.column("names-editor", 8, warnings, form, where)));
+        ScrollPane page =
+                Panes.scrolling(new VBox(table, Panes.column("names-editor", 8, warnings, form, where, personal)));
         page.setFitToHeight(true);
         page.setMinHeight(0);
         setCenter(page);
@@ -121,7 +122,12 @@ public final class NamesView extends BorderPane implements View {
         change.disableProperty()
                 .bind(table.getSelectionModel().selectedItemProperty().isNull());
         remove.disableProperty().bind(change.disableProperty());
-        return new Card(Labels.title(texts.text("entry")), inputs, problem, new FlowPane(8, 4, add, change, remove));
+        return new Card(
+                Labels.title(texts.text("entry")),
+                inputs,
+                Labels.paragraph(texts.text("entry.hint"), "hint"),
+                problem,
+                new FlowPane(8, 4, add, change, remove));
     }
 
     private NameRow selected() {
@@ -139,16 +145,18 @@ public final class NamesView extends BorderPane implements View {
 
     @Override
     public void tick(long nowNanos) {
-        NamesFile.Content content = model.content();
-        if (!table.getItems().equals(content.rows())) {
+        if (!table.getItems().equals(model.rows())) {
             table.getSelectionModel().clearSelection();
-            table.getItems().setAll(content.rows());
+            table.getItems().setAll(model.rows());
         }
         needServer.forEach(part -> part.setDisable(model.target().isEmpty()));
         empty.showMessage(model.target().isEmpty() ? "unconnected" : "empty");
         lookup.setSelected(model.isLookupAllowed());
         where.setText(model.file().map(file -> texts.text("where", file)).orElse(""));
-        warnings.setText(content.warnings().stream().map(Texts::localized).collect(Collectors.joining("\n")));
+        personal.setText(model.personalFile()
+                .map(file -> texts.text("where.personal", file))
+                .orElse(""));
+        warnings.setText(model.warnings().stream().map(Texts::localized).collect(Collectors.joining("\n")));
         problem.setText(model.problem().map(Texts::localized).orElse(""));
     }
 }

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.NamesFile;
 import io.ticketing.app.operations.settings.names.ServerNames;
+import io.ticketing.app.operations.settings.names.StoredNames;
 import io.ticketing.file.PathText;
 import io.ticketing.problem.InvalidValue;
 import io.ticketing.problem.Problem;
@@ -20,7 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,8 @@ public final class NamesViewModel {
     private final Consumer<Problem> notice;
     private Optional<Target> target = Optional.empty();
     private NamesFile.Content content = NamesFile.Content.EMPTY;
+    private NamesFile.Content personal = NamesFile.Content.EMPTY;
+    private List<NameRow> rows = List.of();
     private Optional<Problem> unreadable = Optional.empty();
     private Optional<Problem> refused = Optional.empty();
     private int running;
@@ -63,7 +68,9 @@ public final class NamesViewModel {
         if (!next.equals(target)) {
             target = next;
             refused = Optional.empty();
-            show(NamesFile.Content.EMPTY, NameTable.EMPTY);
+            unreadable = Optional.empty();
+            names.setReadFor(Optional.empty());
+            show(NamesFile.Content.EMPTY, NamesFile.Content.EMPTY);
             names.allowLookup(isLookupAllowed());
             read();
         }
@@ -77,12 +84,35 @@ public final class NamesViewModel {
         }
     }
 
-    Optional<Target> target() {
+    public Optional<Target> target() {
         return target;
     }
 
-    NamesFile.Content content() {
-        return content;
+    /** Returns the rows of the chosen file, followed by the personal ones. The list is the same object until they change. */
+    public List<NameRow> rows() {
+        return rows;
+    }
+
+    /** Returns whether a row is kept for this user only, because it could not be added to the chosen file. */
+    public boolean isPersonal(NameRow row) {
+        return personal.rows().contains(row);
+    }
+
+    List<Problem> warnings() {
+        return Stream.concat(content.warnings().stream(), personal.warnings().stream())
+                .toList();
+    }
+
+    /** Returns the file of the personal rows, if there are any. */
+    Optional<Path> personalFile() {
+        return personal.rows().isEmpty()
+                ? Optional.empty()
+                : stored().map(files -> files.personal().path());
+    }
+
+    private Optional<StoredNames> stored() {
+        return target.map(
+                server -> settings.storedNames(server, file().orElseGet(() -> settings.defaultNamesFile(server))));
     }
 
     /** Returns why the last change was refused or, failing that, why the file cannot be read. */
@@ -118,13 +148,13 @@ public final class NamesViewModel {
 
     /** Switches to the given names file, if it can be read. */
     void open(Path file) {
-        use(file, _ -> {}, () -> {});
+        use(file, NamesFile::read);
     }
 
     /** Writes the names to the given file and switches to that file. */
     void saveAs(Path file) {
-        List<NameRow> rows = content.rows();
-        use(file, to -> to.write(rows), () -> {});
+        List<NameRow> saved = content.rows();
+        use(file, to -> to.write(saved));
     }
 
     /**
@@ -132,64 +162,108 @@ public final class NamesViewModel {
      */
     void put(@Nullable NameRow old, Map<NameField, String> typed, Runnable saved) {
         try {
-            replace(old, NameRow.read(typed), saved);
+            replace(old, NameRow.read(typed), saved, this::refuse);
         } catch (InvalidValue wrong) {
-            refused = Optional.of(wrong.problem());
+            refuse(wrong.problem());
         }
     }
 
     void remove(NameRow row) {
-        replace(row, List.of(), () -> {});
+        replace(row, List.of(), () -> {}, this::refuse);
     }
 
-    private void replace(@Nullable NameRow old, List<NameRow> added, Runnable saved) {
-        UnaryOperator<List<NameRow>> change = rows -> {
-            List<NameRow> next = new ArrayList<>(rows);
+    /** Adds declarations, also if the chosen file cannot be changed. Either {@code saved} or {@code failed} is called. */
+    public void declare(List<NameRow> added, Runnable saved, Consumer<Problem> failed) {
+        stored().ifPresent(files -> change(files, files.personal(), _ -> added.forEach(files::declare), saved, failed));
+    }
+
+    /** Removes a row from outside the editor, and shows a notice if that fails. */
+    public void withdraw(NameRow row) {
+        replace(row, List.of(), () -> {}, notice);
+    }
+
+    private void refuse(Problem why) {
+        refused = Optional.of(why);
+    }
+
+    private void replace(@Nullable NameRow old, List<NameRow> added, Runnable saved, Consumer<Problem> failed) {
+        UnaryOperator<List<NameRow>> edit = before -> {
+            List<NameRow> next = new ArrayList<>(before);
             int place = next.indexOf(old);
             next.remove(old);
             next.addAll(place < 0 ? next.size() : place, added);
             return next;
         };
-        file().or(() -> target.map(settings::defaultNamesFile))
-                .ifPresent(path -> use(path, file -> file.change(change), saved));
+        boolean isPersonal = old != null && isPersonal(old);
+        stored().ifPresent(files ->
+                change(files, isPersonal ? files.personal() : files.main(), file -> file.change(edit), saved, failed));
     }
 
-    private void use(Path file, Consumer<NamesFile> first, Runnable done) {
+    private void use(Path file, Consumer<NamesFile> first) {
+        target.map(server -> settings.storedNames(server, file))
+                .ifPresent(files -> change(files, files.main(), first, () -> {}, this::refuse));
+    }
+
+    /** Works on one of the files in the background. If that succeeds, the files become those of the server. */
+    private void change(
+            StoredNames files, NamesFile file, Consumer<NamesFile> work, Runnable done, Consumer<Problem> failed) {
         refused = Optional.empty();
-        Runnable keep = () -> {
-            changeSource(source -> source.with(file));
-            done.run();
-        };
-        load(file, first, keep, problem -> refused = Optional.of(problem));
+        onDisk(() -> {
+            try {
+                work.accept(file);
+            } catch (InvalidValue wrong) {
+                return () -> failed.accept(problemOf(file, wrong));
+            }
+            Runnable show = load(files);
+            return () -> {
+                changeSource(source -> source.with(files.main().path()));
+                show.run();
+                done.run();
+            };
+        });
     }
 
     private void read() {
-        file().ifPresent(file -> load(file, _ -> {}, () -> {}, problem -> {
-            if (unreadable.isEmpty()) {
-                notice.accept(problem);
-            }
-            unreadable = Optional.of(problem);
-        }));
+        if (file().isPresent()) {
+            stored().ifPresent(files -> onDisk(() -> load(files)));
+        }
     }
 
-    private void load(Path path, Consumer<NamesFile> first, Runnable done, Consumer<Problem> failed) {
-        Optional<Target> asked = target;
-        running++;
-        disk.execute(() -> {
-            try {
-                NamesFile file = new NamesFile(path);
-                first.accept(file);
-                NamesFile.Content read = file.read();
-                NameTable table = new NameTable(read.rows());
-                finish(asked, () -> {
-                    noticeNewWarnings(path, read);
-                    show(read, table);
-                    done.run();
-                });
-            } catch (InvalidValue wrong) {
-                finish(asked, () -> failed.accept(AppProblem.of("names.file", path, wrong.problem())));
-            }
-        });
+    /** Reads both files, and returns the task that shows the result. */
+    private Runnable load(StoredNames files) {
+        NamesFile.Content own = readPersonal(files.personal());
+        try {
+            NamesFile.Content read = files.main().read();
+            return () -> {
+                noticeNewWarnings(files.main().path(), read);
+                unreadable = Optional.empty();
+                show(read, own);
+            };
+        } catch (InvalidValue wrong) {
+            return () -> {
+                noticeUnreadable(problemOf(files.main(), wrong));
+                show(content, own);
+            };
+        }
+    }
+
+    private static NamesFile.Content readPersonal(NamesFile file) {
+        try {
+            return file.readIfPresent();
+        } catch (InvalidValue wrong) {
+            return new NamesFile.Content(List.of(), List.of(problemOf(file, wrong)), false);
+        }
+    }
+
+    private static Problem problemOf(NamesFile file, InvalidValue wrong) {
+        return AppProblem.of("names.file", file.path(), wrong.problem());
+    }
+
+    private void noticeUnreadable(Problem problem) {
+        if (unreadable.isEmpty()) {
+            notice.accept(problem);
+        }
+        unreadable = Optional.of(problem);
     }
 
     private void noticeNewWarnings(Path path, NamesFile.Content read) {
@@ -199,21 +273,29 @@ public final class NamesViewModel {
                 .ifPresent(warning -> notice.accept(AppProblem.of("names.warned", path, warning)));
     }
 
-    /** Runs the outcome on the JavaFX thread, unless the user has switched servers in the meantime. */
-    private void finish(Optional<Target> asked, Runnable outcome) {
-        fx.execute(() -> {
-            running--;
-            if (asked.equals(target)) {
-                outcome.run();
-            }
+    /** Runs the work, and then its outcome on the JavaFX thread, unless the user has switched servers in the meantime. */
+    private void onDisk(Supplier<Runnable> work) {
+        Optional<Target> asked = target;
+        running++;
+        disk.execute(() -> {
+            Runnable outcome = work.get();
+            fx.execute(() -> {
+                running--;
+                if (asked.equals(target)) {
+                    outcome.run();
+                    names.setReadFor(asked);
+                }
+            });
         });
     }
 
-    private void show(NamesFile.Content next, NameTable table) {
-        unreadable = Optional.empty();
-        if (!next.equals(content)) {
+    private void show(NamesFile.Content next, NamesFile.Content own) {
+        if (!next.equals(content) || !own.equals(personal)) {
             content = next;
-            names.use(table);
+            personal = own;
+            rows = Stream.concat(next.rows().stream(), own.rows().stream()).toList();
+            names.use(new NameTable(
+                    Stream.concat(own.rows().stream(), next.rows().stream()).toList()));
         }
     }
 }

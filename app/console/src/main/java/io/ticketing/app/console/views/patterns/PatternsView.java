@@ -112,14 +112,6 @@ public final class PatternsView extends BorderPane implements View {
         model.choose(Optional.empty());
     }
 
-    /**
-     * Passes the key prefixes that the user has assigned to services to the statistics, which group keys by them. Call
-     * it on every periodic refresh, even while this view is hidden.
-     */
-    public void followNames() {
-        model.followNames();
-    }
-
     @Override
     public void accept(Frame frame) {
         table.setStale(!frame.state().link().isLive());

@@ -9,8 +9,6 @@ import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.PatternColumns;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
-import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.Comparator;
 import java.util.List;
@@ -28,34 +26,19 @@ public final class PatternsViewModel {
     static final String DEFAULT_SORT_COLUMN = "VERDICT";
 
     private final InsightSource source;
-    private final NameLookup lookup;
     private final ObservableList<LiveRow<PatternSummary>> shown = FXCollections.observableArrayList();
     private final ObjectProperty<TimeWindow> window = new SimpleObjectProperty<>(InsightQuery.DEFAULT.patternWindow());
     private final RecentInteraction interaction = new RecentInteraction();
     private List<LiveRow<PatternSummary>> rows = List.of();
     private List<PatternSummary> taken = List.of();
-    private DeclaredKeys declared = DeclaredKeys.NONE;
     private Optional<KeyPattern> chosen = Optional.empty();
     private String column = DEFAULT_SORT_COLUMN;
     private boolean ascending = true;
     private boolean isSorted = true;
 
-    public PatternsViewModel(InsightSource source, NameLookup lookup) {
+    public PatternsViewModel(InsightSource source) {
         this.source = source;
-        this.lookup = lookup;
         window.addListener((_, _, next) -> source.query(query -> query.withPatternWindow(next)));
-    }
-
-    /**
-     * Passes the key prefixes that the user has assigned to services to the statistics, if the prefixes have changed.
-     * Findings also refer to the resulting key patterns, so this runs whichever view is open.
-     */
-    public void followNames() {
-        DeclaredKeys next = lookup.declared();
-        if (!next.equals(declared)) {
-            declared = next;
-            source.query(query -> query.withDeclared(next));
-        }
     }
 
     ObservableList<LiveRow<PatternSummary>> shown() {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.SettingsStore;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameField;
+import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.ReverseDnsCache;
 import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.testing.Observed;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,11 +91,11 @@ class NamesViewModelTest {
         model.tick(60 * Observed.SECOND);
         assertThat(named("a")).isEqualTo("a (billing)");
         assertThat(notices).singleElement().asString().contains("team.csv", "Line 2");
-        assertThat(model.content().warnings()).singleElement().asString().startsWith("Line 2");
+        assertThat(model.warnings()).singleElement().asString().startsWith("Line 2");
         Files.writeString(shared, "prefix,service\nkey:,shop\na,billing");
         model.tick(120 * Observed.SECOND);
         assertThat(named("key:1")).isEqualTo("key:1 (shop)");
-        assertThat(model.content().warnings()).isEmpty();
+        assertThat(model.warnings()).isEmpty();
     }
 
     @Test
@@ -111,5 +115,35 @@ class NamesViewModelTest {
         Files.writeString(shared, "prefix,service\nb,mended");
         model.tick(180 * Observed.SECOND);
         assertThat(named("b")).isEqualTo("b (mended)");
+    }
+
+    @Test
+    void anAnswerBesideAHandWrittenFileReachesTheAnalysisAndCommandsAndCanBeWithdrawn() throws IOException {
+        Key key = Key.of("leader");
+        NameRow answer = NameRow.declaring("leader", Expectation.of(KeyUse.LEADER));
+        List<Expectation> told = new ArrayList<>();
+        model.open(Files.writeString(folder.resolve("team.csv"), "prefix,service\n# Ask Ida.\na,billing"));
+        assertThat(named("a")).isEqualTo("a (billing)");
+        names.onDeclared(declared -> told.add(declared.of(key)));
+
+        model.declare(List.of(answer), () -> {}, notices::add);
+        assertThat(named("a")).isEqualTo("a (billing)");
+        assertThat(told).containsExactly(Expectation.NONE, answer.expectation());
+        assertThat(model.isPersonal(answer)).isTrue();
+
+        stop();
+        SettingsFile file = new SettingsFile(folder.resolve("console.json"));
+        HostPort observer = ORDERS.orElseThrow().observer();
+        assertThat(Stream.of(ORDERS.orElseThrow(), new Target("a recording", observer, observer), STOCK.orElseThrow())
+                        .map(server ->
+                                file.readNames(server, _ -> {}).declared().of(key)))
+                .containsExactly(answer.expectation(), answer.expectation(), Expectation.NONE);
+
+        start();
+        assertThat(named("a")).isEqualTo("a (billing)");
+        model.withdraw(answer);
+        assertThat(named("a")).isEqualTo("a (billing)");
+        assertThat(told.getLast()).isEqualTo(Expectation.NONE);
+        assertThat(notices).isEmpty();
     }
 }

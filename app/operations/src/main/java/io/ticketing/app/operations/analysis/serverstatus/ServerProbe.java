@@ -2,12 +2,14 @@ package io.ticketing.app.operations.analysis.serverstatus;
 
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
@@ -20,6 +22,7 @@ import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -56,8 +59,11 @@ final class ServerProbe {
     }
 
     /** Returns the server's status, after all connections to it have been closed again. */
-    static ServerStatus probe(Target target, ObserveOnlyConnections.SessionOpener network) throws InterruptedException {
-        Analysis analysis = new Analysis(new AnalysisRequest(), Analysis::systemWallMillis);
+    static ServerStatus probe(Target target, DeclaredKeys declared, ObserveOnlyConnections.SessionOpener network)
+            throws InterruptedException {
+        Analysis analysis = new Analysis(
+                new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(declared), List.of()),
+                Analysis::systemWallMillis);
         try (Observation observation = new Observation(
                 target,
                 LONGEST_WAITS,

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.recording.history;
 
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.LiveAnalysis;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.history.JoinedSteps.Step;
 import io.ticketing.app.operations.state.Action;
@@ -33,6 +34,7 @@ public final class Backfill implements AutoCloseable {
     private final Consumer<HistoryOutcome> progress;
     private final Store.Subscription subscription;
     private volatile @Nullable Run run;
+    private volatile Preparation preparation = _ -> {};
 
     /**
      * The threads that download a history, including those of earlier connections, which may still be deleting their
@@ -65,6 +67,17 @@ public final class Backfill implements AutoCloseable {
             }
             live.setLoadingHistory(outcome.isPending());
         });
+    }
+
+    /** Something that must be ready before a server's history is analysed, because that happens only once. */
+    @FunctionalInterface
+    public interface Preparation {
+        void await(Target server) throws InterruptedException;
+    }
+
+    /** Sets what the background thread waits for before it reads a history. */
+    public void prepareWith(Preparation next) {
+        preparation = next;
     }
 
     private synchronized void onStep(ConsoleState state, Changes changes) {
@@ -143,6 +156,7 @@ public final class Backfill implements AutoCloseable {
             // Commands wait for an outcome, so even a bug must produce one.
             Problem problem = AppProblem.of("past.broken");
             try {
+                preparation.await(live.target().orElseThrow());
                 Store past = join.read(live);
                 HistoryEvents earlier = join.earlier();
                 join.catchUp();

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.problem.Problem;
@@ -70,6 +71,7 @@ public final class Replay implements Player, AutoCloseable {
 
     private long sinceNanos;
     private boolean needsHistory;
+    private DeclaredKeys declared = DeclaredKeys.NONE;
     private @Nullable Thread thread;
 
     /**
@@ -265,6 +267,7 @@ public final class Replay implements Player, AutoCloseable {
         if (!clock.isMoving() && wantedNanos != status.shownNanos()) {
             status = status(status.shownNanos(), true);
         }
+        followDeclarations(wantedNanos);
         boolean hasArrived = clock.isMoving()
                 ? seeker.playTowards(wantedNanos, EVENTS_PER_STEP)
                 : seeker.goTowards(wantedNanos, EVENTS_PER_JUMP);
@@ -279,16 +282,30 @@ public final class Replay implements Player, AutoCloseable {
         return hasArrived;
     }
 
+    /** Analyses the recording again if the table of names has changed. That table is read after the replay has begun. */
+    private void followDeclarations(long wantedNanos) {
+        DeclaredKeys next = queries.query().declared();
+        if (!next.equals(declared)) {
+            declared = next;
+            seeker.beginFor(wantedNanos);
+            beginHistory();
+        }
+    }
+
+    private void beginHistory() {
+        catchUp.cancelReading();
+        begunNanos = seeker.beganNanos();
+        sinceNanos = begunNanos;
+        needsHistory = true;
+    }
+
     /**
      * Extends the statistics backwards in time. After a jump they cover only a short period, and are replaced as longer
      * periods are read in the background.
      */
     private void readHistory(boolean hasArrived) {
         if (seeker.beganNanos() != begunNanos) {
-            catchUp.cancelReading();
-            begunNanos = seeker.beganNanos();
-            sinceNanos = begunNanos;
-            needsHistory = true;
+            beginHistory();
         }
         catchUp.follow(seeker.nowNanos());
         catchUp.take().ifPresent(this::adoptCatchUpResult);

@@ -152,7 +152,8 @@ public final class StoreSeeker {
         return hasArrived;
     }
 
-    private void beginFor(long wantedNanos) {
+    /** Discards the state, and begins to rebuild it for this instant. */
+    void beginFor(long wantedNanos) {
         begunForNanos = wantedNanos;
         hasReadBack = false;
         cursor = cursorAt(wantedNanos);

@@ -2,16 +2,20 @@ package io.ticketing.app.operations.settings.names;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds key prefixes and client address ranges that the user's name table assigns to two different services. */
+/** Finds keys and address ranges to which a table of names gives two different services, uses or longest holds. */
 final class Conflicts {
     private final Map<String, Service> byPrefix = new HashMap<>();
     private final Map<AddressRange, Service> byRange = new HashMap<>();
+    private final Map<Declared, String> declared = new HashMap<>();
+
+    private record Declared(String prefix, String pattern, NameField field) {}
 
     static List<Problem> among(List<NameRow> rows) {
         Conflicts conflicts = new Conflicts();
@@ -26,13 +30,26 @@ final class Conflicts {
      */
     List<Problem> add(NameRow row) {
         List<Problem> found = new ArrayList<>();
-        if (!row.prefix().isEmpty()) {
+        if (!row.prefix().isEmpty() && row.hasService()) {
             claim(byPrefix, row.prefix(), row.prefix(), row.service()).ifPresent(found::add);
         }
         AddressRange.parse(row.addresses())
                 .flatMap(range -> claim(byRange, range, row.addresses(), row.service()))
                 .ifPresent(found::add);
+        declare(row, NameField.USE).ifPresent(found::add);
+        declare(row, NameField.LONGEST_HOLD).ifPresent(found::add);
         return found;
+    }
+
+    private Optional<Problem> declare(NameRow row, NameField field) {
+        String value = field.of(row);
+        String first = value.isEmpty()
+                ? value
+                : declared.computeIfAbsent(new Declared(row.prefix(), row.pattern(), field), _ -> value);
+        String keys = KeyText.escaped(row.prefix() + row.pattern());
+        return first.equals(value)
+                ? Optional.empty()
+                : Optional.of(AppProblem.of("names.conflict.declared", keys, first, value));
     }
 
     private static <T> Optional<Problem> claim(Map<T, Service> owners, T claimed, String written, Service service) {

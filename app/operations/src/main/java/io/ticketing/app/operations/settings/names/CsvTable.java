@@ -33,7 +33,8 @@ final class CsvTable {
 
     private CsvTable(int headingsLine, CsvRecord headings, NamesCollector collector) {
         this.headingsLine = headingsLine;
-        this.headings = new Headings(headings.cells());
+        this.headings = new Headings(
+                headings.cells(), column -> collector.reads(headings.cells().get(column)));
         this.separator = headings.separator();
         this.collector = collector;
     }
@@ -116,7 +117,7 @@ final class CsvTable {
         skipUnusedColumns(line, record.cells());
         boolean isMerged = continues(previous, fields);
         Map<NameField, String> whole = isMerged ? withServiceOf(previous, fields) : fields;
-        if (!collector.add(line, whole, _ -> line)) {
+        if (!collector.add(line, headings, whole, _ -> line)) {
             return;
         }
         above = whole;
@@ -171,10 +172,19 @@ final class CsvTable {
      * several rows in the first of those rows, and leaves the cell empty in the others.
      */
     private static boolean continues(Map<NameField, String> previous, Map<NameField, String> fields) {
-        return !previous.isEmpty()
+        return previous.containsKey(NameField.SERVICE)
+                && !isOnlyDeclaration(fields)
                 && !fields.containsKey(NameField.SERVICE)
                 && (!fields.containsKey(NameField.TEAM)
                         || text(fields, NameField.TEAM).equals(text(previous, NameField.TEAM)));
+    }
+
+    private static boolean isOnlyDeclaration(Map<NameField, String> fields) {
+        return !fields.containsKey(NameField.ADDRESSES)
+                && (ExpectationText.use(text(fields, NameField.USE)).isPresent()
+                        || ExpectationText.hold(text(fields, NameField.LONGEST_HOLD))
+                                .isPresent()
+                        || (fields.containsKey(NameField.PATTERN) && !fields.containsKey(NameField.PREFIX)));
     }
 
     private static Map<NameField, String> withServiceOf(

@@ -1,25 +1,116 @@
 package io.ticketing.app.operations.settings.names;
 
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/**
- * What the table of names tells the analysis about keys. Instances are immutable.
- *
- * @param prefixes the key prefixes that belong to a service, which help to group keys into patterns
- */
-public record DeclaredKeys(List<String> prefixes, Map<String, Expectation> byPrefix) {
+/** What the table of names tells the analysis about keys. Instances are immutable, and equal if they declare the same. */
+public final class DeclaredKeys {
+    private static final Comparator<Rule> MOST_SPECIFIC_FIRST = Comparator.comparingInt(Rule::specificity)
+            .reversed()
+            .thenComparing(rule -> rule.pattern().isEmpty())
+            .thenComparing(rule -> rule.pattern().map(KeyPattern::text).orElse(""));
+
     /** Nothing is declared. */
     public static final DeclaredKeys NONE = new DeclaredKeys(List.of(), Map.of());
 
-    /** Returns what is declared for a key. */
+    private final List<String> prefixes;
+    private final Map<String, Expectation> byPrefix;
+    private final Map<KeyPattern, Expectation> byPattern;
+
+    /** The rules by the text with which their keys begin, so that a key is compared with only a few of them. */
+    private final Map<String, List<Rule>> byStart = new HashMap<>();
+
+    private final int[] startLengths;
+
+    /** A declaration for a pattern, or else for a prefix. */
+    private record Rule(Optional<KeyPattern> pattern, int specificity, Expectation expectation) {}
+
+    /** Creates declarations for prefixes only. */
+    public DeclaredKeys(List<String> prefixes, Map<String, Expectation> byPrefix) {
+        this(prefixes, byPrefix, Map.of());
+    }
+
+    /** Creates declarations for prefixes and for patterns. A pattern without a star is a single key. */
+    public DeclaredKeys(
+            List<String> prefixes, Map<String, Expectation> byPrefix, Map<KeyPattern, Expectation> byPattern) {
+        this.prefixes = List.copyOf(prefixes);
+        this.byPrefix = Map.copyOf(byPrefix);
+        this.byPattern = Map.copyOf(byPattern);
+        byPrefix.forEach((prefix, expected) -> add(prefix, new Rule(Optional.empty(), prefix.length(), expected)));
+        byPattern.forEach((pattern, expected) ->
+                add(pattern.text().split("\\*", 2)[0], new Rule(Optional.of(pattern), specificity(pattern), expected)));
+        this.startLengths = byStart.keySet().stream()
+                .mapToInt(String::length)
+                .distinct()
+                .sorted()
+                .toArray();
+    }
+
+    private void add(String start, Rule rule) {
+        byStart.computeIfAbsent(start, _ -> new ArrayList<>()).add(rule);
+    }
+
+    /** Ranks the patterns that match one key: the key itself is highest, and the others count their fixed characters. */
+    public static int specificity(KeyPattern pattern) {
+        return pattern.hasId() ? pattern.text().replace("*", "").length() : Integer.MAX_VALUE;
+    }
+
+    /** Returns the key prefixes that belong to a service, which help to group keys into patterns. */
+    public List<String> prefixes() {
+        return prefixes;
+    }
+
+    /** Returns what is declared for a key. The use and the longest hold each come from the most specific row that has one. */
     public Expectation of(Key key) {
-        return byPrefix.entrySet().stream()
-                .filter(entry -> key.text().startsWith(entry.getKey()))
-                .max(Comparator.comparingInt(entry -> entry.getKey().length()))
-                .map(Map.Entry::getValue)
-                .orElse(Expectation.NONE);
+        if (byStart.isEmpty()) {
+            return Expectation.NONE;
+        }
+        List<Rule> rules = rulesOf(key);
+        rules.sort(MOST_SPECIFIC_FIRST);
+        Expectation found = Expectation.NONE;
+        for (Rule rule : rules) {
+            found = found.or(rule.expectation());
+        }
+        return found;
+    }
+
+    private List<Rule> rulesOf(Key key) {
+        String text = key.text();
+        List<Rule> rules = new ArrayList<>();
+        for (int i = 0; i < startLengths.length && startLengths[i] <= text.length(); i++) {
+            for (Rule rule : byStart.getOrDefault(text.substring(0, startLengths[i]), List.of())) {
+                if (rule.pattern().isEmpty() || rule.pattern().get().matches(key)) {
+                    rules.add(rule);
+                }
+            }
+        }
+        return rules;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other
+                || (other instanceof DeclaredKeys that
+                        && prefixes.equals(that.prefixes)
+                        && byPrefix.equals(that.byPrefix)
+                        && byPattern.equals(that.byPattern));
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(prefixes, byPrefix, byPattern);
+    }
+
+    @Override
+    public String toString() {
+        return "DeclaredKeys" + List.of(prefixes, byPrefix, byPattern);
     }
 }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -19,14 +21,22 @@ final class Headings {
     private static final Pattern NOTES = Pattern.compile(
             "(?i)\\W*(notes?|comments?|remarks?|description|notiz(en)?|kommentare?|bemerkung(en)?|beschreibung)\\W*");
 
+    private static final Pattern SAYS_PREFIX = Pattern.compile("(?iu)pr(e|ä|ae)fix");
+    private static final Pattern UNIT = Pattern.compile("\\((?:in )?(\\p{L}+)\\)");
+
     private final List<String> texts;
     private final Map<NameField, List<Integer>> columns = new EnumMap<>(NameField.class);
 
     Headings(List<String> texts) {
+        this(texts, _ -> true);
+    }
+
+    /** Creates headings of which only some may be read. {@code isWanted} gets the index of a column. */
+    Headings(List<String> texts, IntPredicate isWanted) {
         this.texts = texts;
         for (int column = 0; column < texts.size(); column++) {
             Optional<NameField> field = NameField.ofHeading(texts.get(column));
-            if (field.isPresent()) {
+            if (field.isPresent() && isWanted.test(column)) {
                 assign(field.get(), column);
             }
         }
@@ -60,10 +70,20 @@ final class Headings {
         return columns.keySet();
     }
 
-    /** Returns whether there are enough columns for a usable row: a service, and a key prefix or client addresses. */
+    /** Returns whether there are enough columns for a row that names a service or declares something for keys. */
     boolean areSufficient() {
-        return columns.containsKey(NameField.SERVICE)
-                && (columns.containsKey(NameField.PREFIX) || columns.containsKey(NameField.ADDRESSES));
+        return (has(NameField.SERVICE) && (has(NameField.PREFIX) || has(NameField.ADDRESSES)))
+                || ((has(NameField.USE) || has(NameField.LONGEST_HOLD))
+                        && (has(NameField.PREFIX) || has(NameField.PATTERN)));
+    }
+
+    private boolean has(NameField field) {
+        return columns.containsKey(field);
+    }
+
+    /** Returns whether the column of prefixes has a heading such as "key", under which people also write whole keys. */
+    boolean mayListWholeKeys() {
+        return columnsOf(NameField.PREFIX).stream().map(texts::get).noneMatch(SAYS_PREFIX.asPredicate());
     }
 
     /** Returns the zero-based indexes of the columns for this field. */
@@ -83,6 +103,13 @@ final class Headings {
                 .map(values::get)
                 .filter(value -> !CellText.clean(value).isEmpty())
                 .forEach(value -> fields.merge(field, value, (first, next) -> first + ", " + next)));
+        fields.computeIfPresent(NameField.LONGEST_HOLD, (_, hold) -> withUnitOfHeading(hold));
         return fields;
+    }
+
+    /** Gives a bare number the unit of a heading such as "Longest hold (min)". */
+    private String withUnitOfHeading(String hold) {
+        Matcher unit = UNIT.matcher(texts.get(columnsOf(NameField.LONGEST_HOLD).getFirst()));
+        return CellText.clean(hold).matches("[\\d.,]+") && unit.find() ? hold + " " + unit.group(1) : hold;
     }
 }

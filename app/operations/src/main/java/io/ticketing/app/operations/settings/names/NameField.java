@@ -25,7 +25,19 @@ public enum NameField {
             "contact(s|person|details|info)|kontakt(e|person)|oncall(contact)?|ansprechpartner(in)?",
             row -> row.service().contact()),
     RUNBOOK("runbook(link|url)?", "(run|play)books?(links?|urls?)?", row -> row.service()
-            .runbook());
+            .runbook()),
+    PATTERN(
+            "pattern|muster",
+            "patterns|patternorkey|keyorpattern|(exact|single)keys?|schlüsselmuster|musteroderschlüssel",
+            NameRow::pattern),
+    USE(
+            "use|verwendung",
+            "(key|lock)?(uses?|usage)|used(as|for)|nutzung",
+            row -> row.expectation().use().map(KeyUse::id).orElse("")),
+    LONGEST_HOLD(
+            "longest(normal)?hold",
+            "(longest|max|maximum)?(normal|expected)?hold(time|duration)?(seconds)?|(längste|maximale|max)?(normale)?halte(zeit|dauer)",
+            row -> row.expectation().longestHold().map(ExpectationText::written).orElse(""));
 
     private static final Pattern NO_LETTER = Pattern.compile("\\P{L}");
     private static final Pattern REMARK = Pattern.compile("\\([^()]*\\)");
@@ -69,7 +81,12 @@ public enum NameField {
 
     /** Returns the heading that is written to files. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns whether the column serves to declare what is normal for keys, rather than to name a service. */
+    public boolean isOfDeclaration() {
+        return this == PATTERN || this == USE || this == LONGEST_HOLD;
     }
 
     /** Returns a row's value in this column. */
@@ -82,6 +99,11 @@ public enum NameField {
      * it exactly.
      */
     public String escapedValue(NameRow row) {
-        return this == PREFIX ? PrefixText.escape(of(row)) : of(row);
+        if (this != PREFIX) {
+            return this == PATTERN ? PatternText.escape(of(row)) : of(row);
+        }
+        String prefix = PrefixText.escape(of(row));
+        boolean looksLikeKey = !prefix.isEmpty() && !row.expectation().isEmpty() && !PrefixText.isOpenEnded(prefix);
+        return looksLikeKey ? prefix + "*" : prefix;
     }
 }

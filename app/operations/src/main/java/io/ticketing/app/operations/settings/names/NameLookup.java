@@ -10,7 +10,7 @@ import java.util.Optional;
  * thread-safe and never block. Results may change over time, so views look them up again each time they refresh.
  */
 public interface NameLookup {
-    /** Returns the service with the longest prefix that matches the key. */
+    /** Returns the service with the longest prefix that matches the key, or else with the first such pattern. */
     Optional<Service> ofKey(String key);
 
     /**

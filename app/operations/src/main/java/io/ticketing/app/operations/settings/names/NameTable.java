@@ -1,15 +1,19 @@
 package io.ticketing.app.operations.settings.names;
 
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ClientAddress;
+import io.ticketing.protocol.Key;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Maps key prefixes and client address ranges to the services that own them, as configured by the user. If two rows
@@ -24,13 +28,19 @@ public final class NameTable implements NameLookup {
     private final Map<String, Service> byPrefix = new HashMap<>();
     private final Map<String, Service> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final DeclaredKeys declared;
+    private final List<NameRow> rows;
+    private final Map<KeyPattern, Service> byPattern = new LinkedHashMap<>();
     private final List<Integer> longestFirst;
     private final List<Map.Entry<AddressRange, Service>> narrowestFirst = new ArrayList<>();
     /** Caches the results by address, because a filter looks up the same few clients once for each key. */
     private final Map<String, Optional<Service>> byAddress = new ConcurrentHashMap<>();
 
     public NameTable(List<NameRow> rows) {
-        for (NameRow row : rows) {
+        this.rows = List.copyOf(rows);
+        for (NameRow row : rows.stream().filter(NameRow::hasService).toList()) {
+            if (!row.pattern().isEmpty()) {
+                byPattern.putIfAbsent(new KeyPattern(row.pattern()), row.service());
+            }
             byName.putIfAbsent(row.service().name(), row.service());
             if (!row.prefix().isEmpty()) {
                 byPrefix.putIfAbsent(row.prefix(), row.service());
@@ -38,12 +48,36 @@ public final class NameTable implements NameLookup {
             AddressRange.parse(row.addresses()).ifPresent(range -> narrowestFirst.add(Map.entry(range, row.service())));
         }
         narrowestFirst.sort(Comparator.comparing(entry -> entry.getKey().width()));
-        declared = new DeclaredKeys(byPrefix.keySet().stream().sorted().toList(), Map.of());
+        declared = declarations(rows, byPrefix.keySet().stream().sorted().toList());
         longestFirst = byPrefix.keySet().stream()
                 .map(String::length)
                 .distinct()
                 .sorted(Comparator.reverseOrder())
                 .toList();
+    }
+
+    private static DeclaredKeys declarations(List<NameRow> rows, List<String> servicePrefixes) {
+        Map<String, Expectation> ofPrefixes = new HashMap<>();
+        Map<KeyPattern, Expectation> ofPatterns = new HashMap<>();
+        for (NameRow row : rows) {
+            if (!row.pattern().isEmpty()) {
+                ofPatterns.merge(new KeyPattern(row.pattern()), row.expectation(), Expectation::or);
+            } else if (!row.expectation().isEmpty()) {
+                ofPrefixes.merge(row.prefix(), row.expectation(), Expectation::or);
+            }
+        }
+        return new DeclaredKeys(servicePrefixes, ofPrefixes, ofPatterns);
+    }
+
+    /** Returns this table with the declarations of a built-in one, and with its services if this table names none. */
+    NameTable over(NameTable builtIn) {
+        Stream<NameRow> added = builtIn.rows.stream()
+                .map(row -> isEmpty()
+                        ? row
+                        : new NameRow(row.prefix(), "", Service.NONE, row.pattern(), row.expectation()));
+        return builtIn.rows.isEmpty()
+                ? this
+                : new NameTable(Stream.concat(rows.stream(), added).toList());
     }
 
     @Override
@@ -54,7 +88,14 @@ public final class NameTable implements NameLookup {
                 return Optional.of(service);
             }
         }
-        return Optional.empty();
+        return byPattern.isEmpty() || Key.problemOf(key).isPresent() ? Optional.empty() : ofPattern(Key.of(key));
+    }
+
+    private Optional<Service> ofPattern(Key key) {
+        return byPattern.entrySet().stream()
+                .filter(entry -> entry.getKey().matches(key))
+                .findFirst()
+                .map(Map.Entry::getValue);
     }
 
     @Override
@@ -94,6 +135,6 @@ public final class NameTable implements NameLookup {
 
     @Override
     public boolean isEmpty() {
-        return byPrefix.isEmpty() && narrowestFirst.isEmpty();
+        return byPrefix.isEmpty() && byPattern.isEmpty() && narrowestFirst.isEmpty();
     }
 }

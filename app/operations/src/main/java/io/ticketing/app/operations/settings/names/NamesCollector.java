@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
@@ -17,7 +18,7 @@ import java.util.function.ToIntFunction;
  * Line numbers start at 1.
  */
 final class NamesCollector {
-    private static final int MAX_ROWS = 10_000;
+    static final int MAX_ROWS = 10_000;
     private static final int MAX_WARNINGS = 20;
     private static final int MAX_REASONS_OF_REFUSAL = 3;
 
@@ -27,22 +28,38 @@ final class NamesCollector {
     private final Conflicts conflicts = new Conflicts();
     private final Set<String> unusedHeadings = new HashSet<>();
     private final List<Warning> firstWarnings = new ArrayList<>();
+    private final UseColumn useColumn = new UseColumn();
+    private final boolean readsUses;
     private int warningCount;
     private boolean isRewritable = true;
     private boolean hasLeftOut;
 
+    NamesCollector(boolean readsUses) {
+        this.readsUses = readsUses;
+    }
+
+    /** Returns whether the column "use" holds free text, so that the file must be read again without that column. */
+    boolean hasFreeTextUses() {
+        return useColumn.isFreeText();
+    }
+
+    /** Returns false for the heading of a column that has turned out to hold free text. */
+    boolean reads(String heading) {
+        return readsUses || !NameField.ofHeading(heading).equals(Optional.of(NameField.USE));
+    }
+
     /**
-     * Parses one entry of the file, and returns whether it maps at least one valid key prefix or address range to a
-     * service.
+     * Parses one entry of the file, and returns whether it has at least one valid row.
      *
      * @param line the line on which the entry begins
      * @param lineOf returns the line of each field
      * @throws InvalidValue if the table has too many rows
      */
-    boolean add(int line, Map<NameField, String> fields, ToIntFunction<NameField> lineOf) {
+    boolean add(int line, Headings headings, Map<NameField, String> fields, ToIntFunction<NameField> lineOf) {
+        useColumn.count(fields);
         NameEntry entry;
         try {
-            entry = new NameEntry(fields);
+            entry = new NameEntry(fields, headings.mayListWholeKeys());
         } catch (InvalidValue wrong) {
             leaveOutEntry(line, wrong.problem());
             return false;
@@ -73,12 +90,17 @@ final class NamesCollector {
         forbidRewriting();
         String heading = CellText.clean(written);
         if (!Headings.isForNotes(heading) && unusedHeadings.add(heading)) {
-            warn(
-                    line,
-                    NameField.ofHeading(heading).isPresent()
-                            ? AppProblem.of("names.heading.second", heading)
-                            : AppProblem.of("names.heading.unknown", heading));
+            warn(line, whySkipped(heading));
         }
+    }
+
+    private Problem whySkipped(String heading) {
+        if (!reads(heading)) {
+            return AppProblem.of("names.heading.text", heading);
+        }
+        return NameField.ofHeading(heading).isPresent()
+                ? AppProblem.of("names.heading.second", heading)
+                : AppProblem.of("names.heading.unknown", heading);
     }
 
     void leaveOutEntry(int line, Problem why) {

@@ -99,8 +99,10 @@ final class NamesCsv {
      * one.
      */
     static String write(List<NameRow> rows) throws IOException {
+        boolean declares = rows.stream().anyMatch(row -> !row.expectation().isEmpty());
         Sheet<NameRow> sheet = new Sheet<>(
                 Stream.of(NameField.values())
+                        .filter(field -> !field.isOfDeclaration() || declares)
                         .map(field -> new Sheet.Field<NameRow>(field.id(), row -> Cell.text(field.escapedValue(row))))
                         .toList(),
                 RowSource.of(rows));

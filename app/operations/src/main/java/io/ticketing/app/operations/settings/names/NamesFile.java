@@ -36,20 +36,31 @@ public record NamesFile(Path path) {
     /** Returns every valid row, with warnings about the rest. Throws if the file has entries but none is usable. */
     public Content read() {
         try {
-            NamesCollector collector = new NamesCollector();
-            String text = NamesEncoding.decode(TextFile.bytes(path, MAX_BYTES), collector);
-            if (text.isBlank()) {
-                return Content.EMPTY;
-            }
-            if (isCsv()) {
-                NamesCsv.read(text, collector);
-            } else {
-                NamesYaml.read(text, collector);
-            }
-            return collector.content();
+            byte[] bytes = TextFile.bytes(path, MAX_BYTES);
+            NamesCollector read = collect(bytes, true);
+            return (read.hasFreeTextUses() ? collect(bytes, false) : read).content();
         } catch (UnreadableText unreadable) {
             throw new InvalidValue(unreadable.problem(), unreadable);
         }
+    }
+
+    private NamesCollector collect(byte[] bytes, boolean readsUses) throws UnreadableText {
+        NamesCollector collector = new NamesCollector(readsUses);
+        String text = NamesEncoding.decode(bytes, collector);
+        if (text.isBlank()) {
+            return new NamesCollector(readsUses);
+        }
+        if (isCsv()) {
+            NamesCsv.read(text, collector);
+        } else {
+            NamesYaml.read(text, collector);
+        }
+        return collector;
+    }
+
+    /** Does the same as {@link #read}, but takes a missing file for an empty one. */
+    public Content readIfPresent() {
+        return Files.exists(path) ? read() : Content.EMPTY;
     }
 
     /**
@@ -58,11 +69,14 @@ public record NamesFile(Path path) {
      * one at a time.
      */
     public void change(UnaryOperator<List<NameRow>> change) {
-        Content now = Files.exists(path) ? read() : Content.EMPTY;
+        Content now = readIfPresent();
         if (!now.isRewritable()) {
             throw new InvalidValue(AppProblem.of("names.handmade"));
         }
         List<NameRow> next = change.apply(now.rows());
+        if (next.size() > NamesCollector.MAX_ROWS) {
+            throw new InvalidValue(AppProblem.of("names.many", NamesCollector.MAX_ROWS));
+        }
         List<Problem> before = Conflicts.among(now.rows());
         List<Problem> after = Conflicts.among(next);
         if (after.size() > before.size()) {

@@ -86,7 +86,9 @@ final class NamesYaml {
      */
     private static boolean isEntry(MappingNode mapping, int depth) {
         return mapping.getValue().stream()
-                .filter(field -> NameField.ofHeading(keyOf(field)).isPresent())
+                .filter(field -> NameField.ofHeading(keyOf(field))
+                        .filter(known -> !known.isOfDeclaration() || (known == NameField.PATTERN && depth > 0))
+                        .isPresent())
                 .map(NodeTuple::getValueNode)
                 .anyMatch(value -> isEmpty(value) ? depth > 0 : isValue(value));
     }
@@ -110,7 +112,8 @@ final class NamesYaml {
 
     private void addEntry(MappingNode entry, String heading) {
         List<NodeTuple> pairs = entry.getValue();
-        Headings headings = new Headings(pairs.stream().map(NamesYaml::keyOf).toList());
+        Headings headings = new Headings(
+                pairs.stream().map(NamesYaml::keyOf).toList(), index -> collector.reads(keyOf(pairs.get(index))));
         Set<String> keys = new HashSet<>();
         List<String> values = new ArrayList<>();
         for (NodeTuple pair : pairs) {
@@ -135,12 +138,19 @@ final class NamesYaml {
         }
         collector.add(
                 document.lineOf(entry),
+                headings,
                 fields,
                 field -> document.lineOf(
                         pairs.get(headings.columnsOf(field).getFirst()).getKeyNode()));
     }
 
     private static String valueOf(NodeTuple field) {
+        if (NameField.ofHeading(keyOf(field)).filter(NameField::isOfDeclaration).isPresent()
+                && !isValue(field.getValueNode())) {
+            // A team may keep notes of any shape under such a heading. They are a wrong value, and do not cost the
+            // entry.
+            return "{…}";
+        }
         boolean isContact = NameField.ofHeading(keyOf(field)).equals(Optional.of(NameField.CONTACT));
         Node value = field.getValueNode();
         StringJoiner text = new StringJoiner(", ");

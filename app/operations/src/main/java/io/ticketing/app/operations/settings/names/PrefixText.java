@@ -2,6 +2,7 @@ package io.ticketing.app.operations.settings.names;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,6 +22,7 @@ final class PrefixText {
     private static final Pattern OPEN_ENDED = Pattern.compile("(?=.*[\\p{L}\\p{N}]).*[:/._*-]");
     private static final Pattern FINAL_WILDCARD = Pattern.compile("((?<=[:/])\\.)?\\*+$");
     private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\\\)[*<]");
+    private static final Pattern INNER_STAR = Pattern.compile("(?<!\\\\)\\*");
     private static final Pattern SPECIAL = Pattern.compile("[,;*<]");
     private static final Pattern ESCAPED = Pattern.compile("\\\\([,;*<])");
 
@@ -79,5 +81,17 @@ final class PrefixText {
     /** Escapes a prefix so that it is read back exactly and without a warning. */
     static String escape(String prefix) {
         return SPECIAL.matcher(prefix).replaceAll("\\\\$0");
+    }
+
+    /** Returns whether an item ends in a sign such as ":" or "*", which shows that it is not meant as a whole key. */
+    static boolean isOpenEnded(String part) {
+        return QUOTED.matcher(part).replaceFirst("$1").matches(".*[:/|#=._*-]");
+    }
+
+    /** Returns the item as a pattern if it has a star before its end, as {@code user:*:profile} has. */
+    static Optional<String> asPattern(String part) {
+        return INNER_STAR.matcher(bare(part)).find()
+                ? Optional.of(KeyText.ofField(QUOTED.matcher(part).replaceFirst("$1")))
+                : Optional.empty();
     }
 }

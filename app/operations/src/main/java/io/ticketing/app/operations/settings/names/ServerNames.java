@@ -1,7 +1,11 @@
 package io.ticketing.app.operations.settings.names;
 
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.observer.ClientAddress;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Provides the service and host names for the keys and clients of the server that a window currently shows. There are
@@ -9,9 +13,14 @@ import java.util.Optional;
  */
 public final class ServerNames implements NameLookup {
     private final ReverseDnsCache reverse;
-    private volatile NameTable table = NameTable.EMPTY;
+    private NameTable table = NameTable.EMPTY;
     private volatile NameTable builtIn = NameTable.EMPTY;
+    private volatile NameTable current = NameTable.EMPTY;
     private volatile boolean isLookupAllowed;
+    private Consumer<DeclaredKeys> listener = _ -> {};
+
+    /** The server whose names have been read. It is guarded by {@code this}. */
+    private Optional<Target> readFor = Optional.empty();
 
     /**
      * Creates an instance without names.
@@ -25,20 +34,47 @@ public final class ServerNames implements NameLookup {
     /** Replaces the table that maps key prefixes and addresses to services. */
     public void use(NameTable next) {
         table = next;
+        combine();
     }
 
-    /** Sets the names that apply while the user has set none, such as those of the demo's clients. */
+    /** Sets the names that apply while the user has named no service, such as those of the demo's clients. */
     public void useBuiltIn(NameTable names) {
-        builtIn = names;
+        if (!names.equals(builtIn)) {
+            builtIn = names;
+            combine();
+        }
     }
 
     public NameTable builtIn() {
         return builtIn;
     }
 
-    private NameTable current() {
-        NameTable own = table;
-        return own.isEmpty() ? builtIn : own;
+    private void combine() {
+        DeclaredKeys before = declared();
+        current = table.over(builtIn);
+        if (!before.equals(declared())) {
+            listener.accept(declared());
+        }
+    }
+
+    /** Sets the listener that gets the declarations, now and whenever they change. */
+    public void onDeclared(Consumer<DeclaredKeys> next) {
+        listener = next;
+        next.accept(declared());
+    }
+
+    /** Sets the server whose names have been read, as far as that was possible, or none while they are being read. */
+    public synchronized void setReadFor(Optional<Target> server) {
+        readFor = server;
+        notifyAll();
+    }
+
+    /** Waits until the names of this server have been read, but no longer than the timeout. */
+    public synchronized void awaitReadFor(Target server, Duration timeout) throws InterruptedException {
+        long endNanos = System.nanoTime() + timeout.toNanos();
+        while (readFor.filter(server::isSameServerAs).isEmpty() && endNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+        }
     }
 
     /** Sets whether client addresses may be sent to a DNS server for reverse lookups. */
@@ -48,12 +84,12 @@ public final class ServerNames implements NameLookup {
 
     @Override
     public Optional<Service> ofKey(String key) {
-        return current().ofKey(key);
+        return current.ofKey(key);
     }
 
     @Override
     public Optional<Service> ofAddress(String address) {
-        return current().ofAddress(address);
+        return current.ofAddress(address);
     }
 
     @Override
@@ -65,11 +101,11 @@ public final class ServerNames implements NameLookup {
 
     @Override
     public DeclaredKeys declared() {
-        return current().declared();
+        return current.declared();
     }
 
     @Override
     public boolean isEmpty() {
-        return current().isEmpty() && !isLookupAllowed;
+        return current.isEmpty() && !isLookupAllowed;
     }
 }

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * @param runbook the text as it was written; only {@link #runbookLink} may be opened or linked to
  */
 public record Service(String name, String team, String contact, String runbook) {
+    /** The service of a row that only declares what is normal for some keys. */
+    public static final Service NONE = new Service("", "", "", "");
+
     /**
      * Returns the runbook as a link if it is an http or https URL. Other schemes are refused, because a shared file
      * must not be able to start programs or open local files.

@@ -138,7 +138,10 @@ record YamlLines(List<String> lines, int firstLine) {
         Optional<String> repaired() {
             boolean isPlainOutsideContact = PLAIN.matcher(rest).matches() && !is(NameField.CONTACT) && !key.isEmpty();
             String text = upTo(isPlainOutsideContact ? ANY_HASH : LONE_HASH);
-            return NEEDS_QUOTES.matcher(text).matches() ? Optional.of(lineWithQuoted(text)) : Optional.empty();
+            boolean looksLikeAlias = is(NameField.PATTERN) && text.startsWith("*");
+            return looksLikeAlias || NEEDS_QUOTES.matcher(text).matches()
+                    ? Optional.of(lineWithQuoted(text))
+                    : Optional.empty();
         }
     }
 

@@ -18,6 +18,7 @@ import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.keyring.TokenStore.Lookup;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
@@ -48,7 +49,8 @@ class ServerCheckTest {
     void createTheCheck(@TempDir Path folder) {
         check = new ServerCheck(
                 _ -> stored,
-                new RememberedNodes(new SettingsFile(folder.resolve("console.json")), () -> Profiles.NONE));
+                new RememberedNodes(new SettingsFile(folder.resolve("console.json")), () -> Profiles.NONE),
+                _ -> DeclaredKeys.NONE);
     }
 
     private static Target targetOf(TicketingServer server) {

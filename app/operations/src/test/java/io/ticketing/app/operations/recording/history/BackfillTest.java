@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.names.ReverseDnsCache;
+import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Observations;
 import io.ticketing.app.operations.state.Store;
@@ -18,8 +20,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -117,5 +121,22 @@ class BackfillTest {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().equals("console-backfill"))
                 .toList();
+    }
+
+    @Test
+    void theHistoryIsNotReadBeforeTheNamesOfItsServer() throws IOException {
+        ServerNames names = new ServerNames(new ReverseDnsCache(_ -> "", Runnable::run, () -> 0));
+        names.setReadFor(Optional.of(Target.at(HostPort.DEFAULT)));
+        backfill.prepareWith(server -> names.awaitReadFor(server, Duration.ofHours(1)));
+        connect(true);
+        await().untilAsserted(() -> {
+            assertThat(readers().getFirst().getState()).isEqualTo(Thread.State.TIMED_WAITING);
+            assertThat(readers().getFirst().getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals(ServerNames.class.getName()));
+        });
+
+        names.setReadFor(store.state().target());
+
+        silent.accept().close();
     }
 }

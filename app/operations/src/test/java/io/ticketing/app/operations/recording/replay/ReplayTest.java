@@ -9,6 +9,9 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.Signal;
@@ -18,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,6 +39,7 @@ class ReplayTest {
 
     private final AtomicLong real = new AtomicLong();
     private final AtomicInteger hops = new AtomicInteger();
+    private final AtomicInteger beginnings = new AtomicInteger();
     private final KeyMirror keys = new KeyMirror();
     private Replay replay;
 
@@ -53,6 +58,8 @@ class ReplayTest {
         }
         replay = new Replay(Recording.open(file), real::get);
         replay.store().listen((_, changes) -> keys.apply(changes));
+        replay.store()
+                .listen((_, changes) -> beginnings.addAndGet(changes.newServer() && changes.replaceAll() ? 1 : 0));
         replay.start(hops::incrementAndGet);
         await().until(() -> !replay.status().isReading());
     }
@@ -176,5 +183,21 @@ class ReplayTest {
             assertThat(replay.status().shownNanos()).isEqualTo(shownNanos);
             assertThat(keys.all().keySet()).extracting(Object::toString).containsExactly(key);
         });
+    }
+
+    @Test
+    void aPausedReplayIsAnalysedAgainWhenDeclarationsArrive() {
+        replay.moveTo(70 * SECOND + SECOND / 2);
+        awaitKey("k70", 70 * SECOND + SECOND / 2);
+        int before = beginnings.get();
+        DeclaredKeys declared = new DeclaredKeys(List.of(), Map.of("k", Expectation.of(KeyUse.MARKER)));
+
+        replay.insights().query(query -> query.withDeclared(declared));
+
+        await().until(() -> beginnings.get() > before);
+        int shown = hops.get();
+        await().until(() -> hops.get() > shown + 1);
+        awaitKey("k70", 70 * SECOND + SECOND / 2);
+        assertThat(beginnings).hasValue(before + 1);
     }
 }

@@ -120,4 +120,15 @@ class NameLookupTest {
     private static List<String> csv(Exportable table) {
         return ExportedText.csv(((Exportable.Table) table).now().get().sheet());
     }
+
+    @Test
+    void aDeclarationHidesNoBuiltInNameAndANameHidesNoBuiltInDeclaration() {
+        names.useBuiltIn(new NameTable(
+                List.of(row("", "127.0.1.0/24", "demo"), NameRow.declaring("a", Expectation.of(KeyUse.JOB)))));
+        names.use(new NameTable(List.of(NameRow.declaring("a", Expectation.of(KeyUse.LEADER)))));
+        assertThat(names.clientName("127.0.1.5:1")).contains("demo");
+        assertThat(names.declared().of(Key.of("a")).use()).contains(KeyUse.LEADER);
+        names.use(new NameTable(List.of(row("pay", "", "own"))));
+        assertThat(names.declared().of(Key.of("a")).use()).contains(KeyUse.JOB);
+    }
 }
