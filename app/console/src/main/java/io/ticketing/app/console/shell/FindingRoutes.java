@@ -1,18 +1,30 @@
 package io.ticketing.app.console.shell;
 
+import io.ticketing.app.console.pages.names.NamesViewModel;
+import io.ticketing.app.console.views.overview.FindingAnswers;
 import io.ticketing.app.console.views.overview.OverviewRoutes;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Navigates from a finding to the view or dialog for its recommended action. Use it only on the JavaFX thread. */
 record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel model, boolean isReplay) {
-    OverviewRoutes destinations(Runnable thresholds) {
+    OverviewRoutes destinations(Runnable thresholds, NamesViewModel names) {
         return new OverviewRoutes(
-                this::showKeys, this::take, this::isPossible, navigation::showNode, navigation::showAt, thresholds);
+                this::showKeys,
+                this::take,
+                this::isPossible,
+                navigation::showNode,
+                navigation::showAt,
+                thresholds,
+                isReplay
+                        ? Optional.empty()
+                        : Optional.of(new FindingAnswers(
+                                model, names, () -> navigation.views().open("names"))));
     }
 
     private void showKeys(String title, Predicate<Key> concerned) {

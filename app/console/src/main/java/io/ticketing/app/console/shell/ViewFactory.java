@@ -70,7 +70,7 @@ final class ViewFactory {
             OverviewViewModel overview, NamesViewModel names, Runnable beginTour, Consumer<String> say) {
         Runnable connect = navigation.views()::openConnect;
 
-        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, say));
+        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, names, say));
         add("keys", MaterialDesignK.KEY_VARIANT, keysPage.view(), keysPage);
         add("patterns", MaterialDesignA.ASTERISK, navigation.patterns());
         add("blocking", MaterialDesignL.LOCK_CLOCK, blocking(connect));
@@ -136,7 +136,7 @@ final class ViewFactory {
         return new ActionsView(navigation.requests(), new AuditView(audit, dialogs::openExport));
     }
 
-    private OverviewView overview(OverviewViewModel model, Consumer<String> say) {
+    private OverviewView overview(OverviewViewModel model, NamesViewModel names, Consumer<String> say) {
         return new OverviewView(
                 model,
                 new AlarmsView(
@@ -155,7 +155,7 @@ final class ViewFactory {
                                 services::saveLastHour),
                         say),
                 new FindingRoutes(navigation, keysPage, model, services.isReplay())
-                        .destinations(dialogs::openThresholds),
+                        .destinations(dialogs::openThresholds, names),
                 (scene, percent) ->
                         Theming.apply(scene, services.settings().current().theme(), percent),
                 services.clocks().pace());

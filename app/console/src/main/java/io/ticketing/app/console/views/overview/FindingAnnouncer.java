@@ -58,6 +58,11 @@ final class FindingAnnouncer {
         return news;
     }
 
+    /** Treats a finding as new when it is next passed to {@link #due}. */
+    void forget(Finding finding) {
+        identities(finding).forEach(announced::remove);
+    }
+
     private void remember(Finding finding, Severity severity, long nowNanos) {
         identities(finding).forEach(identity -> announced.put(identity, new Announced(severity, nowNanos)));
     }

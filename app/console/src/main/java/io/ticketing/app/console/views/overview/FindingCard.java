@@ -9,6 +9,7 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.ThemeColours;
 import io.ticketing.app.console.pages.names.ContactPane;
+import io.ticketing.app.console.views.overview.answers.ExpectedDialog;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -52,6 +54,8 @@ final class FindingCard extends Card {
     private final Button back = button("finding-back", this::goBack);
     private final Button keys = button("finding-keys", this::showKeys);
     private final Button thresholds;
+    private final Button acknowledge = button("finding-acknowledge", this::toggleAcknowledged);
+    private final Button expected = button("finding-expected", this::askWhatIsExpected);
     private final Label chartTitle = Labels.paragraph("", "hint");
     private final DrawingPane canvas;
     private final VBox chart;
@@ -70,7 +74,8 @@ final class FindingCard extends Card {
         this.chart = Panes.column("finding-chart", 0, chartTitle, canvas);
         getStyleClass().add("finding-card");
         setMinHeight(USE_PREF_SIZE);
-        FlowPane actions = new FlowPane(step, back, keys, thresholds, clients);
+        acknowledge.setTooltip(new Tooltip(texts.text("answer.hint")));
+        FlowPane actions = new FlowPane(step, back, keys, thresholds, expected, acknowledge, clients);
         actions.getStyleClass().add("finding-actions");
         VBox words = new VBox(text, advice, contact, actions);
         words.getStyleClass().add("finding-words");
@@ -105,6 +110,7 @@ final class FindingCard extends Card {
         advice.showText(snapshot.advice(finding));
         showContacts();
         showButtons();
+        showAnswers();
         evidence = FindingChart.of(finding, snapshot);
         chart.setVisible(evidence.isPresent());
         chartTitle.setText(evidence.map(FindingChart::title).orElse(""));
@@ -137,10 +143,33 @@ final class FindingCard extends Card {
                 && !(isRelease && snapshot.isLastSeen(finding))
                 && routes.isPossible().test(next);
         step.setText(isOffered ? formatter.step(next) : "");
-        ItemLists.update(step.getStyleClass(), isRelease ? List.of("button", "danger-button") : List.of("button"));
+        // The button keeps its place, so that no other button moves under the pointer.
+        step.setDisable(isRelease && snapshot.isAcknowledged(finding));
+        ItemLists.update(
+                step.getStyleClass(),
+                isRelease && !step.isDisable() ? List.of("button", "danger-button") : List.of("button"));
         back.setText(finding.isActive() ? "" : texts.text("step.back"));
         keys.setText(hasKeys ? formatter.step(new NextStep.ShowKeys()) : "");
         thresholds.setText(finding.kind() == FindingKind.THRESHOLD ? texts.text("step.thresholds") : "");
+    }
+
+    private void showAnswers() {
+        boolean isLive = routes.answers().isPresent();
+        String toggle = texts.text(snapshot.isAcknowledged(finding) ? "answer.undo" : "answer.acknowledge");
+        acknowledge.setText(isLive && finding.isActive() ? toggle : "");
+        expected.setText(isLive && ExpectedDialog.canAnswer(finding) ? texts.text("answer.expected") : "");
+    }
+
+    private void toggleAcknowledged() {
+        routes.answers().orElseThrow().model().setAcknowledged(finding, !snapshot.isAcknowledged(finding));
+    }
+
+    private void askWhatIsExpected() {
+        ExpectedDialog.show(
+                getScene().getWindow(),
+                finding,
+                snapshot.insight().patterns(),
+                routes.answers().orElseThrow().names());
     }
 
     private void takeStep() {

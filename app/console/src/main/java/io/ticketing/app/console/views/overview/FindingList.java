@@ -49,6 +49,7 @@ final class FindingList extends VBox {
         managedProperty().bind(visibleProperty());
         more.managedProperty().bind(more.visibleProperty());
         addEventFilter(MouseEvent.MOUSE_MOVED, _ -> interaction.note(paceNanos.getAsLong()));
+        addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> interaction.note(paceNanos.getAsLong()));
         addEventFilter(ScrollEvent.SCROLL, _ -> interaction.note(paceNanos.getAsLong()));
         getChildren().addAll(heading);
         getChildren().addAll(colours.node(), cards, more);
@@ -59,6 +60,7 @@ final class FindingList extends VBox {
         if (findings.isEmpty()) {
             limit = PAGE;
         }
+        order.noteAcknowledged(findings, snapshot);
         long nowNanos = paceNanos.getAsLong();
         Map<Long, FindingCard> next = new LinkedHashMap<>();
         for (FindingOrder.Entry entry : order.arrange(findings, interaction.isRecent(nowNanos), nowNanos)

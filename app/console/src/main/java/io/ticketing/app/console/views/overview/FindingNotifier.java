@@ -16,8 +16,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * Reports findings that are warnings or critical, with a badge and with notices, whichever view is open. Use it only on
- * the JavaFX thread.
+ * Reports findings that are warnings or critical and not acknowledged, with a badge and with notices, whichever view is
+ * open. Use it only on the JavaFX thread.
  */
 public final class FindingNotifier {
     private final Texts texts = Texts.forPackageOf(FindingNotifier.class);
@@ -63,7 +63,8 @@ public final class FindingNotifier {
             return;
         }
         shown = snapshot;
-        List<Finding> urgent = snapshot.diagnosis().active().stream()
+        snapshot.diagnosis().active().stream().filter(snapshot::isAcknowledged).forEach(announcer::forget);
+        List<Finding> urgent = snapshot.unanswered().stream()
                 .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
                 .toList();
         badge.setText(urgent.isEmpty() ? "" : texts.text("badge", urgent.size()));

@@ -48,6 +48,9 @@ final class FindingPace {
                 Locale.getDefault(),
                 snapshot.state().target(),
                 snapshot.seesKeys(),
+                snapshot.activeFindings().stream()
+                        .map(snapshot.acknowledgements()::of)
+                        .toList(),
                 snapshot.allFindings().stream().map(FindingPace::outline).toList());
     }
 

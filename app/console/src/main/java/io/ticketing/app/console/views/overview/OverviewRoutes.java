@@ -17,6 +17,7 @@ import java.util.function.Predicate;
  * @param node shows the node with the given client address
  * @param moment goes to the given time of the window's monotonic clock, and selects the key if there is one
  * @param thresholds opens the editor for alarm thresholds
+ * @param answers empty if findings cannot be answered in this window
  */
 public record OverviewRoutes(
         BiConsumer<String, Predicate<Key>> keys,
@@ -24,4 +25,5 @@ public record OverviewRoutes(
         Predicate<NextStep> isPossible,
         Consumer<HostPort> node,
         BiConsumer<Optional<Key>, Long> moment,
-        Runnable thresholds) {}
+        Runnable thresholds,
+        Optional<FindingAnswers> answers) {}

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
@@ -33,6 +34,7 @@ public record OverviewSnapshot(
         InsightSnapshot insight,
         AlarmsSnapshot alarms,
         Diagnosis diagnosis,
+        Acknowledgements acknowledgements,
         InjectedFaults faults,
         ClockMapping now,
         NameLookup lookup) {
@@ -53,12 +55,32 @@ public record OverviewSnapshot(
 
     /**
      * Returns the active findings. Those confirmed by current data come before those based only on the last data
-     * received.
+     * received, and acknowledged ones come last.
      */
     public List<Finding> activeFindings() {
         return diagnosis.active().stream()
-                .sorted(Comparator.comparing(this::isLastSeen))
+                .sorted(Comparator.comparing(this::isAcknowledged).thenComparing(this::isLastSeen))
                 .toList();
+    }
+
+    boolean isAcknowledged(Finding finding) {
+        return acknowledgements.isQuiet(finding);
+    }
+
+    /** Returns the active findings that are not acknowledged, the most important first. */
+    List<Finding> unanswered() {
+        return diagnosis.active().stream()
+                .filter(finding -> !isAcknowledged(finding))
+                .toList();
+    }
+
+    /** Says when a finding was acknowledged and whether it has become worse, or returns an empty string. */
+    public String answer(Finding finding) {
+        Texts texts = Texts.forPackageOf(OverviewSnapshot.class);
+        return acknowledgements
+                .of(finding)
+                .map(known -> texts.text(known.hasLapsed() ? "answer.lapsed" : "answer.given", time(known.atNanos())))
+                .orElse("");
     }
 
     /** Returns the active findings, followed by the ended ones. */

@@ -8,10 +8,12 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.overview.alarms.AlarmsView;
+import io.ticketing.app.console.views.overview.answers.ExpectedList;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
@@ -43,6 +45,7 @@ public final class OverviewView extends BorderPane implements View {
     private final Headline headline = new Headline();
     private final FindingList activeList;
     private final FindingList ended;
+    private final Optional<ExpectedList> expected;
     private final ChartsPane charts;
     private final AlarmsView alarms;
     private final Hyperlink alarmsSwitch = new Hyperlink();
@@ -75,6 +78,9 @@ public final class OverviewView extends BorderPane implements View {
                 paceNanos,
                 new VBox(Labels.title(texts.text("ended")), Labels.paragraph(texts.text("ended.hint"), "hint")));
         this.content = new VBox(headline, activeList, charts, ended, alarmsSwitch, alarms);
+        this.expected = routes.answers().map(answers -> new ExpectedList(answers.names(), answers.openNames()));
+        expected.ifPresent(
+                list -> content.getChildren().add(content.getChildren().indexOf(charts), list));
         this.scroll = Panes.scrolling(content);
         getStyleClass().add("overview");
         Toolbar bar = new Toolbar(
@@ -130,6 +136,7 @@ public final class OverviewView extends BorderPane implements View {
             activeList.show(snapshot.activeFindings(), snapshot);
             ended.show(snapshot.diagnosis().ended(), snapshot);
         }
+        expected.ifPresent(ExpectedList::refresh);
         placeCharts();
         alarms.tick(nowNanos);
     }

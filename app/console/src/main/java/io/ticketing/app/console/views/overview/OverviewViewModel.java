@@ -2,11 +2,13 @@ package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -29,6 +31,7 @@ public final class OverviewViewModel {
     private final NameLookup lookup;
     private final ReadOnlyObjectWrapper<Optional<Target>> target = new ReadOnlyObjectWrapper<>(Optional.empty());
     private ConsoleState state = ConsoleState.EMPTY;
+    private Acknowledgements acknowledgements = Acknowledgements.NONE;
     private OverviewSnapshot snapshot;
     private Locale language = Locale.getDefault();
     private long refreshedNanos;
@@ -60,9 +63,22 @@ public final class OverviewViewModel {
     }
 
     void accept(Frame frame) {
+        if (state.target()
+                .flatMap(was -> frame.state().target().filter(was::isSameServerAs))
+                .isEmpty()) {
+            acknowledgements = Acknowledgements.NONE;
+        }
         state = frame.state();
         target.set(state.target());
         refresh();
+    }
+
+    /** Quiets a finding until it ends or gets worse, or undoes that. */
+    void setAcknowledged(Finding finding, boolean isAcknowledged) {
+        acknowledgements = isAcknowledged
+                ? acknowledgements.with(finding, now.get().nowNanos())
+                : acknowledgements.without(finding);
+        update();
     }
 
     /** Returns whether the displayed time stood still between the last two refreshes, as in a paused replay. */
@@ -117,6 +133,8 @@ public final class OverviewViewModel {
         InsightSnapshot insight = source.newest();
         AlarmsSnapshot newest = alarms.newest();
         Diagnosis diagnosis = state.target().isPresent() ? insight.diagnosisWith(newest) : Diagnosis.NONE;
-        return new OverviewSnapshot(state, insight, newest, diagnosis, faults.get(), now.get(), lookup);
+        acknowledgements = acknowledgements.follow(diagnosis.active());
+        return new OverviewSnapshot(
+                state, insight, newest, diagnosis, acknowledgements, faults.get(), now.get(), lookup);
     }
 }

@@ -6,6 +6,7 @@ import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
@@ -15,6 +16,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
  * that sets the color.
  */
 final class SeverityStyles {
+    static final Ikon ACKNOWLEDGED_ICON = MaterialDesignB.BELL_OFF_OUTLINE;
+
     private SeverityStyles() {}
 
     static Ikon icon(Severity severity) {
@@ -29,6 +32,7 @@ final class SeverityStyles {
         return switch (level) {
             case CRITICAL -> icon(Severity.CRITICAL);
             case WARNING -> icon(Severity.WARNING);
+            case ACKNOWLEDGED -> ACKNOWLEDGED_ICON;
             case UNKNOWN -> MaterialDesignH.HELP_CIRCLE_OUTLINE;
             case CALM -> MaterialDesignC.CHECK_CIRCLE;
         };

@@ -29,6 +29,8 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
     public enum VerdictLevel {
         CRITICAL,
         WARNING,
+        /** Warnings or critical findings go on, and the operator has acknowledged all of them. */
+        ACKNOWLEDGED,
         /** The console cannot determine the server's condition. */
         UNKNOWN,
         /** Everything is being observed, and nothing needs action. */
@@ -51,11 +53,14 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
 
     private static VerdictLevel tone(OverviewSnapshot snapshot) {
         Diagnosis diagnosis = snapshot.diagnosis();
-        if (count(diagnosis, Severity.CRITICAL) > 0) {
+        if (count(snapshot, Severity.CRITICAL) > 0) {
             return VerdictLevel.CRITICAL;
         }
-        if (diagnosis.needsAttention() || snapshot.faults().any()) {
+        if (count(snapshot, Severity.WARNING) > 0 || snapshot.faults().any()) {
             return VerdictLevel.WARNING;
+        }
+        if (diagnosis.needsAttention()) {
+            return snapshot.seesKeys() ? VerdictLevel.ACKNOWLEDGED : VerdictLevel.UNKNOWN;
         }
         DiagnosisScope scope = diagnosis.scope();
         boolean hasLooked = scope.toNanos() - scope.fromNanos() >= MIN_OBSERVATION_NANOS;
@@ -64,11 +69,9 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
 
     private static String headline(VerdictLevel level, OverviewSnapshot snapshot) {
         Diagnosis diagnosis = snapshot.diagnosis();
-        if (diagnosis.needsAttention()) {
-            return Stream.of(Severity.values())
-                    .filter(severity -> count(diagnosis, severity) > 0)
-                    .map(severity -> texts.text("count." + severity.id(), count(diagnosis, severity)))
-                    .collect(Collectors.joining(", "));
+        if (level == VerdictLevel.ACKNOWLEDGED
+                || count(snapshot, Severity.CRITICAL) + count(snapshot, Severity.WARNING) > 0) {
+            return counts(snapshot);
         }
         if (snapshot.faults().any()) {
             return texts.text(snapshot.faults().isDrillRunning() ? "verdict.drill" : "verdict.fault");
@@ -88,8 +91,20 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         return texts.text(diagnosis.ended().isEmpty() ? "verdict.calm" : "verdict.calm.again");
     }
 
-    private static long count(Diagnosis diagnosis, Severity severity) {
-        return diagnosis.active().stream()
+    private static String counts(OverviewSnapshot snapshot) {
+        Stream<String> unanswered = Stream.of(Severity.values())
+                .filter(severity -> count(snapshot, severity) > 0)
+                .map(severity -> texts.text("count." + severity.id(), count(snapshot, severity)));
+        int acknowledged =
+                snapshot.diagnosis().active().size() - snapshot.unanswered().size();
+        return Stream.concat(
+                        unanswered,
+                        acknowledged == 0 ? Stream.empty() : Stream.of(texts.text("count.acknowledged", acknowledged)))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static long count(OverviewSnapshot snapshot, Severity severity) {
+        return snapshot.unanswered().stream()
                 .filter(finding -> finding.severity() == severity)
                 .count();
     }

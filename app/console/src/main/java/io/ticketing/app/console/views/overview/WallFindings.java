@@ -41,6 +41,7 @@ final class WallFindings extends VBox {
     }
 
     void show(OverviewSnapshot snapshot) {
+        order.noteAcknowledged(snapshot.activeFindings(), snapshot);
         List<Finding> findings = order
                 .arrange(snapshot.activeFindings(), false, snapshot.now().nowNanos())
                 .stream()

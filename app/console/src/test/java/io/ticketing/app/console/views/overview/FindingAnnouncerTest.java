@@ -79,4 +79,15 @@ class FindingAnnouncerTest {
 
         assertThat(announced).containsExactly(List.of("a"), List.of("c"));
     }
+
+    @Test
+    void aForgottenFindingIsAnnouncedAgain() {
+        FindingAnnouncer fresh = new FindingAnnouncer();
+        List<Finding> one = List.of(TestFindings.warning(1, "a"));
+        assertThat(fresh.due(one, 0)).isEmpty();
+        assertThat(fresh.due(one, TimeUnit.MINUTES.toNanos(1))).isEqualTo(one);
+        fresh.forget(one.getFirst());
+        assertThat(fresh.due(one, TimeUnit.MINUTES.toNanos(2))).isEmpty();
+        assertThat(fresh.due(one, TimeUnit.MINUTES.toNanos(3))).isEqualTo(one);
+    }
 }

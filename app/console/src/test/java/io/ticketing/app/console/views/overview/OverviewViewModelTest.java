@@ -9,6 +9,7 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.testing.FakeInsights;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.overview.alarms.FakeAlarms;
+import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
@@ -116,6 +117,7 @@ class OverviewViewModelTest {
                 snapshot,
                 AlarmsSnapshot.NONE,
                 diagnosis,
+                Acknowledgements.NONE,
                 InjectedFaults.NONE,
                 new ClockMapping(START, START / 1_000_000),
                 NameTable.EMPTY);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.console.testing.FakeInsights;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
+import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
@@ -37,6 +38,7 @@ class IncidentFilesTest {
                     InsightSnapshot.NONE,
                     AlarmsSnapshot.NONE,
                     Diagnosis.NONE,
+                    Acknowledgements.NONE,
                     InjectedFaults.NONE,
                     new ClockMapping(0, 0),
                     NameTable.EMPTY);

@@ -1,0 +1,11 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.pages.names.NamesViewModel;
+
+/**
+ * What the Overview of a live server needs so that the operator can answer findings. A replay has none.
+ *
+ * @param model keeps the acknowledgements
+ * @param names keeps what is expected
+ */
+public record FindingAnswers(OverviewViewModel model, NamesViewModel names, Runnable openNames) {}
