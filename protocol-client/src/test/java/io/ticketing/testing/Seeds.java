@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs randomised tests with the same seeds every time. {@code -Dticketing.seed=N} runs only seed N, and
- * {@code -Dticketing.seeds=N} runs N seeds.
+ * {@code -Dticketing.seeds=N} runs N seeds. {@code -Dticketing.firstSeed=N} begins at N instead of 0.
  */
 public final class Seeds {
     private Seeds() {}
@@ -19,7 +19,8 @@ public final class Seeds {
     /** Returns the first {@code count} seeds from 0, unless a system property selects others. */
     public static LongStream first(int count) {
         Long one = Long.getLong("ticketing.seed");
-        return one == null ? LongStream.range(0, Long.getLong("ticketing.seeds", count)) : LongStream.of(one);
+        long from = Long.getLong("ticketing.firstSeed", 0);
+        return one == null ? LongStream.range(from, from + Long.getLong("ticketing.seeds", count)) : LongStream.of(one);
     }
 
     /** Runs the test once for each seed that {@link #first} returns, until one run fails. */

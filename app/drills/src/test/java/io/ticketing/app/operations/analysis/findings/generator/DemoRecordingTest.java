@@ -51,7 +51,7 @@ class DemoRecordingTest {
             assertThat(Checkup.of(recording, recording.endNanos())
                             .looks()
                             .getLast()
-                            .activeFindings())
+                            .warnings())
                     .extracting(finding -> finding.kind().id())
                     .containsExactly("replicas-differ");
         } finally {

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** How the workers of one application are spread over processes and machines. */
-enum Fleet {
+public enum Fleet {
     OWN_HOSTS,
     ONE_HOST,
     /** A pre-forking pool: the workers inherit their parent's counter, and so send the same owner ids. */
@@ -17,16 +17,16 @@ enum Fleet {
 
     static final List<Fleet> ANY =
             List.of(OWN_HOSTS, OWN_HOSTS, ONE_HOST, FORKED_ON_ONE_HOST, FORKED_ON_SEVERAL_HOSTS, THREADS);
-    static final List<Fleet> PROCESSES =
+    public static final List<Fleet> PROCESSES =
             ANY.stream().filter(fleet -> fleet != THREADS).toList();
-    static final List<Fleet> FORKED = List.of(FORKED_ON_ONE_HOST, FORKED_ON_SEVERAL_HOSTS);
+    public static final List<Fleet> FORKED = List.of(FORKED_ON_ONE_HOST, FORKED_ON_SEVERAL_HOSTS);
 
     /** Returns the simulated client process of each worker. Workers that are threads share one process. */
-    List<Program> start(World world, Dice dice, int workers) {
+    public List<Program> start(World world, Dice dice, int workers) {
         return start(world, dice, workers, world.setup().wire());
     }
 
-    List<Program> start(World world, Dice dice, int workers, WireVersion wire) {
+    public List<Program> start(World world, Dice dice, int workers, WireVersion wire) {
         Program.Library library = dice.chance(0.75) ? Program.Library.PUBLISHED : Program.Library.OURS;
         Host shared = world.newHost();
         long parentBase = dice.bits();

@@ -78,9 +78,9 @@ class GeneratedRunsTest {
         Checkup sampled = Checkup.of(World.play(story, seed, Sampling.HISTORY));
 
         try (Recording recording = Recording.open(file)) {
-            assertThat(outline(Checkup.of(recording, run.endNanos())))
+            assertThat(Checkup.of(recording, run.endNanos()).outline())
                     .as("from a recording: " + which)
-                    .isEqualTo(outline(live));
+                    .isEqualTo(live.outline());
         }
         assertThat(kindsWithoutUnreachable(sampled))
                 .as("from the history: " + which)
@@ -94,14 +94,6 @@ class GeneratedRunsTest {
     private static List<String> kindsWithoutUnreachable(Checkup checkup) {
         return checkup.kinds().stream()
                 .filter(kind -> !kind.equals("unreachable"))
-                .toList();
-    }
-
-    private static List<String> outline(Checkup checkup) {
-        return checkup.looks().stream()
-                .flatMap(second -> second.activeFindings().stream()
-                        .map(finding -> second.atNanos() + " " + finding.severity() + " "
-                                + finding.kind().id() + " " + finding.subject()))
                 .toList();
     }
 }

@@ -3,7 +3,7 @@ package io.ticketing.app.operations.analysis.findings.generator;
 import io.ticketing.protocol.HostPort;
 
 /** A simulated machine with clients. Like Linux, it allocates source ports in small random steps. */
-final class Host {
+public final class Host {
     private static final int FIRST_PORT = 32_768;
     private static final int PORTS = 28_232;
 

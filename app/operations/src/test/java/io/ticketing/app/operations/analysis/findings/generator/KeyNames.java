@@ -11,7 +11,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** Invents key names as different teams would. No two patterns or single keys of a run begin with the same word. */
-final class KeyNames {
+public final class KeyNames {
     private static final List<String> TOPICS = List.of(
             "order",
             "cart",
@@ -49,12 +49,12 @@ final class KeyNames {
     }
 
     /** Returns a key without an id, such as {@code report:export}. */
-    String single() {
+    public String single() {
         return topic() + dice.oneOf(SEPARATORS) + dice.oneOf(PARTS);
     }
 
     /** Returns a family of keys, with a different key for each number from 0 on. */
-    IntFunction<String> pattern() {
+    public IntFunction<String> pattern() {
         String separator = dice.oneOf(SEPARATORS);
         String prefix = topic() + separator + (dice.chance(0.3) ? dice.oneOf(PARTS) + separator : "");
         String suffix = dice.chance(0.3) ? separator + dice.oneOf(PARTS) : "";
@@ -63,7 +63,7 @@ final class KeyNames {
     }
 
     /** Returns one key, with or without an id. */
-    String any() {
+    public String any() {
         return dice.chance(0.5) ? single() : pattern().apply(dice.count(0, 5_000));
     }
 

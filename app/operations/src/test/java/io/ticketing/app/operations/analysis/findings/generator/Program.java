@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * A simulated client process. It chooses owner ids and connections, and retries requests, as the published clients do
  * (docs/wire.md).
  */
-final class Program {
+public final class Program {
     private static final Ticket KEEP_ALIVE = new Ticket(KeySet.of(Key.of("ticketing:keep-alive")), -1);
     private static final double KEEP_ALIVE_SECONDS = 6;
     private static final int MAX_WAIT_04 = 255;
@@ -33,7 +33,7 @@ final class Program {
     private boolean hasExited;
 
     /** The client libraries, whose connections and requests look different to an observer of the server. */
-    enum Library {
+    public enum Library {
         /** A published client opens two connections to a single server and alternates between them. */
         PUBLISHED,
         /** Our Java client opens one connection and sends keep-alive releases while it waits. */
@@ -41,7 +41,7 @@ final class Program {
     }
 
     /** The traits that identify a program. Forked workers share all of them, except perhaps the host. */
-    record Identity(Host host, WireVersion wire, Library library, long ownerBase) {}
+    public record Identity(Host host, WireVersion wire, Library library, long ownerBase) {}
 
     Program(Service service, VirtualTime time, Dice dice, Identity identity) {
         this.service = service;
@@ -54,8 +54,18 @@ final class Program {
         }
     }
 
+    public Identity identity() {
+        return identity;
+    }
+
+    /** Connects now, and reconnects after a failover even if the program has nothing to send. */
+    public void stayConnected() {
+        var _ = pick();
+        after(1, this::stayConnected);
+    }
+
     /** Runs the action after a delay, unless the program has exited by then. */
-    void after(double seconds, Runnable action) {
+    public void after(double seconds, Runnable action) {
         time.after(seconds, () -> {
             if (!hasExited) {
                 action.run();
@@ -97,11 +107,11 @@ final class Program {
                         dice.between(0.05, 0.5), () -> acquireUntilGranted(key, waitSeconds, leaseSeconds, granted)));
     }
 
-    void acquire(String key, int waitSeconds, int leaseSeconds, Consumer<Ticket> granted, Runnable failed) {
+    public void acquire(String key, int waitSeconds, int leaseSeconds, Consumer<Ticket> granted, Runnable failed) {
         acquire(KeySet.of(Key.of(key)), waitSeconds, leaseSeconds, granted, failed);
     }
 
-    void acquire(KeySet keys, int waitSeconds, int leaseSeconds, Consumer<Ticket> granted, Runnable failed) {
+    public void acquire(KeySet keys, int waitSeconds, int leaseSeconds, Consumer<Ticket> granted, Runnable failed) {
         boolean isWire03 = identity.wire() == WireVersion.V0_3;
         int wait = isWire03 ? waitSeconds : Math.min(waitSeconds, MAX_WAIT_04);
         int lease = isWire03 ? leaseSeconds : Math.min(leaseSeconds, MAX_LEASE_04);
@@ -145,7 +155,7 @@ final class Program {
                         retry);
     }
 
-    void release(Ticket ticket, Runnable done) {
+    public void release(Ticket ticket, Runnable done) {
         releaseAndCheck(ticket, _ -> done.run());
     }
 
@@ -158,7 +168,7 @@ final class Program {
     }
 
     /** Ends the process without releasing anything. */
-    void exit() {
+    public void exit() {
         hasExited = true;
         connections.forEach(Connection::close);
     }

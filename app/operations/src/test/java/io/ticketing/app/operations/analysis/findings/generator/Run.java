@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param troubleNanos when the incident first became detectable; empty for a healthy run
  * @param nodeLostNanos when a failover killed a node permanently
  */
-record Run(
+public record Run(
         Story story,
         long seed,
         String notes,
@@ -29,7 +29,7 @@ record Run(
         long endNanos) {
 
     /** Writes the run to a new file, as {@code ticketing record} would. */
-    void record(Path file) throws IOException {
+    public void record(Path file) throws IOException {
         AtomicLong now = new AtomicLong(signals.getFirst().atNanos());
         try (Recorder recorder = Recorder.create(file, Long.MAX_VALUE, now::get, () -> VirtualTime.wallAt(now.get()))) {
             for (SignalEntry entry : signals) {

@@ -1,7 +1,7 @@
 package io.ticketing.app.operations.analysis.findings.generator;
 
 /** How often an observer learns what has changed. */
-enum Sampling {
+public enum Sampling {
     /** Samples as a connected console does: statistics, then keys, then events, each after a varying network delay. */
     LIVE(0.04),
     /** Samples as a server does for its own stored history: events, then statistics, then keys. */

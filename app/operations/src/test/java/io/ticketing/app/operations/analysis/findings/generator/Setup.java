@@ -13,7 +13,7 @@ import java.util.List;
  * @param hasBackground whether other, healthy programs use the service
  * @param hasFailover whether the leader changes during the run, or a single server restarts with its locks
  */
-record Setup(
+public record Setup(
         int nodes,
         WireVersion wire,
         LockLimits limits,
@@ -36,7 +36,7 @@ record Setup(
         return new Setup(Math.max(3, nodes), wire, limits, true, hasBackground, hasFailover);
     }
 
-    Setup asSingleServer(boolean withLocksOnDisk) {
+    public Setup asSingleServer(boolean withLocksOnDisk) {
         return new Setup(1, wire, limits, withLocksOnDisk, hasBackground, hasFailover && withLocksOnDisk);
     }
 
@@ -48,11 +48,11 @@ record Setup(
         return new Setup(nodes, wire, other, keepsLocks, hasBackground, hasFailover);
     }
 
-    Setup withoutBackground() {
+    public Setup withoutBackground() {
         return new Setup(nodes, wire, limits, keepsLocks, false, hasFailover);
     }
 
-    Setup withoutFailover() {
+    public Setup withoutFailover() {
         return new Setup(nodes, wire, limits, keepsLocks, hasBackground, false);
     }
 

@@ -8,7 +8,7 @@ import java.util.Locale;
  * seed. The ranges are based on how real systems behave, not on the rules of the diagnosis. An operator who saw the
  * data should be able to name the incident, or to see that the load is healthy.
  */
-interface Story {
+public interface Story {
     /**
      * Returns the kinds of problem, such as {@code hot-key}, that are correct at the top of the diagnosis. A healthy
      * load has none.

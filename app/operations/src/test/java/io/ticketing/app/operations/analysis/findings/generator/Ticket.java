@@ -3,4 +3,4 @@ package io.ticketing.app.operations.analysis.findings.generator;
 import io.ticketing.protocol.KeySet;
 
 /** A grant as its client sees it. */
-record Ticket(KeySet keys, long token) {}
+public record Ticket(KeySet keys, long token) {}

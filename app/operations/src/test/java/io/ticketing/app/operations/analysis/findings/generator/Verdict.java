@@ -1,14 +1,9 @@
 package io.ticketing.app.operations.analysis.findings.generator;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.FindingFormatter;
-import io.ticketing.app.operations.output.export.ClockMapping;
-import io.ticketing.app.operations.settings.names.NameTable;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.Collectors;
 
 /**
  * Whether the diagnosis of one simulated run was correct. It is correct if there is no warning before the incident, the
@@ -24,7 +19,7 @@ record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optiona
         long troubleNanos = run.troubleNanos().orElse(Long.MAX_VALUE);
         OptionalDouble found = OptionalDouble.empty();
         for (Checkup.FindingsAtSecond second : checkup.looks()) {
-            List<Finding> findings = second.activeFindings().stream()
+            List<Finding> findings = second.warnings().stream()
                     .filter(finding -> !isAboutTheLostNode(finding, run, second))
                     .toList();
             if (findings.isEmpty()) {
@@ -38,7 +33,7 @@ record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optiona
             } else if (second.atNanos() < run.calmUntilNanos()
                     || found.isPresent()
                     || !story.allowedEarlierKinds().contains(first)) {
-                return failed(run, describe(second, findings));
+                return failed(run, second.describe(findings));
             }
         }
         return story.isHealthy() || found.isPresent()
@@ -46,9 +41,9 @@ record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optiona
                 : failed(
                         run,
                         "not found; "
-                                + describe(
-                                        checkup.looks().getLast(),
-                                        checkup.looks().getLast().activeFindings()));
+                                + checkup.looks()
+                                        .getLast()
+                                        .describe(checkup.looks().getLast().warnings()));
     }
 
     private static boolean isAboutTheLostNode(Finding finding, Run run, Checkup.FindingsAtSecond second) {
@@ -59,19 +54,6 @@ record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optiona
     private static Verdict failed(Run run, String what) {
         String fault = run.story().name() + ", seed " + run.seed() + " (" + run.notes() + "): " + what;
         return new Verdict(run.story(), run.seed(), OptionalDouble.empty(), Optional.of(fault));
-    }
-
-    private static String describe(Checkup.FindingsAtSecond second, List<Finding> findings) {
-        FindingFormatter formatter = new FindingFormatter(
-                NameTable.EMPTY,
-                new ClockMapping(
-                        second.atNanos(), VirtualTime.wallAt(second.atNanos()).toEpochMilli()));
-        return String.format(Locale.ROOT, "at %.1f s", VirtualTime.secondsAt(second.atNanos()))
-                + (findings.isEmpty() ? " no warning stands" : "")
-                + findings.stream()
-                        .map(finding -> "\n    " + finding.severity() + " "
-                                + finding.kind().id() + ": " + formatter.summary(finding))
-                        .collect(Collectors.joining());
     }
 
     boolean isRight() {

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.function.LongSupplier;
 
 /** The only thread of a simulated run. It adapts a {@link VirtualClock} to the server and to the seconds of stories. */
-final class VirtualTime implements LoopThread {
+public final class VirtualTime implements LoopThread {
     static final long SECOND = 1_000_000_000L;
     static final long START_NANOS = 1_000 * SECOND;
 
@@ -19,7 +19,7 @@ final class VirtualTime implements LoopThread {
     }
 
     /** Returns the seconds from the start of the run to this instant. */
-    static double secondsAt(long nanos) {
+    public static double secondsAt(long nanos) {
         return (double) (nanos - START_NANOS) / SECOND;
     }
 

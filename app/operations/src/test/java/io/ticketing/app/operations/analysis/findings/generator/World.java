@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
 
 /** The environment of one simulated run: the lock service, the clients' machines, the key names and the clock. */
-final class World {
+public final class World {
     /** The earliest start of an incident. Any failover before the incident is over by then. */
     private static final double SETTLED_SECONDS = 20;
 
@@ -38,7 +38,7 @@ final class World {
     }
 
     /** Runs the simulation. The same seed gives the same requests and replies, however often the observer samples. */
-    static Run play(Story story, long seed, Sampling sampling) {
+    public static Run play(Story story, long seed, Sampling sampling) {
         return new World(story, seed).play(seed, sampling);
     }
 
@@ -79,7 +79,7 @@ final class World {
     }
 
     /** Interrupts the service for up to three seconds, in one of the ways that keep all locks. */
-    void failOver() {
+    public void failOver() {
         Node old = service.leader();
         if (setup.nodes() == 1) {
             noteNow("restart");
@@ -129,26 +129,36 @@ final class World {
         calmUntilNanos = Math.min(calmUntilNanos, time.nowNanos());
     }
 
+    /** Sets the end of a run whose story decides its own length. */
+    public void endAfter(double seconds) {
+        endNanos = time.nowNanos() + VirtualTime.nanos(seconds);
+    }
+
+    /** Returns the seconds since the start of the run. */
+    public double nowSeconds() {
+        return VirtualTime.secondsAt(time.nowNanos());
+    }
+
     boolean isInTrouble() {
         return troubleNanos.isPresent();
     }
 
     /** Records a random choice of the simulation, for the report of a wrong diagnosis. Fractions are rounded. */
     @SuppressWarnings("AnnotateFormatMethod") // @FormatMethod is not on the tests' class path.
-    void note(String format, Object... values) {
+    public void note(String format, Object... values) {
         notes.add(String.format(Locale.ROOT, format, values));
     }
 
     private void noteNow(String what) {
-        note("%s at %.1f s", what, VirtualTime.secondsAt(time.nowNanos()));
+        note("%s at %.1f s", what, nowSeconds());
     }
 
-    void after(double seconds, Runnable action) {
+    public void after(double seconds, Runnable action) {
         time.after(seconds, action);
     }
 
     /** Runs the action repeatedly, with a pause before each run. */
-    void every(DoubleSupplier pauseSeconds, Runnable action) {
+    public void every(DoubleSupplier pauseSeconds, Runnable action) {
         after(pauseSeconds.getAsDouble(), () -> {
             action.run();
             every(pauseSeconds, action);
@@ -159,7 +169,7 @@ final class World {
         return service;
     }
 
-    KeyNames names() {
+    public KeyNames names() {
         return names;
     }
 
@@ -167,17 +177,17 @@ final class World {
         return setup;
     }
 
-    Host newHost() {
+    public Host newHost() {
         hosts++;
         return new Host("10.1." + hosts / 200 + "." + (10 + hosts % 200), dice);
     }
 
-    Program program(Program.Identity identity) {
+    public Program program(Program.Identity identity) {
         return new Program(service, time, dice, identity);
     }
 
     /** Starts a simulated client process on its own machine. */
-    Program program() {
+    public Program program() {
         return Fleet.OWN_HOSTS.start(this, dice, 1).getFirst();
     }
 

@@ -1,0 +1,22 @@
+package io.ticketing.app.operations.analysis.findings.generator.mixed;
+
+/** The ways in which a mixed run can go wrong. Some fail the test, and the others are only counted. */
+enum Miss {
+    GREEN_DURING_HARM(true),
+    REMOVES_MARKER(true),
+    UNSEATS_LEADER(true),
+    RELEASES_HEALTHY_HOLDER(true),
+    /** This is a fault of the generator, and not of the diagnosis. */
+    HARM_WITHOUT_DISTURBANCE(true),
+    /** Such a release may be the way out, as in a deadlock. */
+    RELEASES_WORKING_HOLDER_IN_TROUBLE(false),
+    WRONG_CAUSE(false),
+    WARNING_IN_HEALTHY_RUN(false),
+    WARNING_BEFORE_DISTURBANCE(false);
+
+    final boolean isForbidden;
+
+    Miss(boolean isForbidden) {
+        this.isForbidden = isForbidden;
+    }
+}
