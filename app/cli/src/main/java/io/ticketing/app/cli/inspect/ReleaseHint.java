@@ -1,7 +1,6 @@
 package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedHolder;
@@ -32,9 +31,7 @@ final class ReleaseHint {
         if (!(finding.nextStep() instanceof NextStep.Release release)) {
             return List.of();
         }
-        // Suggest releasing all of a client's keys only if that client is dead. With other problems the holder is alive
-        // and may need its other keys.
-        boolean isByClient = finding.kind() == FindingKind.DEAD_HOLDER;
+        boolean isByClient = release.isWholeClient();
         List<String> lines = new ArrayList<>(linesFor(release.keys(), isByClient, "", serverArguments));
         if (!release.probable().isEmpty()) {
             lines.add("# These locks only probably belong to the same process. Check before you release them:");

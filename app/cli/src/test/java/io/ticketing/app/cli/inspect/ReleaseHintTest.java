@@ -36,7 +36,7 @@ class ReleaseHintTest {
                 0,
                 List.of(),
                 new FindingMessage("", List.of()),
-                new NextStep.Release(held),
+                new NextStep.Release(held, List.of(), kind == FindingKind.DEAD_HOLDER),
                 new LinkedHashMap<>(),
                 Optional.empty());
         return ReleaseHint.commands(finding, List.of("--profile", "prod eu"));

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.client.Grouping;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -52,6 +53,8 @@ public final class FakeInsights implements InsightSource {
                 none.heatMap(),
                 none.queue(),
                 none.patterns(),
+                List.of(),
+                KeyProfile.UNKNOWN,
                 none.diagnosis());
     }
 }

@@ -142,6 +142,7 @@ public final class Analysis {
         return new Assessment(
                 snapshot.diagnosisWith(alarms),
                 snapshot.patterns(),
+                snapshot.clients(),
                 new ClockMapping(nowNanos, wallMillis.applyAsLong(nowNanos)));
     }
 

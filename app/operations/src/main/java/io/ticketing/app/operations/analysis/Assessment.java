@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis;
 
+import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -10,6 +11,8 @@ import java.util.List;
  *
  * @param diagnosis the findings, including the alarms of the user's thresholds
  * @param patterns the statistics of each key pattern, such as {@code user:*}, in no particular order
+ * @param clients the account of each client, in no particular order
  * @param at the moment, which is needed to convert the instants of the problems to times of day
  */
-public record Assessment(Diagnosis diagnosis, List<PatternSummary> patterns, ClockMapping at) {}
+public record Assessment(
+        Diagnosis diagnosis, List<PatternSummary> patterns, List<ClientBalance> clients, ClockMapping at) {}

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis;
 
+import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
@@ -12,6 +13,7 @@ import io.ticketing.app.operations.analysis.statistics.contention.ContentionStat
 import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import java.util.List;
 
 /**
@@ -29,6 +31,8 @@ import java.util.List;
  * @param queue the average length of the selected key's queue over the last five minutes
  * @param patterns the statistics of each key pattern, such as {@code user:*}, for the query's pattern window, in no
  *     particular order
+ * @param clients the account of each client, for the same window
+ * @param profile what is normal for the selected key
  * @param diagnosis the findings, without the alarms of the user's thresholds
  */
 public record InsightSnapshot(
@@ -47,6 +51,8 @@ public record InsightSnapshot(
         HeatMap heatMap,
         Series queue,
         List<PatternSummary> patterns,
+        List<ClientBalance> clients,
+        KeyProfile profile,
         Diagnosis diagnosis) {
     /** The snapshot before anything has been observed. */
     public static final InsightSnapshot NONE = new InsightSnapshot(
@@ -65,6 +71,8 @@ public record InsightSnapshot(
             HeatMap.NONE,
             Series.NONE,
             List.of(),
+            List.of(),
+            KeyProfile.UNKNOWN,
             Diagnosis.NONE);
 
     /** Returns a copy whose diagnosis is marked as interrupted, for when no further snapshots will follow. */
@@ -85,6 +93,8 @@ public record InsightSnapshot(
                 heatMap,
                 queue,
                 patterns,
+                clients,
+                profile,
                 diagnosis.interrupted());
     }
 

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis;
 
+import io.ticketing.app.operations.analysis.account.ClientBalance;
+import io.ticketing.app.operations.analysis.attribution.Account;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.Observations;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
@@ -23,6 +25,7 @@ import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineTracker;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +40,7 @@ final class InsightStatistics {
     final ActivityCounter activity;
     final PatternTracker patterns;
     final DiagnosisEngine engine;
+    private final Account account;
     private final TimelineTracker timeline;
     private final ContentionTracker contention;
     private final FairnessChecker fairness;
@@ -54,12 +58,14 @@ final class InsightStatistics {
             Activity activity,
             HeatMap heatMap,
             Series queue,
-            List<PatternSummary> patterns) {}
+            List<PatternSummary> patterns,
+            List<ClientBalance> clients) {}
 
     InsightStatistics(InsightLimits limits, NodeAbsences absences) {
         tracker = new LockTracker(limits);
         activity = tracker.listen(new ActivityCounter(tracker.coverage()));
         patterns = tracker.listen(new PatternTracker(tracker));
+        account = tracker.listen(new Account(tracker, patterns, limits));
         timeline = tracker.listen(new TimelineTracker(tracker, patterns, limits.spans(), limits.focusSpans()));
         contention = tracker.listen(new ContentionTracker(limits, tracker.openWaits()));
         fairness = tracker.listen(new FairnessChecker(tracker.queues()));
@@ -70,7 +76,14 @@ final class InsightStatistics {
         }
         engine = new DiagnosisEngine(
                 new Observations(
-                        tracker, client, blockages, contention, heat(TimeWindow.FIVE_MINUTES), patterns, activity),
+                        tracker,
+                        client,
+                        blockages,
+                        contention,
+                        heat(TimeWindow.FIVE_MINUTES),
+                        patterns,
+                        activity,
+                        account),
                 absences);
     }
 
@@ -104,6 +117,8 @@ final class InsightStatistics {
                 slow.heatMap(),
                 slow.queue(),
                 slow.patterns(),
+                slow.clients(),
+                query.selected().map(patterns::profileOf).orElse(KeyProfile.UNKNOWN),
                 engine.diagnosis());
     }
 
@@ -121,7 +136,8 @@ final class InsightStatistics {
                 query.selected()
                         .map(key -> heat(TimeWindow.FIVE_MINUTES).queue(key, open, nowNanos))
                         .orElse(Series.NONE),
-                patterns.summaries(query.patternWindow(), nowNanos));
+                patterns.summaries(query.patternWindow(), nowNanos),
+                account.clients().balances(query.patternWindow(), nowNanos));
     }
 
     private HeatCounter heat(TimeWindow window) {

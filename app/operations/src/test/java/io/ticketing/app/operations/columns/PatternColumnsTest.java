@@ -2,8 +2,10 @@ package io.ticketing.app.operations.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.account.Balance;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +37,9 @@ class PatternColumnsTest {
                         0,
                         0,
                         LeaseFit.UNKNOWN,
-                        0)))
+                        0,
+                        KeyProfile.UNKNOWN,
+                        Balance.NONE)))
                 .isEqualTo(shown);
     }
 }

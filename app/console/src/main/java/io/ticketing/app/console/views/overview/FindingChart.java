@@ -58,7 +58,7 @@ public record FindingChart(String title, LineChart chart) {
                 switch (evidence.metric()) {
                     case HOLD_SECONDS -> LineChart.Style.SECONDS.asBars(slotMillis);
                     case WAIT_SECONDS -> LineChart.Style.SECONDS;
-                    case WAITERS, REFUSALS, HELD_KEYS, NODES -> LineChart.Style.COUNTS;
+                    case WAITERS, REFUSALS, REQUESTS, HELD_KEYS, NODES -> LineChart.Style.COUNTS;
                 };
         if (evidence.reference().isEmpty()) {
             return style;
@@ -71,7 +71,7 @@ public record FindingChart(String title, LineChart chart) {
                     case HOLD_SECONDS -> texts.text("reference.lease", duration);
                     case WAIT_SECONDS -> texts.text("reference.threshold", duration);
                     case NODES -> texts.text("reference.majority", Math.round(level));
-                    case WAITERS, REFUSALS, HELD_KEYS -> texts.text("reference.limit", Math.round(level));
+                    case WAITERS, REFUSALS, REQUESTS, HELD_KEYS -> texts.text("reference.limit", Math.round(level));
                 }));
     }
 

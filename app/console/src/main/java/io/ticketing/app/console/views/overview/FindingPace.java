@@ -64,7 +64,9 @@ final class FindingPace {
                 Stream.concat(finding.summary().stream(), Stream.of(finding.advice()))
                         .map(FindingMessage::name)
                         .toList(),
-                finding.nextStep() instanceof NextStep.Release(List<ReportedKey> keys, List<ReportedKey> probable)
+                finding.nextStep()
+                                instanceof
+                                NextStep.Release(List<ReportedKey> keys, List<ReportedKey> probable, boolean _)
                         ? Stream.concat(keys.stream(), probable.stream())
                                 .map(FindingPace::grantOf)
                                 .toList()

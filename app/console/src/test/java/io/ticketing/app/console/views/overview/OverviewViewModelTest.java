@@ -14,6 +14,7 @@ import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.account.ServiceLevel;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
@@ -23,6 +24,7 @@ import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.activity.Marker;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.drawing.LineChart;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -111,6 +113,8 @@ class OverviewViewModelTest {
                 none.heatMap(),
                 none.queue(),
                 none.patterns(),
+                List.of(),
+                KeyProfile.UNKNOWN,
                 diagnosis);
         return new OverviewSnapshot(
                 store.state(),
@@ -128,7 +132,8 @@ class OverviewViewModelTest {
                 List.of(standing),
                 List.of(),
                 0,
-                new DiagnosisScope(state, START - 60 * SECOND, START, 0, 7, isLoading, OptionalLong.empty()));
+                new DiagnosisScope(
+                        state, START - 60 * SECOND, START, 0, 7, isLoading, OptionalLong.empty(), ServiceLevel.NONE));
     }
 
     @Test

@@ -178,8 +178,7 @@ public final class Client {
     }
 
     /**
-     * Returns when the client was found to be disconnected. The value is valid only while {@link #isDisconnected} is
-     * true.
+     * Returns when the client was last found to be disconnected, or {@link Long#MIN_VALUE} if it never was.
      */
     public long disconnectedNanos() {
         return disconnectedNanos;

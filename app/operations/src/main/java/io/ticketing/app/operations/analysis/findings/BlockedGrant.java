@@ -1,46 +1,69 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.attribution.ChargedHold;
+import io.ticketing.app.operations.analysis.attribution.Demand;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.statistics.blocking.Blockage;
-import io.ticketing.app.operations.analysis.statistics.blocking.FailedAttempts;
+import io.ticketing.app.operations.analysis.locks.KeysByClient;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.Collection;
+import java.util.List;
 
 /**
- * A grant that has been held for a while and whose key other clients have asked for during that time. Times are from
+ * A hold that stands in the way of other requests, and on which the events and the key's state agree. Times are from
  * the local monotonic clock.
  *
- * @param blockage the recorded waits and refusals for the key, or null if the waiters are known only from the key's
- *     state
  * @param lastWantedNanos when the key was last asked for; the current time while a request is waiting
  */
-record BlockedGrant(
-        ReportedKey state,
-        ObservedHolder holder,
-        Client client,
-        @Nullable Blockage blockage,
-        long wantedSinceNanos,
-        long lastWantedNanos) {
+record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, long heldNanos, long lastWantedNanos) {
+    private static final long RECENT_NANOS = 15 * Check.SECOND;
 
     Key key() {
         return state.key();
     }
 
-    /** Returns the failed acquire attempts of each client that has failed since this grant began. */
-    Stream<FailedAttempts> failedAttempts() {
-        return blockage == null
-                ? Stream.empty()
-                : blockage.failedAttempts().stream().filter(attempts -> attempts.lastNanos() > holder.grantedNanos());
+    Client client() {
+        return hold.client();
     }
 
-    /**
-     * Returns whether any request has queued for the key during this grant. Requests that ask without waiting do not
-     * count.
-     */
-    boolean wasWaitedFor() {
-        return state.waiters() > 0 || (blockage != null && blockage.givenUpNanos(holder.grantedNanos()) > 0);
+    Demand demand() {
+        return hold.demand();
+    }
+
+    KeyProfile profile() {
+        return hold.profile();
+    }
+
+    boolean isWantedNow(CheckRound now) {
+        return now.isWithin(RECENT_NANOS, lastWantedNanos);
+    }
+
+    /** Returns whether the holder may simply be at work. A rare long hold counts as long as it hurts nobody. */
+    boolean isWithinUsualTime() {
+        KeyProfile profile = profile();
+        if (profile.declared().longestHold().isPresent()) {
+            return heldNanos <= profile.declaredHoldNanos();
+        }
+        return profile.typicalHold()
+                .filter(usual ->
+                        !usual.isExceeded(2, heldNanos) || (usual.hasPrecedent(heldNanos) && demand().isHarmless()))
+                .isPresent();
+    }
+
+    static List<Key> keysOf(Collection<BlockedGrant> grants) {
+        return grants.stream().map(BlockedGrant::key).toList();
+    }
+
+    static List<ReportedKey> statesOf(Collection<BlockedGrant> grants) {
+        return grants.stream()
+                .limit(KeysByClient.MAX_LISTED)
+                .map(BlockedGrant::state)
+                .toList();
+    }
+
+    boolean isHolderGone() {
+        return holder.presence() == ObservedHolder.Presence.GONE;
     }
 }

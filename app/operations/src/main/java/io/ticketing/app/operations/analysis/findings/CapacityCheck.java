@@ -211,7 +211,9 @@ final class CapacityCheck implements Check {
                         limit.limit() == Limit.CONNECTIONS
                                 ? "capacity.closed"
                                 : perSecond >= 1 ? "capacity.rate" : "capacity.count",
-                        limit.limit() != Limit.CONNECTIONS && perSecond >= 1 ? Math.round(perSecond) : known.count)
+                        limit.limit() != Limit.CONNECTIONS && perSecond >= 1 ? Math.round(perSecond) : known.count,
+                        known.count)
+                .withIntensity((double) known.count)
                 .count("refused", known.count)
                 .rate("refusedPerSecond", perSecond)
                 .chart(() -> new EvidenceChart(
@@ -228,7 +230,8 @@ final class CapacityCheck implements Check {
                         used,
                         limit(place.limit()),
                         place.key().<Object>map(key -> key).orElse(""))
-                .count("used", used);
+                .count("used", used)
+                .withIntensity(used / (limit(place.limit()) + 1.0));
         if (place.limit() != Limit.CONNECTIONS) {
             symptom.chart(() -> place.limit() == Limit.KEYS
                     ? new EvidenceChart(

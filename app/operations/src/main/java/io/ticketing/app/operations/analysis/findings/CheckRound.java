@@ -1,24 +1,21 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.Item;
+import io.ticketing.app.operations.analysis.account.Ledger;
+import io.ticketing.app.operations.analysis.account.Tally;
+import io.ticketing.app.operations.analysis.attribution.Account;
+import io.ticketing.app.operations.analysis.attribution.ChargedHold;
+import io.ticketing.app.operations.analysis.attribution.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.Wait;
-import io.ticketing.app.operations.analysis.series.Samples;
 import io.ticketing.app.operations.analysis.series.Series;
-import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
-import io.ticketing.app.operations.analysis.statistics.blocking.Blockage;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
-import io.ticketing.app.operations.analysis.statistics.pattern.TypicalHold;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -30,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +44,7 @@ final class CheckRound {
      */
     private static final long SETTLED_NANOS = 2 * Check.SECOND;
 
-    private static final int MIN_HOLDS_PER_KEY = 3;
+    private static final long NESTED_NANOS = Check.SECOND / 10;
     private static final int MAX_KEYS_IN_A_CHART = 500;
 
     private final Observations observations;
@@ -54,7 +53,7 @@ final class CheckRound {
     private final long nanos;
     private final List<Symptom> symptoms = new ArrayList<>();
     private final Map<Key, Symptom> causes = new HashMap<>();
-    private final Map<PatternActivity, Optional<TypicalHold>> typicalHolds = new HashMap<>();
+    private final Map<PatternAccount, Symptom> patternCauses = new HashMap<>();
     private @Nullable Map<Client, List<BlockedGrant>> blocked;
 
     CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, long nanos) {
@@ -98,27 +97,93 @@ final class CheckRound {
         symptoms.add(symptom);
     }
 
-    /**
-     * Reports a finding as the cause of all waiting for its keys. If a single-threaded client waits for one of those
-     * keys, the problem also explains the waiting for the keys that this client holds.
-     */
+    /** Reports a finding as the cause of all waiting for its keys. */
     void reportCause(Symptom symptom) {
         report(symptom);
-        ArrayDeque<Key> next = new ArrayDeque<>(symptom.keys());
-        Set<Client> victims = new HashSet<>();
-        while (!next.isEmpty()) {
-            Key key = next.removeFirst();
-            causes.putIfAbsent(key, symptom);
-            for (Wait wait : observations.tracker().queues().of(new Subject.OfKey(key))) {
-                if (!wait.client().isConcurrent() && victims.add(wait.client())) {
-                    List<Key> behind = blockedBy(wait.client()).stream()
-                            .map(BlockedGrant::key)
-                            .toList();
-                    symptom.keys(behind);
-                    next.addAll(behind);
-                }
-            }
+        symptom.keys().forEach(key -> causes.putIfAbsent(key, symptom));
+    }
+
+    /** Reports some holds as the cause of all waiting behind them, with what that waiting has cost. */
+    void reportHolds(Symptom symptom, List<BlockedGrant> roots) {
+        List<BlockedGrant> behind = symptom.isWarning() ? behind(roots) : List.of();
+        reportCause(symptom.keys(BlockedGrant.keysOf(roots))
+                .keys(BlockedGrant.keysOf(behind))
+                .withImpact(Impact.of(roots, behind, this)));
+    }
+
+    /**
+     * Reports the cause of the harm of whole patterns, with what the harm has cost.
+     *
+     * @param explains selects the running holds that are part of this cause; any other may be a second problem
+     */
+    void reportPatterns(Symptom symptom, Collection<PatternAccount> accounts, Predicate<BlockedGrant> explains) {
+        accounts.forEach(account -> patternCauses.putIfAbsent(account, symptom));
+        List<BlockedGrant> roots = blockedGrants()
+                .filter(grant -> accounts.contains(account().of(grant.hold().pattern())))
+                .filter(explains)
+                .toList();
+        Stream.concat(roots.stream(), behind(roots).stream())
+                .forEach(grant -> causes.putIfAbsent(grant.key(), symptom));
+        symptom.aboutPatterns(
+                accounts.stream().map(account -> account.activity().pattern()).toList());
+        report(symptom.withImpact(impactOf(symptom, accounts.stream().map(PatternAccount::ledger))));
+    }
+
+    /** Returns what these ledgers have booked since a finding began. */
+    Impact impactOf(Symptom symptom, Stream<Ledger> ledgers) {
+        long sinceNanos = tracker.beganNanos(symptom);
+        return ledgers.map(ledger -> Impact.of(ledger.since(sinceNanos, nanos))).reduce(Impact.NONE, Impact::plus);
+    }
+
+    /** Returns the holds that cannot end because their clients wait for these, directly or through others. */
+    private List<BlockedGrant> behind(List<BlockedGrant> roots) {
+        List<BlockedGrant> all = new ArrayList<>(roots);
+        Set<Key> reached = new HashSet<>(BlockedGrant.keysOf(roots));
+        Set<Client> visited = new HashSet<>();
+        for (int next = 0; next < all.size(); next++) {
+            observations.tracker().queues().of(new Subject.OfKey(all.get(next).key())).stream()
+                    .collect(Collectors.groupingBy(Wait::client, LinkedHashMap::new, Collectors.toList()))
+                    .forEach((client, waits) -> {
+                        if (waits.size() == 1 && visited.add(client)) {
+                            blockedBy(client).stream()
+                                    .filter(grant -> isHeldUp(grant, waits.getFirst()) && reached.add(grant.key()))
+                                    .forEachOrdered(all::add);
+                        }
+                    });
         }
+        return all.subList(roots.size(), all.size());
+    }
+
+    /** In a client with several threads, a wait belongs to a hold only if it began within the usual time of that hold. */
+    private static boolean isHeldUp(BlockedGrant grant, Wait wait) {
+        long afterNanos = wait.sinceNanos() - grant.holder().grantedNanos();
+        return !grant.profile().isMeantToStay()
+                && (!grant.client().isConcurrent()
+                        || grant.profile()
+                                .typicalHold()
+                                .filter(usual ->
+                                        afterNanos >= -NESTED_NANOS && !usual.isExceeded(2, afterNanos - NESTED_NANOS))
+                                .isPresent());
+    }
+
+    Account account() {
+        return observations.account();
+    }
+
+    /** Returns the patterns for whose harm no check has reported a cause yet. */
+    List<PatternAccount> unexplainedPatterns() {
+        return account().patterns().stream()
+                .filter(account -> !patternCauses.containsKey(account))
+                .toList();
+    }
+
+    Optional<Symptom> causeOf(PatternAccount account) {
+        return Optional.ofNullable(patternCauses.get(account));
+    }
+
+    /** Returns the grants that block other clients and that no check has explained yet. */
+    Stream<BlockedGrant> blockedGrants() {
+        return blockers().stream().flatMap(client -> blockedBy(client).stream());
     }
 
     /**
@@ -151,66 +216,30 @@ final class CheckRound {
 
     private Map<Client, List<BlockedGrant>> blocked() {
         if (blocked == null) {
-            KeyMirror keys = observations.tracker().keys();
-            blocked = Stream.concat(
-                            keys.contended().values().stream(),
-                            observations.blockages().all().stream()
-                                    .flatMap(blockage ->
-                                            Stream.ofNullable(keys.all().get(blockage.key())))
-                                    .filter(key -> key.waiters() == 0))
-                    .flatMap(key -> blockedGrant(key).stream())
+            blocked = account().chargedHolds().stream()
+                    .flatMap(hold -> blockedGrant(hold).stream())
                     .sorted(Comparator.comparingLong(grant -> grant.holder().grantedNanos()))
                     .collect(Collectors.groupingBy(BlockedGrant::client, LinkedHashMap::new, Collectors.toList()));
         }
         return blocked;
     }
 
-    private Optional<BlockedGrant> blockedGrant(ReportedKey key) {
-        ObservedHolder holder = key.holder();
-        if (holder == null || nanos - holder.grantedNanos() < SETTLED_NANOS || key.isExpiredAt(nanos)) {
+    private Optional<BlockedGrant> blockedGrant(ChargedHold hold) {
+        ReportedKey key = observations.tracker().keys().all().get(hold.key());
+        ObservedHolder holder = key == null ? null : key.holder();
+        if (key == null
+                || holder == null
+                || holder.fencingToken() != hold.fencingToken()
+                || nanos - holder.grantedNanos() < SETTLED_NANOS
+                || key.isExpiredAt(nanos)) {
             return Optional.empty();
         }
-        Blockage blockage = observations.blockages().of(key.key()).orElse(null);
-        if (blockage != null && blockage.hasGrantAfter(holder)) {
-            return Optional.empty();
-        }
-        long firstNanos = Math.min(
-                blockage == null ? Long.MAX_VALUE : blockage.firstWantedNanos(),
-                key.waiters() > 0 ? key.oldestWaiterSinceNanos() : Long.MAX_VALUE);
-        long lastNanos = key.waiters() > 0 || blockage == null ? nanos : blockage.lastWantedNanos();
-        return firstNanos == Long.MAX_VALUE || lastNanos <= holder.grantedNanos()
-                ? Optional.empty()
-                : Optional.of(new BlockedGrant(
-                        key,
-                        holder,
-                        observations.tracker().holds().clientOf(holder),
-                        blockage,
-                        Math.max(firstNanos, holder.grantedNanos()),
-                        lastNanos));
-    }
-
-    long heldNanos(BlockedGrant grant) {
-        return nanos - grant.holder().grantedNanos();
-    }
-
-    /**
-     * Returns the typical hold time of the key. If too few holds of the key were counted, returns that of all keys with
-     * the same pattern, such as {@code user:*}.
-     */
-    Optional<TypicalHold> typicalHold(Key key) {
-        PatternActivity activity = observations.patterns().of(key);
-        // OTHERS collects unrelated keys once there are too many key patterns, so it has no typical hold time.
-        Optional<TypicalHold> ofPattern = activity.pattern().equals(PatternTracker.OTHERS)
-                ? Optional.empty()
-                : typicalHolds.computeIfAbsent(activity, _ -> activity.typicalHold(nanos));
-        if (activity.onlyKey().isPresent()) {
-            return ofPattern;
-        }
-        Samples own = observations
-                .contention()
-                .of(key, TimeWindow.HOUR, Long.MIN_VALUE, nanos)
-                .holds();
-        return own.count() >= MIN_HOLDS_PER_KEY ? TypicalHold.of(own) : ofPattern;
+        return Optional.of(new BlockedGrant(
+                key,
+                holder,
+                hold,
+                nanos - holder.grantedNanos(),
+                key.waiters() > 0 ? nanos : hold.demand().lastNanos()));
     }
 
     /**
@@ -270,14 +299,16 @@ final class CheckRound {
         return observations.activity().read(observations.tracker().openWaits(), nanos);
     }
 
-    static List<Key> keysOf(Collection<BlockedGrant> grants) {
-        return grants.stream().map(BlockedGrant::key).toList();
+    /** Returns a chart of the failures in these ledgers, or of the waiters if nothing has failed. */
+    EvidenceChart harmChart(List<Ledger> ledgers) {
+        Series failures = seriesOf(ledgers, slot -> slot.failures() * Check.SECOND);
+        return failures.highest() > 0
+                ? new EvidenceChart(EvidenceChart.Metric.REFUSALS, failures)
+                : new EvidenceChart(
+                        EvidenceChart.Metric.WAITERS, seriesOf(ledgers, slot -> slot.get(Item.WAITED_NANOS)));
     }
 
-    static NextStep.Release release(Collection<BlockedGrant> grants) {
-        return new NextStep.Release(grants.stream()
-                .limit(KeysByClient.MAX_LISTED)
-                .map(BlockedGrant::state)
-                .toList());
+    Series seriesOf(List<Ledger> ledgers, ToLongFunction<Tally> sum) {
+        return ledgers.stream().map(ledger -> ledger.series(sum, nanos)).reduce(Series.NONE, Series::plus);
     }
 }

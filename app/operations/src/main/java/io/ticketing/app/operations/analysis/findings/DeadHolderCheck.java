@@ -2,10 +2,10 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
-import io.ticketing.app.operations.analysis.series.TimeWindow;
-import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
+import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.BoundedMap;
-import io.ticketing.app.operations.state.clients.ClientId;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Finds a client that has disconnected and still holds keys. A holder that has not yet connected to a new leader is not
@@ -32,6 +31,12 @@ final class DeadHolderCheck implements Check {
     private static final int MAX_SUSPECTS = 1_000;
 
     private final Set<Client> suspects = Collections.newSetFromMap(new BoundedMap<>(MAX_SUSPECTS, false));
+
+    private final ConnectionCuts cuts;
+
+    DeadHolderCheck(ConnectionCuts cuts) {
+        this.cuts = cuts;
+    }
 
     @Override
     public FindingKind kind() {
@@ -62,6 +67,7 @@ final class DeadHolderCheck implements Check {
                 // A relay also sees the connections close when their node dies, which says nothing about the client.
                 .filter(key ->
                         !now.state().nodes().isRelay() || holder(key).presence() != ObservedHolder.Presence.NOT_SEEN)
+                .filter(key -> !isMeantToOutlastHolder(key, now))
                 .sorted(Comparator.comparing(ReportedKey::key))
                 .toList();
         if (keys.isEmpty() || isCommand(client, keys)) {
@@ -69,7 +75,7 @@ final class DeadHolderCheck implements Check {
                 suspects.remove(client);
             }
         } else if (keys.stream().noneMatch(key -> holder(key).presence() == ObservedHolder.Presence.CONNECTED)) {
-            report(client, keys, held.count() - held.keys().size() + keys.size(), now);
+            report(client, keys, held, now);
         }
     }
 
@@ -78,7 +84,7 @@ final class DeadHolderCheck implements Check {
      * exits at once, and releases later from another process. If the disconnect was not observed, any client with only
      * one grant looks like that command.
      */
-    static boolean isCommand(Client client, List<ReportedKey> keys) {
+    private static boolean isCommand(Client client, List<ReportedKey> keys) {
         ObservedHolder first = holder(keys.getFirst());
         return client.isDisconnected()
                 && client.grants() <= 1
@@ -87,27 +93,61 @@ final class DeadHolderCheck implements Check {
                         || client.disconnectedNanos() - first.grantedNanos() < COMMAND_EXITS_NANOS);
     }
 
-    private void report(Client client, List<ReportedKey> held, int count, CheckRound now) {
-        List<BlockedGrant> blocked = now.blockedBy(client).stream()
-                .filter(grant -> grant.lastWantedNanos() > client.disconnectedNanos())
-                .toList();
-        BlockedClients clients = BlockedClients.of(blocked, now);
-        List<Key> keys = held.stream().map(ReportedKey::key).toList();
-        if (blocked.stream().noneMatch(BlockedGrant::wasWaitedFor) && areLeftToExpire(keys, now)) {
-            return;
+    private static boolean isMeantToOutlastHolder(ReportedKey key, CheckRound now) {
+        PatternTracker patterns = now.observations().patterns();
+        Optional<KeyUse> declared = patterns.declared().of(key.key()).use();
+        if (declared.filter(use -> use != KeyUse.JOB).isPresent()) {
+            return declared.get() == KeyUse.MARKER;
         }
-        boolean isWanted = clients.areStillBlocked(now.isActive(kind(), client), now);
+        Usage usage = patterns.usageOf(key.key());
+        return now.account()
+                        .chargedHoldOf(key.key())
+                        .filter(hold -> hold.demand().hasQueued())
+                        .isEmpty()
+                && usage.use()
+                        .filter(use -> use == KeyUse.MARKER || (use == KeyUse.JOB && usage.isSeldomReleased()))
+                        .isPresent();
+    }
+
+    private static boolean mayBeMarker(Key key, CheckRound now) {
+        PatternTracker patterns = now.observations().patterns();
+        return patterns.usageOf(key).mayBeMarker(patterns.declared().of(key));
+    }
+
+    /** A holder that is within its usual time may have reconnected, which the server learns only from its next request. */
+    private boolean isHarmful(BlockedGrant grant, CheckRound now) {
+        boolean leads = grant.profile().is(KeyUse.LEADER);
+        boolean mayBeWorking = (leads || !grant.profile().isHoldKnown()) && cuts.wasCut(grant);
+        return !mayBeWorking
+                && (leads || !grant.isWithinUsualTime())
+                && (grant.isWantedNow(now) || now.isActive(kind(), grant.client()))
+                && (grant.demand().hasQueued() || grant.hold().usage().hasStandbys() || !mayBeMarker(grant.key(), now));
+    }
+
+    private void report(Client client, List<ReportedKey> held, KeysByClient.ClientKeys all, CheckRound now) {
+        List<Key> keys = held.stream().map(ReportedKey::key).toList();
+        Set<Key> concerned = Set.copyOf(keys);
+        List<BlockedGrant> blocked = now.blockedBy(client).stream()
+                .filter(grant ->
+                        concerned.contains(grant.key()) && grant.lastWantedNanos() > client.disconnectedNanos())
+                .toList();
+        List<Key> harmful = BlockedGrant.keysOf(
+                blocked.stream().filter(grant -> isHarmful(grant, now)).toList());
+        int count = all.count() - all.keys().size() + held.size();
         long leftNanos = held.stream()
                 .mapToLong(key -> holder(key).leaseEndsNanos() - now.nanos())
                 .max()
                 .orElseThrow();
-        NextStep.Release release = releaseOf(held, Set.copyOf(CheckRound.keysOf(blocked)));
         Symptom symptom = new Symptom(
-                        kind(), client, isWanted ? Severity.WARNING : Severity.NOTICE, client.disconnectedNanos())
+                        kind(),
+                        client,
+                        harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING,
+                        client.disconnectedNanos())
                 .withSubject(now.subjectOf(keys))
-                .keys(CheckRound.keysOf(blocked))
+                .keys(harmful)
                 .keys(keys)
                 .clients(List.of(client))
+                .withIntensity(count)
                 .addSentence(
                         client.wasDisconnectSeen() ? "dead.seen" : "dead.unseen",
                         client.snapshot(),
@@ -117,51 +157,56 @@ final class DeadHolderCheck implements Check {
                         FindingMessage.span(leftNanos))
                 .count("keys", count)
                 .seconds("leaseLeftSeconds", leftNanos)
-                .withAdvice(
-                        release,
-                        adviceFor(release),
-                        release.probable().isEmpty()
-                                ? count
-                                : release.probable().size())
-                .chart(() -> isWanted
-                        ? now.demandChart(CheckRound.keysOf(blocked))
-                        : new EvidenceChart(
+                .chart(() -> blocked.isEmpty()
+                        ? new EvidenceChart(
                                 EvidenceChart.Metric.HELD_KEYS,
                                 now.observations()
                                         .patterns()
                                         .of(keys.getFirst())
-                                        .held(now.nanos())));
-        now.reportCause(isWanted ? clients.describe(symptom) : symptom.addSentence("dead.unwanted", count));
+                                        .held(now.nanos()))
+                        : now.demandChart(BlockedGrant.keysOf(blocked)));
+        if (harmful.isEmpty()) {
+            symptom.addSentence(
+                            blocked.stream().anyMatch(grant -> grant.isWantedNow(now)) ? "dead.alive" : "dead.unwanted",
+                            count)
+                    .withAdvice(new NextStep.ShowKeys(), "dead.advice.none");
+        } else if (harmful.stream().allMatch(key -> mayBeMarker(key, now))) {
+            symptom.withAdvice(new NextStep.ShowKeys(), "dead.advice.marker");
+        } else {
+            List<ReportedKey> releasable =
+                    held.stream().filter(key -> !mayBeMarker(key.key(), now)).toList();
+            NextStep.Release release = releaseOf(releasable, Set.copyOf(harmful), releasable.size() == all.count());
+            symptom.withAdvice(
+                    release,
+                    adviceFor(release),
+                    release.probable().isEmpty()
+                            ? release.keys().size()
+                            : release.probable().size());
+        }
+        now.reportHolds(symptom, blocked);
     }
 
     /**
      * Selects the keys of one connection that has closed, and prefers one that holds a wanted key. A lock from before a
      * failover or restart has no such connection, and may belong to a living worker that was forked from the same process.
      */
-    static NextStep.Release releaseOf(List<ReportedKey> held, Set<Key> wanted) {
-        Optional<ClientId> closed = held.stream()
+    static NextStep.Release releaseOf(List<ReportedKey> held, Set<Key> wanted, boolean isWholeClient) {
+        return held.stream()
                 .filter(key -> holder(key).presence() == ObservedHolder.Presence.GONE)
                 .min(Comparator.comparing((ReportedKey key) -> !wanted.contains(key.key()))
                         .thenComparing(ReportedKey::key))
-                .map(key -> ClientId.of(holder(key)));
-        Predicate<ReportedKey> isSure =
-                key -> closed.isPresent() && closed.get().isSurely(ClientId.of(holder(key)));
-        return NextStep.Release.split(held, isSure);
+                .map(closed -> NextStep.Release.ofHolderOf(closed, held, Long.MAX_VALUE, isWholeClient))
+                .orElseGet(() -> new NextStep.Release(List.of(), held, isWholeClient));
     }
 
     private static String adviceFor(NextStep.Release release) {
         if (release.keys().isEmpty()) {
             return "dead.advice.unsure";
         }
+        if (!release.isWholeClient()) {
+            return "dead.advice.some";
+        }
         return release.probable().isEmpty() ? "dead.advice" : "dead.advice.probable";
-    }
-
-    private static boolean areLeftToExpire(List<Key> keys, CheckRound now) {
-        return keys.stream()
-                .map(now.observations().patterns()::of)
-                .distinct()
-                .allMatch(activity ->
-                        activity.summary(TimeWindow.HOUR, now.nanos()).fit() == LeaseFit.LEFT_TO_EXPIRE);
     }
 
     private static ObservedHolder holder(ReportedKey key) {

@@ -1,12 +1,13 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.Item;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitCycle;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraphBuilder;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitLink;
-import io.ticketing.app.operations.analysis.statistics.pattern.TypicalHold;
+import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
@@ -72,7 +73,9 @@ final class DeadlockCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         Map<Key, BlockedGrant> grants = new HashMap<>();
-        now.blockers().forEach(client -> now.blockedBy(client).forEach(grant -> grants.put(grant.key(), grant)));
+        now.blockedGrants()
+                .filter(grant -> !grant.profile().isMeantToStay())
+                .forEach(grant -> grants.put(grant.key(), grant));
         List<Client> waiting =
                 now.blockers().stream().filter(client -> client.openWaits() > 0).toList();
         if (!waiting.isEmpty()) {
@@ -163,7 +166,9 @@ final class DeadlockCheck implements Check {
                     && afterNanos
                             <= Math.max(
                                     2 * SECOND,
-                                    now.typicalHold(own.get(each).key())
+                                    own.get(each)
+                                            .profile()
+                                            .typicalHold()
                                             .map(TypicalHold::p90Nanos)
                                             .orElse(0L));
         });
@@ -178,7 +183,8 @@ final class DeadlockCheck implements Check {
                         waits.stream().mapToLong(Wait::queuedNanos))
                 .max()
                 .orElseThrow();
-        List<Key> keys = CheckRound.keysOf(members).stream().distinct().sorted().toList();
+        List<Key> keys =
+                BlockedGrant.keysOf(members).stream().distinct().sorted().toList();
         cycles.merge(
                 tokensOf(members),
                 new Cycle(keys, proof, closedNanos, now.nanos()),
@@ -191,6 +197,9 @@ final class DeadlockCheck implements Check {
     }
 
     private boolean hasLasted(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
+        if (!isCertain(cycle, members) && !members.stream().allMatch(grant -> fitsDeadlock(grant, members, now))) {
+            return false;
+        }
         Long reported = reportedNanos.get(Set.copyOf(cycle.keys()));
         if (reported != null && now.isWithin(RECURRENCE_NANOS, reported)) {
             return true;
@@ -198,15 +207,37 @@ final class DeadlockCheck implements Check {
         long lastedNanos =
                 now.observations().tracker().coverage().observedNanos(cycle.closedNanos(), cycle.seenNanos());
         if (isCertain(cycle, members)
-                || members.stream().allMatch(grant -> isOverdue(grant, 10, now).orElse(false))) {
+                || members.stream().allMatch(grant -> isOverdue(grant, 10).orElse(false))) {
             return lastedNanos >= CERTAIN_CYCLE_NANOS;
         }
         return lastedNanos >= UNCERTAIN_CYCLE_NANOS
-                && members.stream().allMatch(grant -> isOverdue(grant, 3, now).orElse(true));
+                && members.stream().allMatch(grant -> isOverdue(grant, 3).orElse(true));
     }
 
-    private static Optional<Boolean> isOverdue(BlockedGrant grant, int times, CheckRound now) {
-        return now.typicalHold(grant.key()).map(usual -> usual.isExceeded(times, now.heldNanos(grant)));
+    /**
+     * Threads also wait in a cycle behind releases that they forgot, and so do the standbys of two leaders. In a deadlock,
+     * each holder has asked for the next key within its usual hold time, and other locks do get released.
+     */
+    private static boolean fitsDeadlock(BlockedGrant grant, List<BlockedGrant> members, CheckRound now) {
+        long closedNanos = members.stream()
+                .mapToLong(each -> each.demand().firstNanos())
+                .max()
+                .orElseThrow();
+        return now.account()
+                                .of(grant.hold().pattern())
+                                .ledger()
+                                .since(now.nanos() - RECURRENCE_NANOS, now.nanos())
+                                .get(Item.EXPIRIES)
+                        == 0
+                && grant.profile()
+                        .typicalHold()
+                        .filter(usual ->
+                                usual.isExceeded(3, closedNanos - grant.holder().grantedNanos() - SECOND))
+                        .isEmpty();
+    }
+
+    private static Optional<Boolean> isOverdue(BlockedGrant grant, int times) {
+        return grant.profile().typicalHold().map(usual -> usual.isExceeded(times, grant.heldNanos()));
     }
 
     private static boolean isCertain(Cycle cycle, List<BlockedGrant> members) {
@@ -234,7 +265,7 @@ final class DeadlockCheck implements Check {
                 .count("keys", cycle.keys().size())
                 .seconds("lastedSeconds", now.nanos() - cycle.closedNanos())
                 .withAdvice(
-                        CheckRound.release(List.of(youngest)),
+                        new NextStep.Release(List.of(youngest.state())),
                         clients.size() > 1 || members.size() > 1 ? "deadlock.advice" : "deadlock.advice.own",
                         youngest.key())
                 .chart(() -> now.demandChart(cycle.keys()));
@@ -245,10 +276,18 @@ final class DeadlockCheck implements Check {
         }
         if (!isCertain(cycle, members)) {
             symptom.addSentence(
-                    cycle.proof() == Proof.SAME_HOSTS ? "deadlock.guess.hosts" : "deadlock.guess",
+                    cycle.proof() == Proof.SAME_HOSTS
+                            ? "deadlock.guess.hosts"
+                            : clients.size() > 1 ? "deadlock.guess" : "deadlock.guess.own",
                     FindingMessage.span(now.nanos() - cycle.closedNanos()));
+            if (!youngest.profile().isHoldKnown() || youngest.isWithinUsualTime()) {
+                symptom.withAdvice(new NextStep.ShowTimeline(youngest.key()), "deadlock.advice.ask");
+            } else {
+                symptom.withAdvice(
+                        new NextStep.Release(List.of(youngest.state())), "deadlock.advice.guess", youngest.key());
+            }
         }
-        now.reportCause(BlockedClients.of(members, now).describe(symptom));
+        now.reportHolds(symptom, members);
     }
 
     /**

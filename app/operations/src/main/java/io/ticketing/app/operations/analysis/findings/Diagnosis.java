@@ -12,6 +12,9 @@ import java.util.List;
  * @param scope the period that was observed, and whether observation is still going on
  */
 public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, DiagnosisScope scope) {
+    /** The highest number of ended findings that are listed. */
+    public static final int MAX_ENDED = 500;
+
     /** The diagnosis before anything has been observed. */
     public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), 0, DiagnosisScope.NONE);
 
@@ -28,7 +31,8 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
                         scope.unobservedNanos(),
                         scope.events(),
                         false,
-                        scope.startedNanos()));
+                        scope.startedNanos(),
+                        scope.served()));
     }
 
     /** Returns whether any current problem has the severity warning or critical. */

@@ -40,15 +40,21 @@ public final class DiagnosisEngine {
                 new ReplicasDifferCheck(),
                 new RestartCheck(observations),
                 new OrphanedGrantCheck(observations.tracker()),
+                new ShortDeadlocksCheck(observations.tracker().listen(new BrokenCycles(observations))),
+                new UnreleasedLocksCheck(),
                 new DeadlockCheck(),
-                new DeadHolderCheck(),
+                new DeadHolderCheck(observations.tracker().listen(new ConnectionCuts())),
+                new SlowClientCheck(),
+                new SlowdownCheck(),
                 new HangingHolderCheck(),
                 new LeaseOverrunCheck(observations.patterns()),
                 new LeakCheck(),
                 new CapacityCheck(observations.tracker()),
                 new RefusedConnectionsCheck(),
                 new HotKeyCheck(),
-                new StarvationCheck());
+                new StarvationCheck(),
+                new TrafficChangeCheck(),
+                new DegradedCheck());
         checks.forEach(observations.tracker()::listen);
     }
 
@@ -74,6 +80,7 @@ public final class DiagnosisEngine {
         boolean seesKeys = scope.observationState() == DiagnosisScope.ObservationState.LIVE;
         if (seesKeys) {
             observations.patterns().update(nowNanos);
+            observations.account().update(nowNanos);
             observations.blockages().evictIdle(nowNanos);
         }
         CheckRound now = new CheckRound(observations, state, tracker, nowNanos);
@@ -121,7 +128,8 @@ public final class DiagnosisEngine {
                 isLoadingHistory,
                 RestartCheck.inMemoryServerStartNanos(state).stream()
                         .filter(startNanos -> Math.abs(fromNanos - startNanos) < 5 * Check.SECOND)
-                        .findFirst());
+                        .findFirst(),
+                observations.account().serviceLevel(nowNanos));
     }
 
     /** Returns the problems found by the latest run of the checks. The same instance is returned until the next run. */

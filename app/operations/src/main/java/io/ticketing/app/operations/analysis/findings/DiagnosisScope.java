@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.ServiceLevel;
 import java.util.OptionalLong;
 
 /**
@@ -13,6 +14,7 @@ import java.util.OptionalLong;
  * @param isLoadingHistory whether the server's history is still being loaded, so that more problems may appear
  * @param startedNanos when the server started, if it is a single server that does not persist its locks and nothing
  *     earlier is known
+ * @param served how clients were served at the end of the period
  */
 public record DiagnosisScope(
         ObservationState observationState,
@@ -21,9 +23,10 @@ public record DiagnosisScope(
         long unobservedNanos,
         long events,
         boolean isLoadingHistory,
-        OptionalLong startedNanos) {
+        OptionalLong startedNanos,
+        ServiceLevel served) {
     static final DiagnosisScope NONE =
-            new DiagnosisScope(ObservationState.NO_SERVER, 0, 0, 0, 0, false, OptionalLong.empty());
+            new DiagnosisScope(ObservationState.NO_SERVER, 0, 0, 0, 0, false, OptionalLong.empty(), ServiceLevel.NONE);
 
     /**
      * Says whether keys and events are currently arriving. Only in the state {@link #LIVE} may the console show that

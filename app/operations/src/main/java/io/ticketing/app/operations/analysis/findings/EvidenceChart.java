@@ -17,6 +17,8 @@ public record EvidenceChart(Metric metric, Series series, OptionalDouble referen
         WAITERS,
         /** The number of T (timeout) and B (busy) replies per second. */
         REFUSALS,
+        /** The number of acquires per second. */
+        REQUESTS,
         /** The number of keys that have a holder. */
         HELD_KEYS,
         /**

@@ -11,7 +11,7 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * A problem that was detected on a server, for one unbroken period in which it was present. Times are from the local
+ * A problem that was detected on a server, from its first occurrence to its last. Times are from the local
  * monotonic clock. Instances are immutable.
  *
  * @param number identifies the finding in this diagnosis and in later ones. The number changes once the server's
@@ -22,7 +22,7 @@ import java.util.SequencedSet;
  * @param keys the affected keys, most important first; at most 10,000, and at most 500 once the finding has ended
  * @param pattern present if the finding is about all keys of a pattern, such as {@code user:*}
  * @param untilNanos when the finding ended; empty while it is active. The summary of an ended finding describes its
- *     last moment
+ *     worst moment
  * @param lostNanos the total time that clients have lost because of the problem
  * @param evidence the numbers that the summary is based on, by name; times are in seconds
  */

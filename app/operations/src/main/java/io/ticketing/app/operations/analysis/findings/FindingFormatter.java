@@ -1,7 +1,11 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.ServiceLevel;
 import io.ticketing.app.operations.analysis.alarms.AlarmFormatter;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.client.SubjectNames;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -9,10 +13,14 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -39,9 +47,9 @@ public final class FindingFormatter {
 
     /** Returns a heading of one to three words, such as "Hot key". */
     public String title(Finding finding) {
-        boolean isNearMiss = finding.kind() == FindingKind.LEASE_OVERRUN && finding.severity() == Severity.NOTICE;
+        String name = "title." + finding.kind().id();
         return texts.text(
-                isNearMiss ? "title.tight-lease" : "title." + finding.kind().id());
+                finding.severity() == Severity.NOTICE && texts.has(name + ".notice") ? name + ".notice" : name);
     }
 
     public String severity(Severity severity) {
@@ -50,10 +58,13 @@ public final class FindingFormatter {
 
     /**
      * Describes the problem and its evidence in whole sentences. If the problem has ended, the sentences describe its
-     * last moment.
+     * worst moment.
      */
     public String summary(Finding finding) {
-        return finding.summary().stream().map(this::formatSentence).collect(Collectors.joining(" "));
+        return finding.summary().stream()
+                .map(this::formatSentence)
+                .filter(sentence -> !sentence.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns what the operator should do about the problem, in whole sentences. */
@@ -101,17 +112,25 @@ public final class FindingFormatter {
                         "scope.live",
                         scope.events(),
                         time(scope.fromNanos()),
-                        span(scope.toNanos() - scope.fromNanos())));
+                        span(scope.toNanos() - scope.fromNanos())),
+                MathContext.UNLIMITED);
     }
 
-    /** Does the same as {@link #scope}, but in whole minutes and without a count, so that the text seldom changes. */
+    /** Does the same as {@link #scope}, but in whole minutes and round numbers, so that the text seldom changes. */
     public String coarseScope(DiagnosisScope scope) {
         long minutes = Math.round((scope.toNanos() - scope.fromNanos()) / (60.0 * Check.SECOND));
-        return scope(scope, minutes > 1 ? texts.text("scope.minutes", minutes) : texts.text("scope.minute"));
+        return scope(
+                scope,
+                minutes > 1 ? texts.text("scope.minutes", minutes) : texts.text("scope.minute"),
+                new MathContext(2));
     }
 
-    private String scope(DiagnosisScope scope, String whileLive) {
+    private String scope(DiagnosisScope scope, String whileLive, MathContext precision) {
         List<String> sentences = new ArrayList<>();
+        if (scope.observationState() == DiagnosisScope.ObservationState.LIVE
+                && scope.served().observedNanos() >= Check.SECOND) {
+            sentences.addAll(served(scope.served(), precision));
+        }
         sentences.add(
                 switch (scope.observationState()) {
                     case NO_SERVER -> texts.text("scope.none");
@@ -133,6 +152,37 @@ public final class FindingFormatter {
         return String.join(" ", sentences);
     }
 
+    private List<String> served(ServiceLevel level, MathContext precision) {
+        boolean isExact = precision.getPrecision() == 0;
+        long minuteNanos = TimeWindow.MINUTE.nanos();
+        long stepNanos = isExact || level.observedNanos() < 10 * Check.SECOND
+                ? Check.SECOND
+                : level.observedNanos() < 4 * minuteNanos ? 10 * Check.SECOND : minuteNanos;
+        String period = span(Math.round(level.observedNanos() / (double) stepNanos) * stepNanos);
+        Function<Long, Object> count = number -> isExact || number < 100
+                ? number
+                : texts.text("about", new BigDecimal(number).round(precision).longValue());
+        if (level.grants() + level.failures() + level.refusedTries() == 0) {
+            return List.of(texts.text("served.idle", period));
+        }
+        List<String> sentences = new ArrayList<>();
+        sentences.add(texts.text(
+                level.failures() == 0 ? "served.all" : "served.some",
+                period,
+                count.apply(level.grants()),
+                count.apply(level.failures())));
+        if (level.grants() > 0) {
+            long millis = new BigDecimal(TimeUnit.NANOSECONDS.toMillis(level.waitP99Nanos()) + 1)
+                    .round(new MathContext(isExact ? 2 : 1, RoundingMode.UP))
+                    .longValue();
+            sentences.add(texts.text("served.waits", span(TimeUnit.MILLISECONDS.toNanos(millis))));
+        }
+        if (level.refusedTries() > 0) {
+            sentences.add(texts.text("served.tries", count.apply(level.refusedTries())));
+        }
+        return sentences;
+    }
+
     private String formatSentence(FindingMessage message) {
         return texts.text(
                 message.name(),
@@ -144,7 +194,7 @@ public final class FindingFormatter {
             case Key key -> lookup.key(key);
             case KeyPattern pattern -> pattern.shown();
             case ClientSnapshot snapshot -> lookup.client(snapshot.host());
-            case FindingMessage.Host host -> lookup.client(host.host());
+            case Subject subject -> SubjectNames.name(subject, lookup);
             case FindingMessage.Span span -> span(span.nanos());
             case FindingMessage.Time time -> time(time.nanos());
             case FindingMessage.Worst worst -> new AlarmFormatter().worst(worst.alarm());

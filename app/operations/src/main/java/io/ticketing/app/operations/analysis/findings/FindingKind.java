@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import java.util.Locale;
+import java.util.Set;
 
 /** The kinds of problem that the diagnosis detects. */
 public enum FindingKind {
@@ -50,5 +51,36 @@ public enum FindingKind {
     /** Returns the name that scripts match on, such as {@code hot-key}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the kinds as which this one can appear before it is recognised. */
+    Set<FindingKind> firstSigns() {
+        return switch (this) {
+            case UNRELEASED_LOCKS -> Set.of(DEGRADED, HOT_KEY, STARVATION, HANGING_HOLDER, DEAD_HOLDER, DEADLOCK);
+            case SLOWDOWN -> Set.of(DEGRADED, HOT_KEY, STARVATION, HANGING_HOLDER, SLOW_CLIENT);
+            case SLOW_CLIENT -> Set.of(DEGRADED, HOT_KEY, STARVATION, HANGING_HOLDER, SLOWDOWN);
+            case DEADLOCK -> Set.of(DEGRADED, HOT_KEY, STARVATION, HANGING_HOLDER, SLOWDOWN, SLOW_CLIENT, DEADLOCK);
+            case LEASE_OVERRUN -> Set.of(DEGRADED, UNRELEASED_LOCKS);
+            case DEGRADED -> Set.of();
+            default -> Set.of(DEGRADED);
+        };
+    }
+
+    /** Returns whether a finding of this kind can be the reason why requests wait or fail. */
+    boolean explainsHarm() {
+        return switch (this) {
+            case HANGING_HOLDER,
+                    HOT_KEY,
+                    LEASE_OVERRUN,
+                    DEAD_HOLDER,
+                    ORPHANED_GRANT,
+                    STARVATION,
+                    DEADLOCK,
+                    SLOW_CLIENT,
+                    SLOWDOWN,
+                    UNRELEASED_LOCKS,
+                    CAPACITY -> true;
+            default -> false;
+        };
     }
 }

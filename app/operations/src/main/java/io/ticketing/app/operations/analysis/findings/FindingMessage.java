@@ -1,7 +1,13 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.alarms.Alarm;
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.platform.words.Texts;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A message that {@link FindingFormatter} formats in the current language when it is shown. Instances are immutable.
@@ -11,6 +17,8 @@ import java.util.List;
  *     records nested in this type
  */
 public record FindingMessage(String name, List<Object> arguments) {
+    private static final Texts TEXTS = Texts.forPackageOf(FindingMessage.class);
+
     /** A message argument that is formatted as a duration. */
     record Span(long nanos) {}
 
@@ -20,11 +28,17 @@ public record FindingMessage(String name, List<Object> arguments) {
     /** A message argument that is formatted as the highest value that the alarm has measured, with its unit. */
     record Worst(Alarm alarm) {}
 
-    /** A message argument that is formatted as a client's host, with its name if it has one. */
-    record Host(String host) {}
-
     static FindingMessage of(String name, Object... arguments) {
         return new FindingMessage(name, List.of(arguments));
+    }
+
+    /** Returns the form of this message for a finding that has ended, if it has one. It may be empty text. */
+    Optional<FindingMessage> inThePast() {
+        return Optional.of(new FindingMessage(name + ".past", arguments)).filter(past -> TEXTS.has(past.name()));
+    }
+
+    static long percent(double share) {
+        return Math.round(100 * share);
     }
 
     static Span span(long nanos) {
@@ -33,5 +47,12 @@ public record FindingMessage(String name, List<Object> arguments) {
 
     static Time time(long nanos) {
         return new Time(nanos);
+    }
+
+    /** Returns one client for each host, because a sentence names only hosts. */
+    static List<ClientSnapshot> hosts(List<Client> clients) {
+        Map<String, ClientSnapshot> byHost = new LinkedHashMap<>();
+        clients.forEach(client -> byHost.putIfAbsent(client.host(), client.snapshot()));
+        return List.copyOf(byHost.values());
     }
 }

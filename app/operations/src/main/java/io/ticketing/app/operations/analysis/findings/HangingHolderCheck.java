@@ -1,94 +1,134 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.attribution.Demand;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.statistics.pattern.TypicalHold;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.app.operations.analysis.usage.TypicalHold;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.InheritedHolders;
-import io.ticketing.app.operations.state.clients.ClientId;
-import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 
-/** Finds a client that has held a key far longer than usual while other clients want the key. */
+/** Finds the one hold to which the waiting is charged, when it lasts far longer than usual. */
 final class HangingHolderCheck implements Check {
     private static final long MIN_HANG_NANOS = 10 * SECOND;
     private static final int LONG_HOLD_FACTOR = 3;
 
-    /**
-     * How long other clients must keep requesting the key before its holder is reported. A single burst of attempts,
-     * such as from the instances of a scheduler, is too short to count.
-     */
+    /** A single burst of attempts, such as from the instances of a scheduler, is shorter than this. */
     private static final long MIN_DEMAND_NANOS = 3 * SECOND;
 
-    /**
-     * How long other clients must keep requesting the key if its typical hold time is unknown. The time that they lose
-     * is then the only evidence that the holder hangs.
-     */
-    private static final long DEMAND_WITHOUT_TYPICAL_HOLD_NANOS = 20 * SECOND;
+    /** Without a usual hold time, the time that others lose is the only evidence, so there must be more of it. */
+    private static final long DEMAND_WITHOUT_USUAL_NANOS = 20 * SECOND;
+
+    /** While a few clients wait and none fails, a rare long piece of work gets this much time before a release is offered. */
+    private static final long PATIENCE_NANOS = 30 * SECOND;
+
+    private static final long GROWTH_STEP_NANOS = 15 * SECOND;
+    private static final int CROWD = 25;
 
     @Override
     public FindingKind kind() {
         return FindingKind.HANGING_HOLDER;
     }
 
-    /**
-     * Examines the holders that are not waiting first, because a holder that waits for another key may itself be a
-     * victim.
-     */
+    /** Examines the holders that do not wait first, because one that waits may itself be a victim. */
     @Override
     public void examine(CheckRound now) {
         for (Client client : now.blockers().stream()
-                .sorted(Comparator.comparing(each -> each.openWaits() > 0))
+                .sorted(Comparator.comparing(each -> waitsForOthers(each, now)))
                 .toList()) {
+            boolean stands = now.isActive(kind(), client);
             List<BlockedGrant> overdue = now.blockedBy(client).stream()
-                    .filter(grant -> isOverdue(grant, now))
+                    .filter(HangingHolderCheck::isOverdue)
                     .toList();
-            if (!overdue.isEmpty()) {
-                examine(client, overdue, now);
+            List<BlockedGrant> harmful = overdue.stream()
+                    .filter(grant ->
+                            isHarmful(grant, now) || (stands && !grant.demand().isHarmless()))
+                    .toList();
+            List<BlockedGrant> grants = harmful.isEmpty() ? overdue : harmful;
+            if (!grants.isEmpty() && isInDemand(grants, stands, now)) {
+                report(client, grants, harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING, now);
             }
         }
     }
 
-    private static boolean isOverdue(BlockedGrant grant, CheckRound now) {
-        long heldNanos = now.heldNanos(grant);
-        return heldNanos >= MIN_HANG_NANOS
-                && now.typicalHold(grant.key())
-                        .map(usual -> usual.isExceeded(LONG_HOLD_FACTOR, heldNanos))
-                        // If requests for the key got B (busy) replies recently, a full queue is the better
-                        // explanation.
-                        .orElseGet(() -> grant.blockage() == null
-                                || grant.blockage().lastBusyNanos() < now.nanos() - MIN_HANG_NANOS);
+    private static boolean waitsForOthers(Client client, CheckRound now) {
+        return client.openWaits() > 0
+                && now.observations().tracker().queues().of(new Subject.OfAddress(client.host())).stream()
+                        .filter(wait -> wait.client().equals(client))
+                        .flatMap(wait ->
+                                now.account().chargedHoldOf(wait.queued().keys().getFirst()).stream())
+                        .anyMatch(hold -> !hold.client().equals(client)
+                                && now.nanos() - hold.grantedNanos() >= MIN_HANG_NANOS / 2);
     }
 
-    private void examine(Client client, List<BlockedGrant> overdue, CheckRound now) {
-        BlockedClients clients = BlockedClients.of(overdue, now);
-        BlockedGrant oldest = overdue.getFirst();
-        Optional<TypicalHold> usual = now.typicalHold(oldest.key());
-        long demandNanos = clients.lastWantedNanos() - clients.sinceNanos();
-        if (demandNanos < (usual.isPresent() ? MIN_DEMAND_NANOS : DEMAND_WITHOUT_TYPICAL_HOLD_NANOS)
-                || !clients.areStillBlocked(now.isActive(kind(), client) || usual.isEmpty(), now)) {
-            return;
+    static boolean isOverdue(BlockedGrant grant) {
+        KeyProfile profile = grant.profile();
+        if (grant.heldNanos() < MIN_HANG_NANOS || profile.isMeantToStay()) {
+            return false;
         }
-        // Some long holds are intended: standby instances poll their leader's key for days, and the acquire command
-        // holds a key on purpose.
-        boolean isDeliberate = client.wasDisconnectSeen() && DeadHolderCheck.isCommand(client, List.of(oldest.state()));
-        boolean isTrouble =
-                usual.isPresent() || (!isDeliberate && overdue.stream().anyMatch(BlockedGrant::wasWaitedFor));
-        List<Key> keys = CheckRound.keysOf(overdue);
-        long heldNanos = now.heldNanos(oldest);
-        long leaseLeftNanos = oldest.holder().leaseEndsNanos() - now.nanos();
-        NextStep.Release release =
-                releaseOf(CheckRound.release(overdue).keys(), InheritedHolders.inheritedUntilNanos(now.state()));
-        Symptom symptom = new Symptom(
-                        kind(), client, isTrouble ? Severity.WARNING : Severity.NOTICE, clients.sinceNanos())
+        if (profile.declared().longestHold().isPresent()) {
+            return !grant.isWithinUsualTime();
+        }
+        // Without a usual time, a full queue is the better explanation of busy replies.
+        return !grant.hold().usage().isLeftToExpire()
+                && profile.typicalHold()
+                        .map(usual -> usual.isExceeded(LONG_HOLD_FACTOR, grant.heldNanos()))
+                        .orElse(grant.demand().failures() == grant.demand().timeouts());
+    }
+
+    /** A first long hold with a few patient waiters may be a leader or a migration. */
+    private static boolean isHarmful(BlockedGrant grant, CheckRound now) {
+        if (grant.profile().isHoldKnown()) {
+            return !grant.isWithinUsualTime();
+        }
+        return grant.profile()
+                .declared()
+                .use()
+                .map(use -> use == KeyUse.MUTEX)
+                .orElseGet(() ->
+                        grant.demand().timeouts() > 1 || grant.state().waiters() >= CROWD || keepsGrowing(grant, now));
+    }
+
+    private static boolean keepsGrowing(BlockedGrant grant, CheckRound now) {
+        return grant.state().waiters() > Demand.FEW
+                && now.observations().tracker().queues().of(new Subject.OfKey(grant.key())).stream()
+                                .mapToLong(wait ->
+                                        (wait.sinceNanos() - grant.demand().firstNanos()) / GROWTH_STEP_NANOS)
+                                .distinct()
+                                .count()
+                        > 2;
+    }
+
+    private static boolean isInDemand(List<BlockedGrant> grants, boolean stands, CheckRound now) {
+        long demandNanos =
+                grants.stream().mapToLong(BlockedGrant::lastWantedNanos).max().orElseThrow() - wantedSinceNanos(grants);
+        return grants.getFirst().profile().isHoldKnown()
+                ? demandNanos >= MIN_DEMAND_NANOS
+                        && (stands || grants.stream().anyMatch(grant -> grant.isWantedNow(now)))
+                : demandNanos >= DEMAND_WITHOUT_USUAL_NANOS;
+    }
+
+    private static long wantedSinceNanos(List<BlockedGrant> grants) {
+        return grants.stream()
+                .mapToLong(grant -> grant.demand().firstNanos())
+                .min()
+                .orElseThrow();
+    }
+
+    /** Forked workers look like one client. If one of them has closed its connection, the finding is about that one. */
+    private void report(Client client, List<BlockedGrant> grants, Severity severity, CheckRound now) {
+        BlockedGrant first =
+                grants.stream().filter(BlockedGrant::isHolderGone).findFirst().orElse(grants.getFirst());
+        List<Key> keys = BlockedGrant.keysOf(grants);
+        long heldNanos = grants.getFirst().heldNanos();
+        long leaseLeftNanos = first.holder().leaseEndsNanos() - now.nanos();
+        Symptom symptom = new Symptom(kind(), client, severity, wantedSinceNanos(grants))
                 .withSubject(now.subjectOf(keys))
-                .keys(keys)
                 .clients(List.of(client))
+                .withIntensity((double) heldNanos)
                 .addSentence(
                         keys.size() == 1 ? "hanging.one" : "hanging.many",
                         client.snapshot(),
@@ -98,36 +138,59 @@ final class HangingHolderCheck implements Check {
                 .count("keys", keys.size())
                 .seconds("heldSeconds", heldNanos)
                 .seconds("leaseLeftSeconds", leaseLeftNanos)
-                .withAdvice(
-                        release,
-                        isTrouble ? "hanging.advice" : "hanging.advice.unsure",
-                        FindingMessage.span(leaseLeftNanos))
                 .chart(() -> now.demandChart(keys));
-        usual.ifPresentOrElse(
-                hold -> symptom.addSentence("hanging.usual", FindingMessage.span(hold.medianNanos()))
-                        .seconds("usualHoldSeconds", hold.medianNanos()),
-                () -> symptom.addSentence("hanging.unusual"));
-        clients.describe(symptom);
-        if (oldest.holder().presence() == ObservedHolder.Presence.GONE) {
-            symptom.addSentence("hanging.closed");
-        } else if (client.openWaits() > 0 && !client.isConcurrent()) {
+        compareWithUsual(symptom, first);
+        boolean waitsItself = !client.isConcurrent() && client.openWaits() > 0;
+        if (first.isHolderGone()) {
+            symptom.addSentence("hanging.closed", first.key());
+        } else if (waitsItself) {
             symptom.addSentence("hanging.waits");
         }
-        if (!release.probable().isEmpty()) {
-            symptom.addSentence("hanging.several");
+        List<BlockedGrant> releasable =
+                grants.stream().filter(HangingHolderCheck::isReleasable).toList();
+        if (severity == Severity.NOTICE
+                || !releasable.contains(first)
+                || (waitsItself && !first.isHolderGone() && waitsForOthers(client, now))) {
+            symptom.withAdvice(
+                    new NextStep.ShowTimeline(first.key()),
+                    severity == Severity.NOTICE ? "hanging.advice.unsure" : "hanging.advice.ask",
+                    FindingMessage.span(leaseLeftNanos));
+        } else {
+            NextStep.Release release = NextStep.Release.ofHolderOf(
+                    first.state(),
+                    BlockedGrant.statesOf(releasable),
+                    InheritedHolders.inheritedUntilNanos(now.state()),
+                    false);
+            symptom.withAdvice(release, "hanging.advice", FindingMessage.span(leaseLeftNanos));
+            if (!release.probable().isEmpty()) {
+                symptom.addSentence("hanging.several", first.key());
+            }
         }
-        now.reportCause(symptom);
+        now.reportHolds(symptom, grants);
     }
 
-    /** Selects the locks of one connection: a closed one if there is any, and otherwise that of the first lock. */
-    static NextStep.Release releaseOf(List<ReportedKey> overdue, long inheritedUntilNanos) {
-        NextStep.Release ofClosed = DeadHolderCheck.releaseOf(overdue, Set.of());
-        if (!ofClosed.keys().isEmpty()) {
-            return ofClosed;
+    private static boolean isReleasable(BlockedGrant grant) {
+        boolean mayLead = !grant.profile().isHoldKnown()
+                && grant.profile().use().isEmpty()
+                && grant.state().waiters() < CROWD;
+        return !grant.hold().usage().mayBeMarker(grant.profile().declared())
+                && (grant.isHolderGone()
+                        || (!mayLead && (!grant.demand().isHarmless() || grant.heldNanos() >= PATIENCE_NANOS)));
+    }
+
+    private static void compareWithUsual(Symptom symptom, BlockedGrant grant) {
+        KeyProfile profile = grant.profile();
+        profile.typicalHold().ifPresent(usual -> symptom.seconds("usualHoldSeconds", usual.medianNanos()));
+        if (profile.declared().longestHold().isPresent()) {
+            symptom.addSentence("hanging.declared", FindingMessage.span(profile.declaredHoldNanos()));
+        } else if (profile.isHoldKnown()) {
+            TypicalHold usual = profile.typicalHold().orElseThrow();
+            symptom.addSentence(
+                    grant.isWithinUsualTime() ? "hanging.rare" : "hanging.usual",
+                    FindingMessage.span(usual.medianNanos()),
+                    FindingMessage.span(usual.longestHarmlessNanos()));
+        } else {
+            symptom.addSentence("hanging.unusual");
         }
-        Function<ReportedKey, ClientId> clientOf =
-                key -> ClientId.of(Objects.requireNonNull(key.holder()), inheritedUntilNanos);
-        ClientId first = clientOf.apply(overdue.getFirst());
-        return NextStep.Release.split(overdue, key -> first.isSurely(clientOf.apply(key)));
     }
 }

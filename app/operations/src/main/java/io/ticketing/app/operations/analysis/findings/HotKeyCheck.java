@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.attribution.ChargedHold;
+import io.ticketing.app.operations.analysis.attribution.HoldRecord;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.Wait;
@@ -64,7 +66,7 @@ final class HotKeyCheck implements Check {
     public void examine(CheckRound now) {
         now.explainedKeys().forEach(key -> explainedNanos.put(key, now.nanos()));
         List<Convoy> convoys = now.observations().tracker().keys().contended().values().stream()
-                .filter(state -> state.waiters() >= 2)
+                .filter(state -> state.waiters() >= 2 && isUnexplained(state.key(), now))
                 .sorted(Comparator.comparingInt(ReportedKey::waiters).reversed())
                 .limit(MAX_EXAMINED)
                 .flatMap(
@@ -84,6 +86,27 @@ final class HotKeyCheck implements Check {
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .forEach((pattern, all) -> report(pattern, all, now));
+    }
+
+    private static boolean isUnexplained(Key key, CheckRound now) {
+        return now.causeOf(now.account().of(key)).isEmpty()
+                && now.account()
+                        .chargedHoldOf(key)
+                        .filter(ChargedHold::isWaitingNormal)
+                        .isEmpty();
+    }
+
+    /** Clears the holders only if several were compared, and none holds much longer than the others. */
+    private static boolean doHoldersTakeEqualTurns(Convoy convoy, CheckRound now) {
+        Key key = convoy.state().key();
+        List<Double> means = now.account().of(key).chargesSince(convoy.sinceNanos()).holds().stream()
+                .filter(hold -> hold.key().equals(key) && (!hold.isRunning() || hold.heldNanos() > convoy.holdNanos()))
+                .collect(Collectors.groupingBy(HoldRecord::client, Collectors.averagingLong(HoldRecord::heldNanos)))
+                .values()
+                .stream()
+                .sorted()
+                .toList();
+        return means.size() > 1 && means.getLast() <= 2 * means.get((means.size() - 1) / 2);
     }
 
     private Optional<Convoy> convoy(ReportedKey state, Blockage blockage, CheckRound now) {
@@ -150,14 +173,8 @@ final class HotKeyCheck implements Check {
         List<Client> clients = waits.stream().map(Wait::client).distinct().toList();
         int requests =
                 convoys.stream().mapToInt(convoy -> convoy.state().waiters()).sum();
-        long lostNanos = convoys.stream()
-                        .mapToLong(convoy -> convoy.blockage().episodeWaitedNanos())
-                        .sum()
-                + waits.stream()
-                        .mapToLong(wait -> now.nanos() - wait.queuedNanos())
-                        .sum();
         Object subject = now.subjectOf(keys);
-        now.reportCause(new Symptom(
+        Symptom symptom = new Symptom(
                         kind(),
                         pattern,
                         Severity.WARNING,
@@ -165,7 +182,7 @@ final class HotKeyCheck implements Check {
                 .withSubject(subject)
                 .keys(keys)
                 .clients(clients)
-                .withLostTime(lostNanos)
+                .withIntensity(requests)
                 .addSentence(
                         keys.size() == 1 ? "hot.one" : "hot.many",
                         subject,
@@ -173,14 +190,17 @@ final class HotKeyCheck implements Check {
                         FindingMessage.span(worst.waitNanos()),
                         FindingMessage.span(worst.holdNanos()),
                         keys.size())
-                .addSentence("hot.blameless")
                 .count("keys", keys.size())
                 .count("waiting", requests)
                 .count("blockedClients", clients.size())
                 .seconds("waitSeconds", worst.waitNanos())
                 .seconds("holdSeconds", worst.holdNanos())
-                .seconds("lostSeconds", lostNanos)
                 .withAdvice(new NextStep.ShowTimeline(keys.getFirst()), "hot.advice")
-                .chart(() -> now.demandChart(keys)));
+                .chart(() -> now.demandChart(keys));
+        if (doHoldersTakeEqualTurns(worst, now)) {
+            symptom.addSentence("hot.blameless");
+        }
+        now.reportCause(symptom.withImpact(now.impactOf(
+                symptom, Stream.of(now.account().of(keys.getFirst()).ledger()))));
     }
 }

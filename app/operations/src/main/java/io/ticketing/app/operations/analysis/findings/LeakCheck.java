@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.ServerFacts;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -119,7 +120,18 @@ final class LeakCheck implements Check {
         Series series = activity.held(now.nanos());
         long held = Math.round(series.values().getLast());
         boolean isSlow = perSecond < 1;
-        Symptom symptom = new Symptom(kind(), activity.pattern(), Severity.WARNING, growth.sinceNanos())
+        Optional<Long> toLimitNanos = nanosToLimit(
+                perSecond, held, summary.longestLease(), now.state().facts());
+        boolean isMarker = activity.declared()
+                .use()
+                .or(() -> activity.usage().withLease(summary.longestLease()).use())
+                .equals(Optional.of(KeyUse.MARKER));
+        if (isMarker && toLimitNanos.isEmpty()) {
+            return;
+        }
+        boolean isUrgent = !isMarker || toLimitNanos.orElseThrow() <= TimeWindow.HOUR.nanos();
+        Symptom symptom = new Symptom(
+                        kind(), activity.pattern(), isUrgent ? Severity.WARNING : Severity.NOTICE, growth.sinceNanos())
                 .withSubject(activity.pattern())
                 .allKeysOf(activity.pattern())
                 .clients(activity.clientsKeepingKeys())
@@ -138,28 +150,34 @@ final class LeakCheck implements Check {
                 .count("grants", summary.grants())
                 .count("releases", summary.releases())
                 .seconds("leaseSeconds", summary.longestLease())
-                .withAdvice(new NextStep.ShowKeys(), "leak.advice")
+                .withAdvice(new NextStep.ShowKeys(), isMarker ? "leak.advice.marker" : "leak.advice")
+                .withIntensity((double) held)
                 .chart(() -> new EvidenceChart(EvidenceChart.Metric.HELD_KEYS, series));
-        now.report(forecast(
-                symptom, perSecond, held, summary.longestLease(), now.state().facts()));
+        long level = new BigDecimal(Math.max(levelOf(perSecond, summary.longestLease()), held))
+                .round(new MathContext(2))
+                .longValue();
+        toLimitNanos.ifPresentOrElse(
+                nanos -> symptom.addSentence(
+                                "leak.limit",
+                                now.state().facts().welcome().getLimits().getKeys(),
+                                FindingMessage.span(nanos))
+                        .seconds("secondsToLimit", nanos),
+                () -> symptom.addSentence("leak.level", FindingMessage.span(summary.longestLease()), level)
+                        .count("levelsOffAt", level));
+        now.report(symptom);
     }
 
-    /**
-     * Adds a forecast to the report of a leak: either the leak reaches the server's key limit, or it levels off because
-     * leases expire.
-     */
-    private static Symptom forecast(Symptom symptom, double perSecond, long held, long leaseNanos, ServerFacts facts) {
-        long level = Math.round(perSecond * leaseNanos / SECOND);
+    /** Returns the number of keys at which as many leases end as begin. */
+    private static long levelOf(double perSecond, long leaseNanos) {
+        return Math.round(perSecond * leaseNanos / SECOND);
+    }
+
+    /** Returns when the server's limit on keys will be reached, or empty if the number levels off before. */
+    private static Optional<Long> nanosToLimit(double perSecond, long held, long leaseNanos, ServerFacts facts) {
         long limit = facts.welcome().getLimits().getKeys();
         long room = Math.max(0, limit - facts.figures().getKeys());
-        if (limit > 0 && level - held >= room) {
-            long untilNanos = Math.round(room / perSecond * SECOND);
-            return symptom.addSentence("leak.limit", limit, FindingMessage.span(untilNanos))
-                    .seconds("secondsToLimit", untilNanos);
-        }
-        long rounded =
-                new BigDecimal(Math.max(level, held)).round(new MathContext(2)).longValue();
-        return symptom.addSentence("leak.level", FindingMessage.span(leaseNanos), rounded)
-                .count("levelsOffAt", rounded);
+        return limit > 0 && levelOf(perSecond, leaseNanos) - held >= room
+                ? Optional.of(Math.round(room / perSecond * SECOND))
+                : Optional.empty();
     }
 }

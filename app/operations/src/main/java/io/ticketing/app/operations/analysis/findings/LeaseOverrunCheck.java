@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.LateRelease;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
+import io.ticketing.app.operations.analysis.statistics.pattern.LeaseRules;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
@@ -90,12 +91,13 @@ final class LeaseOverrunCheck implements Check {
                         overruns.first.grantedNanos() + overruns.first.leaseNanos())
                 .keys(List.of(overruns.last.key()))
                 .clients(overruns.clients)
+                .withIntensity((double) summary.lateReleases())
                 .withLostTime(summary.lateReleases() * summary.longestOverrun())
                 .addSentence(
                         "overrun.late",
                         summary.lateReleases(),
                         summary.releases(),
-                        subject(activity),
+                        activity.subject(),
                         FindingMessage.span(leaseNanos),
                         FindingMessage.span(summary.longestOverrun()),
                         FindingMessage.time(activity.beginNanos(TimeWindow.FIVE_MINUTES, now.nanos())))
@@ -115,13 +117,9 @@ final class LeaseOverrunCheck implements Check {
         if (summary.fit() == LeaseFit.TIGHT) {
             Symptom symptom = new Symptom(
                             kind(), new Near(activity.pattern()), Severity.NOTICE, activity.lastTightNanos())
-                    .addSentence("overrun.near", subject(activity), FindingMessage.span(summary.longestHold()));
+                    .addSentence("overrun.near", activity.subject(), FindingMessage.span(summary.longestHold()));
             now.report(describe(symptom, activity, summary, summary.shortestLease(), "overrun.advice.near", now));
         }
-    }
-
-    private static Object subject(PatternActivity activity) {
-        return activity.onlyKey().<Object>map(key -> key).orElse(activity.pattern());
     }
 
     private static Symptom describe(
@@ -131,16 +129,22 @@ final class LeaseOverrunCheck implements Check {
             long leaseNanos,
             String advice,
             CheckRound now) {
-        return symptom.withSubject(subject(activity))
+        // Other keys of the pattern may have other leases and other work.
+        int suggested = summary.shortestLease() == summary.longestLease()
+                ? summary.suggestedLeaseSeconds()
+                : LeaseRules.secondsFor(Math.max(
+                        leaseNanos, activity.usage().withLease(leaseNanos).longestWorkNanos()));
+        return symptom.withSubject(activity.subject())
                 .allKeysOf(activity.pattern())
                 .count("releases", summary.releases())
                 .seconds("leaseSeconds", leaseNanos)
                 .seconds("longestHoldSeconds", summary.longestHold())
-                .count("suggestedLeaseSeconds", summary.suggestedLeaseSeconds())
+                .count("suggestedLeaseSeconds", suggested)
                 .withAdvice(
                         new NextStep.ShowPattern(activity.pattern()),
                         advice,
-                        FindingMessage.span(summary.suggestedLeaseSeconds() * SECOND))
+                        FindingMessage.span(suggested * SECOND),
+                        FindingMessage.span(leaseNanos))
                 .chart(() -> new EvidenceChart(
                         EvidenceChart.Metric.HOLD_SECONDS,
                         activity.longestHolds(now.nanos()),

@@ -1,9 +1,13 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.state.clients.ClientId;
+import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The action that is suggested to the operator for a finding. Instances are immutable. */
@@ -13,16 +17,27 @@ public sealed interface NextStep {
      *
      * @param keys the keys, each with the holder and fencing token that cause the problem; at most 10,000
      * @param probable further keys that are only probably those of the same client; the operator must ask for them
+     * @param isWholeClient whether every key of the client may go; otherwise it has, or may have, keys that must stay
      */
-    record Release(List<ReportedKey> keys, List<ReportedKey> probable) implements NextStep {
+    record Release(List<ReportedKey> keys, List<ReportedKey> probable, boolean isWholeClient) implements NextStep {
         public Release(List<ReportedKey> keys) {
-            this(keys, List.of());
+            this(keys, List.of(), false);
         }
 
-        static Release split(List<ReportedKey> held, Predicate<ReportedKey> isSure) {
+        /** Selects the keys that are surely held by the same connection as {@code first}, and calls the others probable. */
+        static Release ofHolderOf(
+                ReportedKey first, List<ReportedKey> held, long inheritedUntilNanos, boolean isWholeClient) {
+            List<ReportedKey> sure = ClientLocks.of(
+                            ClientId.of(Objects.requireNonNull(first.holder()), inheritedUntilNanos),
+                            held.stream(),
+                            (_, holder) -> ClientId.of(holder, inheritedUntilNanos))
+                    .sure();
             return new Release(
-                    held.stream().filter(isSure).toList(),
-                    held.stream().filter(isSure.negate()).toList());
+                    sure,
+                    held.stream()
+                            .filter(Predicate.not(Set.copyOf(sure)::contains))
+                            .toList(),
+                    isWholeClient);
         }
     }
 

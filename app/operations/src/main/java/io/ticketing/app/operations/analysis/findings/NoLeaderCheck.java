@@ -55,6 +55,7 @@ final class NoLeaderCheck implements Check {
         Symptom symptom = new Symptom(kind(), "", Severity.CRITICAL, sinceNanos.getAsLong())
                 .withSubject(away.stream().map(NodeState::name).collect(Collectors.joining(",")))
                 .withLostTime(now.nanos() - sinceNanos.getAsLong())
+                .withIntensity(missing)
                 .count("nodes", nodes.all().size())
                 .count("answering", answering)
                 .count("majority", AnsweringNodes.majority(nodes))

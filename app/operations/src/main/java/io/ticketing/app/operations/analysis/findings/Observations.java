@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.attribution.Account;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.statistics.activity.ActivityCounter;
@@ -20,4 +21,5 @@ public record Observations(
         ContentionTracker contention,
         HeatCounter queues,
         PatternTracker patterns,
-        ActivityCounter activity) {}
+        ActivityCounter activity,
+        Account account) {}

@@ -113,6 +113,9 @@ final class OrphanedGrantCheck implements Check {
         List<BlockedGrant> suspected = new ArrayList<>();
         for (Client client : now.blockers()) {
             for (BlockedGrant grant : now.blockedBy(client)) {
+                if (grant.hold().usage().mayBeMarker(grant.profile().declared())) {
+                    continue;
+                }
                 if (isRetried(grant)) {
                     retried.add(grant);
                 } else if (isFromLastMoment(grant, now)) {
@@ -158,8 +161,11 @@ final class OrphanedGrantCheck implements Check {
         // Measure from the start of the term, because the holder could not release while there was no leader.
         long heldNanos = now.nanos() - tracker.termSinceNanos();
         return heldNanos > 5 * SECOND
-                && now.isWithin(15 * SECOND, grant.lastWantedNanos())
-                && now.typicalHold(grant.key())
+                && grant.isWantedNow(now)
+                && !grant.profile().isMeantToStay()
+                && !grant.isWithinUsualTime()
+                && grant.profile()
+                        .typicalHold()
                         .filter(usual -> usual.isExceeded(LONG_HOLD_FACTOR, heldNanos))
                         .isPresent();
     }
@@ -167,7 +173,7 @@ final class OrphanedGrantCheck implements Check {
     private void report(String sentence, List<BlockedGrant> retried, List<BlockedGrant> suspected, CheckRound now) {
         List<BlockedGrant> grants =
                 Stream.concat(retried.stream(), suspected.stream()).toList();
-        List<Key> keys = CheckRound.keysOf(grants);
+        List<Key> keys = BlockedGrant.keysOf(grants);
         long leftNanos = grants.stream()
                 .mapToLong(grant -> grant.holder().leaseEndsNanos() - now.nanos())
                 .max()
@@ -176,8 +182,8 @@ final class OrphanedGrantCheck implements Check {
                 .mapToLong(grant -> grant.holder().grantedNanos())
                 .min()
                 .orElseThrow();
-        now.reportCause(BlockedClients.of(grants, now)
-                .describe(new Symptom(kind(), "", Severity.WARNING, sinceNanos)
+        now.reportHolds(
+                new Symptom(kind(), "", Severity.WARNING, sinceNanos)
                         .withSubject(now.subjectOf(keys))
                         .keys(keys)
                         .clients(grants.stream().map(BlockedGrant::client).toList())
@@ -187,8 +193,9 @@ final class OrphanedGrantCheck implements Check {
                         .count("retried", retried.size())
                         .seconds("leaseLeftSeconds", leftNanos)
                         .withAdvice(
-                                CheckRound.release(grants),
+                                new NextStep.Release(BlockedGrant.statesOf(grants)),
                                 suspected.isEmpty() ? "orphan.advice" : "orphan.advice.guess")
-                        .chart(() -> now.demandChart(keys))));
+                        .chart(() -> now.demandChart(keys)),
+                grants);
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Increment;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Reason;
@@ -60,10 +61,10 @@ final class RefusedConnectionsCheck implements Check {
             return reason.name().toLowerCase(Locale.ROOT);
         }
 
-        List<FindingMessage.Host> hosts() {
+        List<Subject.OfAddress> hosts() {
             return byHost.entrySet().stream()
                     .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                    .map(each -> new FindingMessage.Host(each.getKey()))
+                    .map(each -> new Subject.OfAddress(each.getKey()))
                     .toList();
         }
     }
@@ -83,6 +84,7 @@ final class RefusedConnectionsCheck implements Check {
         Nodes nodes = now.state().nodes();
         byReason.values().removeIf(known -> now.nanos() - known.lastNanos > QUIET_NANOS);
         for (Increment more : counters.read(nodes)) {
+            now.account().refusedConnections(more.host(), more.count(), more.toNanos());
             if (more.reason() != Reason.LIMIT || nodes.isRelay()) {
                 byReason.computeIfAbsent(more.reason(), Refusals::new).add(more);
                 // Refusals from before the observation would look like a burst in the chart.

@@ -4,7 +4,7 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
-import io.ticketing.app.operations.analysis.statistics.pattern.TypicalHold;
+import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.observer.ObservedEvent;
@@ -112,8 +112,10 @@ final class RestartCheck implements Check {
                 // If the hold was of normal length when the server went down, and is far longer than normal by now,
                 // assume that the holder has finished.
                 boolean isDone = usualHolds
-                        .computeIfAbsent(
-                                observations.patterns().of(state.key()), activity -> activity.typicalHold(atNanos))
+                        .computeIfAbsent(observations.patterns().of(state.key()), activity -> activity.usage()
+                                .profile(activity.declared())
+                                .typicalHold()
+                                .filter(_ -> !activity.usage().commonest().isSeldomReleased()))
                         .filter(usual -> heardNanos - holder.grantedNanos() <= 3 * usual.p90Nanos() + SECOND
                                 && usual.isExceeded(3, atNanos - holder.grantedNanos()))
                         .isPresent();

@@ -3,6 +3,8 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blockage;
 import io.ticketing.app.operations.analysis.statistics.blocking.FailedAttempts;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -79,14 +81,19 @@ final class StarvationCheck implements Check {
     }
 
     /**
-     * Returns whether another finding explains the starvation. A hot key (one whose queue never empties) explains waits
+     * Returns whether the key's use or another finding explains the starvation. A hot key (one whose queue never empties) explains waits
      * that time out. It does not explain a client that never joins the queue, which needs different advice.
      */
     private static boolean isExplained(Starved starved, CheckRound now) {
-        return now.causeAt(starved.key())
-                .filter(cause -> cause.kind() != FindingKind.HOT_KEY
-                        || starved.attempts().queued() > 0)
-                .isPresent();
+        KeyProfile profile = now.observations().patterns().profileOf(starved.key());
+        boolean isRefusalNormal = profile.isMeantToStay()
+                || (profile.is(KeyUse.JOB) && (profile.declared().use().isPresent() || !starved.isPassedOver()));
+        return isRefusalNormal
+                || now.causeOf(now.account().of(starved.key())).isPresent()
+                || now.causeAt(starved.key())
+                        .filter(cause -> cause.kind() != FindingKind.HOT_KEY
+                                || starved.attempts().queued() > 0)
+                        .isPresent();
     }
 
     private void report(KeyPattern pattern, List<Starved> all, CheckRound now) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Symptom {
     private static final int MAX_CLIENTS = 20;
-    private static final int MAX_KEYS_ONCE_ENDED = 500;
+
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final FindingKind kind;
@@ -38,6 +38,9 @@ final class Symptom {
     private String subject = "";
     private List<ClientSnapshot> clients = List.of();
     private Optional<KeyPattern> pattern = Optional.empty();
+    private List<KeyPattern> patterns = List.of();
+    private Impact impact = Impact.NONE;
+    private double intensity;
     private long lostNanos;
     private @Nullable FindingMessage advice;
     private NextStep nextStep = new NextStep.ShowKeys();
@@ -73,6 +76,23 @@ final class Symptom {
 
     Symptom allKeysOf(KeyPattern all) {
         pattern = Optional.of(all);
+        return aboutPatterns(List.of(all));
+    }
+
+    /** Names the patterns whose harm this explains. */
+    Symptom aboutPatterns(List<KeyPattern> all) {
+        patterns = all;
+        return this;
+    }
+
+    Symptom withImpact(Impact cost) {
+        impact = cost;
+        return this;
+    }
+
+    /** Sets how bad this moment is. A finding that has ended is told at its last moment with the highest intensity. */
+    Symptom withIntensity(double value) {
+        intensity = value;
         return this;
     }
 
@@ -113,8 +133,12 @@ final class Symptom {
     }
 
     Symptom seconds(String name, long nanos) {
-        evidence.put(name, Math.round(nanos / NANOS_PER_MILLI) / 1_000.0);
+        evidence.put(name, seconds(nanos));
         return this;
+    }
+
+    static double seconds(long nanos) {
+        return Math.round(nanos / NANOS_PER_MILLI) / 1_000.0;
     }
 
     /**
@@ -146,30 +170,47 @@ final class Symptom {
         return keys;
     }
 
-    Finding toFinding(long number, Severity shown, long episodeSinceNanos, OptionalLong untilNanos) {
+    boolean isWarning() {
+        return severity.isAtLeast(Severity.WARNING);
+    }
+
+    String subject() {
+        return subject;
+    }
+
+    Impact impact() {
+        return impact;
+    }
+
+    double intensity() {
+        return intensity;
+    }
+
+    boolean concerns(Key key) {
+        return keys.contains(key) || patterns.stream().anyMatch(all -> all.matches(key));
+    }
+
+    Optional<EvidenceChart> buildChart() {
+        return chart.get();
+    }
+
+    /** Describes this moment, without its impact and its chart. */
+    Finding describe() {
         return new Finding(
-                number,
+                0,
                 kind,
-                shown,
+                severity,
                 subject,
                 clients,
-                Collections.unmodifiableSequencedSet(
-                        untilNanos.isEmpty()
-                                ? keys
-                                : new LinkedHashSet<>(
-                                        keys.stream().limit(MAX_KEYS_ONCE_ENDED).toList())),
+                Collections.unmodifiableSequencedSet(keys),
                 pattern,
-                episodeSinceNanos,
-                untilNanos,
+                sinceNanos,
+                OptionalLong.empty(),
                 lostNanos,
                 List.copyOf(summary),
                 Objects.requireNonNull(advice),
-                // Once the problem has ended, there is no point in suggesting a forced release, and keeping the list of
-                // its locks for an hour would waste memory.
-                untilNanos.isPresent() && nextStep instanceof NextStep.Release
-                        ? new NextStep.ShowTimeline(keys.getFirst())
-                        : nextStep,
+                nextStep,
                 Collections.unmodifiableSequencedMap(evidence),
-                untilNanos.isPresent() ? chart.get().map(EvidenceChart::withoutLastSlot) : chart.get());
+                Optional.empty());
     }
 }

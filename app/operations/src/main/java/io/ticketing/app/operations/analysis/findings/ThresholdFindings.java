@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Adds the alarms of exceeded thresholds to the list of findings, unless a listed problem explains them. A threshold
  * that the user chose produces a warning. The default thresholds produce only notices, because they may not suit the
- * application: for example, keys that are left to expire on purpose exceed one of them.
+ * application.
  */
 public final class ThresholdFindings {
     /**
@@ -98,7 +98,12 @@ public final class ThresholdFindings {
                 alarm.about() instanceof AlarmSubject.OfKey(Key key) && cause.concerns(key);
             case Threshold.Share _, Threshold.Rate _ -> blocksKeys || cause.kind() == FindingKind.CAPACITY;
             case Threshold.Expiries _ ->
-                Set.of(FindingKind.LEASE_OVERRUN, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT, FindingKind.LEAK)
+                Set.of(
+                                FindingKind.LEASE_OVERRUN,
+                                FindingKind.DEAD_HOLDER,
+                                FindingKind.ORPHANED_GRANT,
+                                FindingKind.LEAK,
+                                FindingKind.UNRELEASED_LOCKS)
                         .contains(cause.kind());
             case Threshold.LeaderChanges _ -> cause.kind() == FindingKind.NO_LEADER;
             case Threshold.NodeDown _ ->
@@ -139,7 +144,12 @@ public final class ThresholdFindings {
                 .flatMap(alarm -> alarm.end().stream())
                 .mapToLong(ClockReading::nanos)
                 .max();
-        return symptom.toFinding(-first.number(), severity(first), sinceNanos, untilNanos);
+        Episode episode = new Episode(-first.number(), sinceNanos, symptom, untilNanos.orElse(sinceNanos));
+        if (untilNanos.isEmpty()) {
+            return episode.asActive();
+        }
+        episode.pause();
+        return episode.asEnded();
     }
 
     private static String sentence(Threshold threshold) {

@@ -27,4 +27,10 @@ public enum TimeWindow {
     public long nanos() {
         return TimeUnit.SECONDS.toNanos(seconds);
     }
+
+    /** Returns the start of the oldest interval of the window that ends now. */
+    public long beginNanos(long nowNanos) {
+        long slotNanos = nanos() / SLOTS;
+        return (Math.floorDiv(nowNanos, slotNanos) - SLOTS + 1) * slotNanos;
+    }
 }

@@ -72,7 +72,12 @@ public final class Texts {
      */
     public String ofStored(String prefix, String value) {
         String name = prefix + value.replaceAll("[ ,]+", "-");
-        return strings.in(locale.get()).containsKey(name) ? text(name) : value;
+        return has(name) ? text(name) : value;
+    }
+
+    /** Returns whether a string has this name. */
+    public boolean has(String name) {
+        return strings.in(locale.get()).containsKey(name);
     }
 
     private String formatValue(@Nullable Object value) {

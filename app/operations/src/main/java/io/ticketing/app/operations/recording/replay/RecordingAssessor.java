@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Detects the problems in a recording on the caller's thread, as the console does when it replays the recording.
@@ -79,6 +80,7 @@ public final class RecordingAssessor {
                 return new Assessment(
                         new Diagnosis(last.active(), newestFirst(), last.leftOut() + leftOut.size(), scope.whole()),
                         now.patterns(),
+                        now.clients(),
                         now.at());
             }
             // Leave out the problems that ended in the last minute. They may yet be withdrawn if their cause is
@@ -88,6 +90,7 @@ public final class RecordingAssessor {
     }
 
     private void collect(Diagnosis diagnosis, long untilNanos) {
+        dropWithdrawn(diagnosis);
         for (Finding finding : diagnosis.ended()) {
             long endNanos = finding.untilNanos().orElseThrow();
             // Once the problem that explains an old alarm is more than an hour old, the alarm reappears as unexplained.
@@ -110,5 +113,16 @@ public final class RecordingAssessor {
                 .sorted(Comparator.comparingLong(
                         finding -> -finding.untilNanos().orElseThrow()))
                 .toList();
+    }
+
+    /** A finding that had ended may since have recurred, or have turned out to be the first sign of another. */
+    private void dropWithdrawn(Diagnosis diagnosis) {
+        diagnosis.active().forEach(finding -> ended.remove(finding.number()));
+        if (diagnosis.ended().size() < Diagnosis.MAX_ENDED / 2) {
+            Set<Long> listed = diagnosis.ended().stream().map(Finding::number).collect(Collectors.toSet());
+            ended.values()
+                    .removeIf(finding -> !listed.contains(finding.number())
+                            && finding.untilNanos().orElseThrow() > seeker.nowNanos() - 10 * MINUTE_NANOS);
+        }
     }
 }

@@ -43,6 +43,7 @@ final class WholeScope {
                 unobservedNanos,
                 end.events(),
                 false,
-                first.startedNanos());
+                first.startedNanos(),
+                end.served());
     }
 }

@@ -23,21 +23,21 @@ class DeadHolderCheckTest {
 
     @Test
     void aLockFromBeforeARestartIsOnlyProbableEvenIfItIsWanted() {
-        assertThat(DeadHolderCheck.releaseOf(List.of(INHERITED, CLOSED), Set.of(INHERITED.key())))
-                .isEqualTo(new NextStep.Release(List.of(CLOSED), List.of(INHERITED)));
+        assertThat(DeadHolderCheck.releaseOf(List.of(INHERITED, CLOSED), Set.of(INHERITED.key()), true))
+                .isEqualTo(new NextStep.Release(List.of(CLOSED), List.of(INHERITED), true));
     }
 
     @Test
     void nothingIsSureWithoutAClosedConnection() {
-        assertThat(DeadHolderCheck.releaseOf(List.of(INHERITED), Set.of()))
-                .isEqualTo(new NextStep.Release(List.of(), List.of(INHERITED)));
+        assertThat(DeadHolderCheck.releaseOf(List.of(INHERITED), Set.of(), true))
+                .isEqualTo(new NextStep.Release(List.of(), List.of(INHERITED), true));
     }
 
     @Test
     void theConnectionThatHoldsAWantedKeyIsPreferred() {
         ReportedKey wanted = held("c", 3, "10.0.0.1:4001");
 
-        assertThat(DeadHolderCheck.releaseOf(List.of(CLOSED, wanted), Set.of(wanted.key())))
-                .isEqualTo(new NextStep.Release(List.of(wanted), List.of(CLOSED)));
+        assertThat(DeadHolderCheck.releaseOf(List.of(CLOSED, wanted), Set.of(wanted.key()), true))
+                .isEqualTo(new NextStep.Release(List.of(wanted), List.of(CLOSED), true));
     }
 }

@@ -11,6 +11,7 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.DrawingElement;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
@@ -164,6 +165,8 @@ class ContentionViewModelTest {
                         of.heatMap(),
                         of.queue(),
                         List.of(),
+                        List.of(),
+                        KeyProfile.UNKNOWN,
                         InsightSnapshot.NONE.diagnosis())))
                 .isEqualTo("17 events missed, 1,200 quieter rows not shown, 30 waits not tracked, 4 holds not tracked");
     }

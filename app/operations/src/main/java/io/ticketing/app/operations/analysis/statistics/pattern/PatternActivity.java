@@ -1,11 +1,15 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
+import io.ticketing.app.operations.analysis.account.Ledger;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.SlidingWindow;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.usage.PatternUsage;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
@@ -13,8 +17,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Records what happened in the last hour to the keys that match one pattern, such as {@code user:*}. Times are from the
@@ -33,8 +37,12 @@ public final class PatternActivity {
     private final Coverage coverage;
     private final Map<TimeWindow, SlidingWindow<PatternCounts>> windows = new EnumMap<>(TimeWindow.class);
     private final SlidingWindow<Slot> recent = new SlidingWindow<>(SLOTS * SLOT_NANOS, SLOTS, Slot::new);
-    private final Map<Client, Use> uses = new BoundedMap<>(MAX_CLIENTS, true);
-    private Optional<TypicalHold> typicalHold = Optional.empty();
+    private final Map<Client, ClientCounts> byClient = new BoundedMap<>(MAX_CLIENTS, true);
+    private final Ledger ledger;
+    private final PatternUsage usage;
+    private Expectation declared = Expectation.NONE;
+    private long longestEndedNanos;
+    private long oldestGrantNanos = Long.MAX_VALUE;
     private boolean hasOtherKeys;
     private int held;
     private long lastUsedNanos = Long.MIN_VALUE;
@@ -49,7 +57,7 @@ public final class PatternActivity {
         long longestHoldNanos;
     }
 
-    private static final class Use {
+    private static final class ClientCounts {
         long lastNanos;
         long unreleased;
     }
@@ -58,6 +66,8 @@ public final class PatternActivity {
         this.pattern = pattern;
         this.example = example;
         this.coverage = coverage;
+        this.ledger = new Ledger(coverage);
+        this.usage = new PatternUsage(!pattern.equals(PatternTracker.OTHERS));
         for (TimeWindow window : TimeWindow.values()) {
             windows.put(window, new SlidingWindow<>(window.nanos(), TimeWindow.SLOTS, PatternCounts::new));
         }
@@ -77,10 +87,11 @@ public final class PatternActivity {
         hasOtherKeys = hasOtherKeys || !key.equals(example);
         lastUsedNanos = Math.max(lastUsedNanos, atNanos);
         recent.at(atNanos).growth += change;
-        Use use = change < 0 ? uses.get(client) : uses.computeIfAbsent(client, _ -> new Use());
-        if (use != null) {
-            use.lastNanos = change < 0 ? use.lastNanos : atNanos;
-            use.unreleased += change;
+        ClientCounts counts =
+                change < 0 ? byClient.get(client) : byClient.computeIfAbsent(client, _ -> new ClientCounts());
+        if (counts != null) {
+            counts.lastNanos = change < 0 ? counts.lastNanos : atNanos;
+            counts.unreleased += change;
         }
     }
 
@@ -113,11 +124,14 @@ public final class PatternActivity {
             slot.growth += theirs.growth;
             slot.longestHoldNanos = Math.max(slot.longestHoldNanos, theirs.longestHoldNanos);
         });
-        other.uses.forEach((client, theirs) -> {
-            Use use = uses.computeIfAbsent(client, _ -> new Use());
-            use.lastNanos = Math.max(use.lastNanos, theirs.lastNanos);
-            use.unreleased += theirs.unreleased;
+        other.byClient.forEach((client, theirs) -> {
+            ClientCounts counts = byClient.computeIfAbsent(client, _ -> new ClientCounts());
+            counts.lastNanos = Math.max(counts.lastNanos, theirs.lastNanos);
+            counts.unreleased += theirs.unreleased;
         });
+        ledger.merge(other.ledger, nowNanos);
+        usage.merge(other.usage);
+        noteEnded(other.longestEndedNanos);
         hasOtherKeys = hasOtherKeys || other.hasOtherKeys || !other.example.equals(example);
         lastUsedNanos = Math.max(lastUsedNanos, other.lastUsedNanos);
         lastTightNanos = Math.max(lastTightNanos, other.lastTightNanos);
@@ -133,11 +147,6 @@ public final class PatternActivity {
 
     public KeyPattern pattern() {
         return pattern;
-    }
-
-    /** Returns the pattern's key if only one key of the pattern was ever requested. */
-    public Optional<Key> onlyKey() {
-        return hasOtherKeys ? Optional.empty() : Optional.of(example);
     }
 
     /** Returns how many keys of the pattern the server currently reports as held. */
@@ -188,21 +197,56 @@ public final class PatternActivity {
      * most. Clients that have kept at most a tenth as many as that one are omitted.
      */
     public List<Client> clientsKeepingKeys() {
-        long max = uses.values().stream().mapToLong(use -> use.unreleased).max().orElse(0);
-        return uses.entrySet().stream()
-                .filter(use -> use.getValue().unreleased > max / 10)
-                .sorted(Comparator.comparingLong(use -> -use.getValue().unreleased))
+        long max = byClient.values().stream()
+                .mapToLong(counts -> counts.unreleased)
+                .max()
+                .orElse(0);
+        return byClient.entrySet().stream()
+                .filter(counts -> counts.getValue().unreleased > max / 10)
+                .sorted(Comparator.comparingLong(counts -> -counts.getValue().unreleased))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /**
-     * Returns the typical hold time of the last hour. If the last hour has no samples, as when a holder has hung for
-     * that long, the previous result is returned.
-     */
-    public Optional<TypicalHold> typicalHold(long nowNanos) {
-        typicalHold = sum(TimeWindow.HOUR, nowNanos).typicalHold().or(() -> typicalHold);
-        return typicalHold;
+    /** Returns the clients that have asked for a key since this instant. */
+    public Stream<Client> clientsSince(long nanos) {
+        return byClient.entrySet().stream()
+                .filter(each -> each.getValue().lastNanos >= nanos)
+                .map(each -> each.getKey().current())
+                .distinct();
+    }
+
+    public Ledger ledger() {
+        return ledger;
+    }
+
+    public PatternUsage usage() {
+        return usage;
+    }
+
+    /** Returns what the table of names declares for the pattern as a whole. */
+    public Expectation declared() {
+        return declared;
+    }
+
+    void declare(DeclaredKeys keys) {
+        // A star is a legal character, so the pattern's text stands for a key that no narrower row matches.
+        declared = Key.problemOf(pattern.text()).isEmpty() ? keys.of(Key.of(pattern.text())) : Expectation.NONE;
+    }
+
+    /** Returns the key if the pattern has had only one, and otherwise the pattern. */
+    public Object subject() {
+        return hasOtherKeys ? pattern : example;
+    }
+
+    /** Records the length of a hold, however it ended. */
+    void noteEnded(long heldNanos) {
+        longestEndedNanos = Math.max(longestEndedNanos, heldNanos);
+    }
+
+    /** Sets when the oldest running hold began, or {@link Long#MAX_VALUE} if none has run for long. */
+    void setOldestGrant(long nanos) {
+        oldestGrantNanos = nanos;
     }
 
     /** Returns the start of the period that the statistics of this window cover. */
@@ -213,11 +257,16 @@ public final class PatternActivity {
     /** Returns the statistics of a window. Rates are computed over the observed time only. */
     public PatternSummary summary(TimeWindow window, long nowNanos) {
         long beginNanos = beginNanos(window, nowNanos);
-        int clients = (int) uses.values().stream()
-                .filter(use -> use.lastNanos >= beginNanos)
-                .count();
         double seconds = Math.max(SECOND, coverage.observedNanos(beginNanos, nowNanos)) / (double) SECOND;
-        return sum(window, nowNanos).summary(pattern, held, clients, seconds);
+        long longestKnownNanos = Math.max(longestEndedNanos, nowNanos - Math.min(oldestGrantNanos, nowNanos));
+        return sum(window, nowNanos)
+                .summary(
+                        pattern,
+                        held,
+                        (int) clientsSince(beginNanos).count(),
+                        seconds,
+                        new LeaseRules(usage.profile(declared), longestKnownNanos, usage.longestWorkNanos()),
+                        ledger.balance(window.beginNanos(nowNanos), nowNanos));
     }
 
     private PatternCounts sum(TimeWindow window, long nowNanos) {

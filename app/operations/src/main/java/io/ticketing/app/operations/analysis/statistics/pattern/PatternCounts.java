@@ -1,9 +1,10 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
+import io.ticketing.app.operations.analysis.account.Balance;
 import io.ticketing.app.operations.analysis.locks.LateRelease;
 import io.ticketing.app.operations.analysis.series.Samples;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
-import java.util.Optional;
 
 /**
  * The counters for the keys that match one pattern, such as {@code user:*}, in one interval of a sliding window or
@@ -13,9 +14,7 @@ final class PatternCounts {
     /** A hold that uses at least this share of its lease is too close to expiring. */
     static final double TIGHT_SHARE = 0.8;
 
-    private static final long SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MICRO = 1_000;
-    private static final int MAX_LEASE_SECONDS = 65_535;
     private static final int ENOUGH_RELEASES = 3;
     private static final int ENOUGH_TO_SHORTEN = 20;
 
@@ -86,22 +85,13 @@ final class PatternCounts {
         longestLeaseNanos = Math.max(longestLeaseNanos, other.longestLeaseNanos);
     }
 
-    /**
-     * Returns the typical hold time. If most keys are left to expire, that is their lease. One or two expiries are not
-     * enough for this conclusion, because they may be crashes.
-     */
-    Optional<TypicalHold> typicalHold() {
-        return isLeftToExpire() && expiries >= ENOUGH_RELEASES
-                ? Optional.of(new TypicalHold(longestLeaseNanos, longestLeaseNanos))
-                : TypicalHold.of(holdMicros);
-    }
-
     private boolean isLeftToExpire() {
         return expiries - refusedReleases > 3 * holdMicros.count();
     }
 
-    PatternSummary summary(KeyPattern pattern, int held, int clients, double seconds) {
-        LeaseFit fit = fit();
+    PatternSummary summary(
+            KeyPattern pattern, int held, int clients, double seconds, LeaseRules rules, Balance balance) {
+        LeaseFit fit = fit(rules);
         return new PatternSummary(
                 pattern,
                 held,
@@ -121,38 +111,28 @@ final class PatternCounts {
                 longestOverrunNanos,
                 overlaps,
                 fit,
-                suggestedLeaseSeconds(fit));
+                rules.suggestedSeconds(fit, longestLeaseNanos),
+                rules.profile(),
+                balance);
     }
 
-    private LeaseFit fit() {
+    private LeaseFit fit(LeaseRules rules) {
         if (lateReleases > 0) {
             return LeaseFit.TOO_SHORT;
         }
-        if (isLeftToExpire()) {
+        if (isLeftToExpire() || rules.profile().is(KeyUse.MARKER)) {
             return LeaseFit.LEFT_TO_EXPIRE;
         }
         if (holdMicros.count() < ENOUGH_RELEASES || longestLeaseNanos == 0) {
             return LeaseFit.UNKNOWN;
         }
+        if (rules.profile().is(KeyUse.LEADER)) {
+            return LeaseFit.FITS;
+        }
         if (tightHolds > 0) {
             return LeaseFit.TIGHT;
         }
-        boolean isLong = shortestLeaseNanos > Math.max(30 * SECOND, 20 * longestHoldNanos);
+        boolean isLong = rules.isNeedlesslyLong(shortestLeaseNanos);
         return isLong && holdMicros.count() >= ENOUGH_TO_SHORTEN ? LeaseFit.NEEDLESSLY_LONG : LeaseFit.FITS;
-    }
-
-    /**
-     * Suggests a lease, or returns 0 if no change is needed. A lease that must grow gets a margin of 50 % over the
-     * longest hold. A lease that may shrink keeps enough margin for a pause or failover that has not been seen yet.
-     */
-    private int suggestedLeaseSeconds(LeaseFit fit) {
-        double longestSeconds = longestHoldNanos / (double) SECOND;
-        long seconds =
-                switch (fit) {
-                    case TOO_SHORT, TIGHT -> Math.max(Math.round(1.5 * longestSeconds), (long) longestSeconds + 2);
-                    case NEEDLESSLY_LONG -> Math.max(15, Math.round(5 * longestSeconds));
-                    case UNKNOWN, FITS, LEFT_TO_EXPIRE -> 0;
-                };
-        return Math.clamp(seconds, 0, MAX_LEASE_SECONDS);
     }
 }

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
+import io.ticketing.app.operations.analysis.account.Balance;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 
 /**
@@ -18,6 +20,7 @@ import io.ticketing.app.operations.state.keys.KeyPattern;
  * @param longestOverrun the longest time between the end of a lease and its late release
  * @param overlaps the number of late releases whose key had already been granted again
  * @param suggestedLeaseSeconds a better lease if {@code fit} is too short, tight or needlessly long, and otherwise 0
+ * @param profile the use and the usual hold of most of the keys
  */
 public record PatternSummary(
         KeyPattern pattern,
@@ -38,4 +41,6 @@ public record PatternSummary(
         long longestOverrun,
         long overlaps,
         LeaseFit fit,
-        int suggestedLeaseSeconds) {}
+        int suggestedLeaseSeconds,
+        KeyProfile profile,
+        Balance balance) {}

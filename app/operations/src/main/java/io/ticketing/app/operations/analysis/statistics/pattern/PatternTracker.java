@@ -8,8 +8,13 @@ import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.app.operations.analysis.usage.PatternUsage;
+import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -20,6 +25,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps statistics for each key pattern, such as {@code user:*}, regardless of the number of keys. Beyond
@@ -39,6 +46,8 @@ public final class PatternTracker implements LockListener {
     private Map<KeyPattern, PatternActivity> activities = new HashMap<>();
     private int groupedVersion;
     private int regroupings;
+    private DeclaredKeys declared = DeclaredKeys.NONE;
+    private long scannedNanos = Long.MIN_VALUE;
     private long groupedNanos = Long.MIN_VALUE;
 
     public PatternTracker(LockTracker tracker) {
@@ -48,6 +57,33 @@ public final class PatternTracker implements LockListener {
     /** Sets what the table of names says about keys. */
     public void declare(DeclaredKeys next) {
         detector.usePrefixes(next.prefixes());
+        declared = next;
+        activities.values().forEach(activity -> activity.declare(next));
+        regroupings++;
+    }
+
+    public DeclaredKeys declared() {
+        return declared;
+    }
+
+    /** Returns how the keys are used that have this key's pattern and about its lease. */
+    public Usage usageOf(Key key) {
+        ObservedHolder holder = tracker.keys().holder(key);
+        PatternUsage usage = of(key).usage();
+        return holder == null
+                ? usage.commonest()
+                : usage.withLease(TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()));
+    }
+
+    /** Returns the declared or inferred use of a key. This costs less than {@link #profileOf}. */
+    public Optional<KeyUse> useOf(Key key) {
+        return declared.of(key).use().or(() -> usageOf(key).use());
+    }
+
+    /** Returns what is normal for a key. */
+    public KeyProfile profileOf(Key key) {
+        PatternUsage usage = of(key).usage();
+        return usage.profile(usageOf(key), usage.knownTimesOf(key), declared.of(key));
     }
 
     public KeyPattern patternOf(Key key) {
@@ -69,9 +105,12 @@ public final class PatternTracker implements LockListener {
     public PatternActivity of(Key key) {
         KeyPattern group = groupOf(key);
         PatternActivity known = activities.get(group);
-        return known != null
-                ? known
-                : activities.computeIfAbsent(group, own -> new PatternActivity(own, key, tracker.coverage()));
+        if (known == null) {
+            known = new PatternActivity(group, key, tracker.coverage());
+            known.declare(declared);
+            activities.put(group, known);
+        }
+        return known;
     }
 
     /** Returns a view of the counters of all patterns, in no particular order. */
@@ -123,6 +162,7 @@ public final class PatternTracker implements LockListener {
         for (Key key : hold.span().keys()) {
             PatternActivity activity = of(key);
             activity.used(key, hold.client(), -1, atNanos);
+            activity.noteEnded(hold.lastedNanos());
             if (hold.span().outcome() == LockSpan.SpanOutcome.EXPIRED) {
                 activity.count(atNanos, counts -> counts.expired(hold.leaseNanos()));
             } else if (tracker.showsWork(hold)) {
@@ -195,9 +235,27 @@ public final class PatternTracker implements LockListener {
      * order.
      */
     public List<PatternSummary> summaries(TimeWindow window, long nowNanos) {
+        findOldestGrants(nowNanos);
         return activities.values().stream()
                 .filter(activity -> activity.held() > 0 || activity.lastUsedNanos() >= nowNanos - window.nanos())
                 .map(history -> history.summary(window, nowNanos))
                 .toList();
+    }
+
+    /** Visits all keys, and so runs only as often as needed to notice a hold before it outlasts a suggested lease. */
+    private void findOldestGrants(long nowNanos) {
+        long halfNanos = LeaseRules.MIN_SECONDS * SECOND / 2;
+        if (nowNanos < scannedNanos + halfNanos) {
+            return;
+        }
+        scannedNanos = nowNanos;
+        Map<PatternActivity, Long> oldest = new HashMap<>();
+        for (ReportedKey state : tracker.keys().all().values()) {
+            ObservedHolder holder = state.holder();
+            if (holder != null && nowNanos - holder.grantedNanos() >= halfNanos) {
+                oldest.merge(of(state.key()), holder.grantedNanos(), Math::min);
+            }
+        }
+        activities.values().forEach(activity -> activity.setOldestGrant(oldest.getOrDefault(activity, Long.MAX_VALUE)));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests which locks are offered for release when forked workers share one series of owners. */
-class HangingHolderCheckTest {
+class NextStepTest {
     private final ReportedKey first = held(1, 7);
     private final ReportedKey ofSameWorker = held(2, 7);
     private final ReportedKey ofSibling = held(3, 8);
@@ -21,21 +21,21 @@ class HangingHolderCheckTest {
 
     @Test
     void onlyTheLocksOfOneConnectionAreOffered() {
-        assertThat(HangingHolderCheck.releaseOf(List.of(first, ofSibling, ofSameWorker), Long.MIN_VALUE))
-                .isEqualTo(new NextStep.Release(List.of(first, ofSameWorker), List.of(ofSibling)));
+        assertThat(NextStep.Release.ofHolderOf(first, List.of(first, ofSibling, ofSameWorker), Long.MIN_VALUE, false))
+                .isEqualTo(new NextStep.Release(List.of(first, ofSameWorker), List.of(ofSibling), false));
     }
 
     @Test
     void aKilledWorkerIsPreferredToItsLivingSiblings() {
         ReportedKey ofKilled = held(4, 0);
 
-        assertThat(HangingHolderCheck.releaseOf(List.of(first, ofKilled), Long.MIN_VALUE))
-                .isEqualTo(new NextStep.Release(List.of(ofKilled), List.of(first)));
+        assertThat(NextStep.Release.ofHolderOf(ofKilled, List.of(first, ofKilled), Long.MIN_VALUE, false))
+                .isEqualTo(new NextStep.Release(List.of(ofKilled), List.of(first), false));
     }
 
     @Test
     void aConnectionThatWasGuessedAfterAFailoverJoinsNoLocks() {
-        assertThat(HangingHolderCheck.releaseOf(List.of(first, ofSameWorker), Long.MAX_VALUE))
-                .isEqualTo(new NextStep.Release(List.of(first), List.of(ofSameWorker)));
+        assertThat(NextStep.Release.ofHolderOf(first, List.of(first, ofSameWorker), Long.MAX_VALUE, false))
+                .isEqualTo(new NextStep.Release(List.of(first), List.of(ofSameWorker), false));
     }
 }

@@ -1,0 +1,8 @@
+package io.ticketing.app.operations.analysis.account;
+
+/**
+ * The account of the clients on one host. Unlike a process, a host outlasts a restart, so it has a usual behaviour.
+ *
+ * @param host the host, after the name of the clients' token if it has one
+ */
+public record ClientBalance(String host, Balance balance) {}

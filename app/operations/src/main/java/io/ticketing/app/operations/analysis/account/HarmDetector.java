@@ -1,0 +1,146 @@
+package io.ticketing.app.operations.analysis.account;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Decides from a ledger whether clients are being harmed at one instant. It knows nothing about causes. */
+public final class HarmDetector {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** A wait of at least this length counts as a {@linkplain Item#DELAYS delay}. */
+    public static final long DELAY_NANOS = SECOND / 5;
+
+    /** Busy keys show harm within the shortest period, and rarely used keys need the longer ones. */
+    private static final List<Long> PERIODS = List.of(30 * SECOND, 60 * SECOND, 120 * SECOND, 300 * SECOND);
+
+    private static final int MIN_REQUESTS = 5;
+    private static final int MIN_SLOTS = 4;
+    private static final double ALWAYS_HARMFUL_SHARE = 0.05;
+    private static final double NEVER_HARMFUL_SHARE = 0.01;
+
+    /** Between those two shares, failures count only if there are this many, at ten times their usual share. */
+    private static final int MANY_FAILURES = 30;
+
+    private static final int WAIT_FACTOR = 5;
+    private static final long LONG_WAIT_NANOS = SECOND / 2;
+    private static final int STANDING_WAITERS = 2;
+    private static final int CROWD = 10;
+
+    private final Ledger ledger;
+    private final long normalHoldNanos;
+    private final long nowNanos;
+    private final Optional<Tally> calm;
+
+    private HarmDetector(Ledger ledger, long normalHoldNanos, long nowNanos) {
+        this.ledger = ledger;
+        this.normalHoldNanos = normalHoldNanos;
+        this.nowNanos = nowNanos;
+        this.calm = ledger.usualBefore(nowNanos - Ledger.UNJUDGED_NANOS);
+    }
+
+    /**
+     * Returns the worst harm that the ledger shows. Times are from the local monotonic clock.
+     *
+     * @param notBeforeNanos what happened before this instant is no harm, for example because it has been explained
+     * @param normalHoldNanos the longest hold that was declared to be normal, or 0
+     */
+    public static Optional<Harm> find(Ledger ledger, long notBeforeNanos, long normalHoldNanos, long nowNanos) {
+        if (ledger.lastHurtNanos() < Math.max(notBeforeNanos, nowNanos - PERIODS.getLast())) {
+            return Optional.empty();
+        }
+        HarmDetector detector = new HarmDetector(ledger, normalHoldNanos, nowNanos);
+        List<Long> starts = PERIODS.stream()
+                .map(period -> Math.max(notBeforeNanos, nowNanos - period))
+                .distinct()
+                .toList();
+        return Stream.of(
+                        starts.stream().map(detector::failures),
+                        starts.stream().map(detector::delays),
+                        Stream.of(detector.standingQueue(starts.getFirst())))
+                .flatMap(found -> found.flatMap(Optional::stream))
+                .min(Comparator.comparing(Harm::level));
+    }
+
+    private Optional<Harm> failures(long fromNanos) {
+        double unusualShare = calm.map(
+                        usual -> Math.clamp(10 * usual.failureShare(), NEVER_HARMFUL_SHARE, ALWAYS_HARMFUL_SHARE))
+                .orElse(ALWAYS_HARMFUL_SHARE);
+        List<Long> hurt = slotsWith(slot -> slot.failureShare() >= unusualShare / 2, fromNanos);
+        if (!lasts(hurt) || hurt.getLast() - hurt.getFirst() < MIN_SLOTS * Ledger.SLOT_NANOS) {
+            return Optional.empty();
+        }
+        Tally recent = ledger.since(hurt.getFirst(), nowNanos);
+        double limit = recent.failures() >= MANY_FAILURES ? unusualShare : ALWAYS_HARMFUL_SHARE;
+        return recent.failures() >= MIN_REQUESTS && recent.failureShare() >= limit
+                ? harm(Harm.Level.FAILURES, hurt, recent)
+                : Optional.empty();
+    }
+
+    private Optional<Harm> delays(long fromNanos) {
+        double unusualWaiters = Math.max(
+                0.2, calm.map(usual -> 3 * usual.onAverage(Item.WAITED_NANOS)).orElse(0.0));
+        List<Long> hurt = slotsWith(slot -> waiters(slot) >= unusualWaiters, fromNanos);
+        Optional<Tally> usual = lasts(hurt) ? ledger.usualBefore(hurt.getFirst()) : Optional.empty();
+        if (usual.isEmpty()) {
+            return Optional.empty();
+        }
+        Tally recent = ledger.since(hurt.getFirst(), nowNanos);
+        if (recent.get(Item.DELAYS) < MIN_REQUESTS
+                || recent.onAverage(Item.WAITED_NANOS) < 0.3
+                || recent.meanWaitNanos() < WAIT_FACTOR * usual.get().meanWaitNanos()) {
+            return Optional.empty();
+        }
+        boolean isLarge = areManyDelayed(recent)
+                && hurt.size() * Ledger.SLOT_NANOS > Math.max(PERIODS.getFirst(), recent.get(Item.OBSERVED_NANOS) / 2)
+                && recent.meanWaitNanos()
+                        >= 3 * Math.max(normalHoldNanos, usual.get().meanHoldNanos());
+        return harm(isLarge ? Harm.Level.LONG_WAITS : Harm.Level.LONGER_WAITS, hurt, recent);
+    }
+
+    /** Needs no comparison, so it finds harm that began before the observation did, or that has crept in. */
+    private Optional<Harm> standingQueue(long fromNanos) {
+        List<Long> hurt = slotsWith(slot -> waiters(slot) >= STANDING_WAITERS, fromNanos);
+        if (!lasts(hurt)) {
+            return Optional.empty();
+        }
+        Tally recent = ledger.since(hurt.getFirst(), nowNanos);
+        boolean isLarge = hurt.size() * Ledger.SLOT_NANOS >= PERIODS.getFirst()
+                && recent.onAverage(Item.WAITED_NANOS) >= CROWD
+                && recent.meanWaitNanos()
+                        >= 2 * Math.max(LONG_WAIT_NANOS, Math.max(normalHoldNanos, recent.meanHoldNanos()));
+        return areManyDelayed(recent)
+                ? harm(isLarge ? Harm.Level.LONG_WAITS : Harm.Level.STANDING_QUEUE, hurt, recent)
+                : Optional.empty();
+    }
+
+    private static boolean areManyDelayed(Tally recent) {
+        return recent.get(Item.DELAYS) >= Math.max(2 * MIN_REQUESTS, recent.grantsAndFailures() / 10)
+                && recent.meanWaitNanos() >= LONG_WAIT_NANOS;
+    }
+
+    private static double waiters(Tally slot) {
+        return slot.get(Item.WAITED_NANOS) / (double) Ledger.SLOT_NANOS;
+    }
+
+    private List<Long> slotsWith(Predicate<Tally> isHurt, long fromNanos) {
+        return ledger.slotsSince(fromNanos).entrySet().stream()
+                .filter(slot -> isHurt.test(slot.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Harm has ended when it has paused for three times as long as it did on average. */
+    private boolean lasts(List<Long> hurt) {
+        return hurt.size() >= MIN_SLOTS
+                && ledger.observedNanos(hurt.getLast(), nowNanos)
+                        <= 3 * (hurt.getLast() - hurt.getFirst()) / (hurt.size() - 1);
+    }
+
+    private Optional<Harm> harm(Harm.Level level, List<Long> hurt, Tally recent) {
+        return Optional.of(new Harm(level, hurt.getFirst(), recent, ledger.usualBefore(hurt.getFirst())));
+    }
+}

@@ -1,0 +1,197 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The course of one finding, through all its occurrences: its present state, its worst moment and its totals. Times are
+ * from the local monotonic clock.
+ */
+final class Episode {
+    private static final int MAX_KEYS_ONCE_ENDED = 500;
+
+    /** From this occurrence on, a finding lasts through its pauses. */
+    private static final int HABIT = 3;
+
+    private final Object identity;
+    private long number;
+    private long sinceNanos;
+    private final long beganNanos;
+    private long seenNanos;
+    private long longestPauseNanos;
+    private int occurrences = 1;
+    private Finding worst;
+    private double worstIntensity;
+    private Impact earlier = Impact.NONE;
+    private Impact current = Impact.NONE;
+    private Optional<EvidenceChart> lastChart = Optional.empty();
+
+    /** What the check reported last, or null between occurrences and after the end. */
+    private @Nullable Symptom latest;
+
+    Episode(long number, long sinceNanos, Symptom first, long nowNanos) {
+        this.number = number;
+        this.identity = first.identity();
+        this.sinceNanos = sinceNanos;
+        this.beganNanos = sinceNanos;
+        this.worst = first.describe();
+        see(first, nowNanos);
+    }
+
+    void see(Symptom symptom, long nowNanos) {
+        if (symptom.intensity() >= worstIntensity || symptom.severity() != worst.severity()) {
+            worst = symptom.describe();
+            worstIntensity = symptom.intensity();
+        }
+        latest = symptom;
+        current = current.max(symptom.impact());
+        seenNanos = nowNanos;
+    }
+
+    /** Returns whether a symptom is the same trouble again. */
+    boolean isRepeatedBy(Symptom symptom) {
+        return kind() == symptom.kind()
+                && severity() == symptom.severity()
+                && (identity.equals(symptom.identity()) || worst.subject().equals(symptom.subject()));
+    }
+
+    /** Takes the place of an episode that this one repeats. If the trouble never went away, it still counts once. */
+    void succeed(Episode before) {
+        boolean isSameOccurrence = beganNanos <= before.beganNanos + Check.SECOND;
+        number = before.number;
+        sinceNanos = Math.min(sinceNanos, before.sinceNanos);
+        occurrences = before.occurrences + (isSameOccurrence ? 0 : 1);
+        longestPauseNanos = Math.max(before.longestPauseNanos, seenNanos - before.seenNanos);
+        earlier = isSameOccurrence ? before.earlier : before.earlier.plus(before.current);
+        current = isSameOccurrence ? current.max(before.current) : current;
+        if (before.worstIntensity > worstIntensity) {
+            worst = before.worst;
+            worstIntensity = before.worstIntensity;
+        }
+    }
+
+    /** Ends the present occurrence, and lets go of its locks and of most of its keys, which would waste memory. */
+    void pause() {
+        lastChart = Objects.requireNonNull(latest).buildChart().map(EvidenceChart::withoutLastSlot);
+        latest = null;
+        worst = new Finding(
+                number,
+                kind(),
+                severity(),
+                worst.subject(),
+                worst.clients(),
+                Collections.unmodifiableSequencedSet(new LinkedHashSet<>(
+                        worst.keys().stream().limit(MAX_KEYS_ONCE_ENDED).toList())),
+                worst.pattern(),
+                sinceNanos,
+                OptionalLong.empty(),
+                worst.lostNanos(),
+                worst.summary(),
+                worst.advice(),
+                worst.nextStep() instanceof NextStep.Release
+                        ? new NextStep.ShowTimeline(worst.keys().getFirst())
+                        : worst.nextStep(),
+                worst.evidence(),
+                Optional.empty());
+    }
+
+    /** Returns for how long after its last occurrence this finding still counts as active. */
+    long expectedBackNanos() {
+        return occurrences < HABIT ? 0 : Math.min(EpisodeTracker.RECURRENCE_NANOS, longestPauseNanos * 3 / 2);
+    }
+
+    Finding asActive() {
+        if (latest == null) {
+            return tell(
+                    worst,
+                    earlier.plus(current),
+                    FindingMessage.of("recurring.advice"),
+                    lastChart,
+                    OptionalLong.empty());
+        }
+        Finding now = latest.describe();
+        return tell(
+                now,
+                earlier.plus(current).withMomentOf(latest.impact()),
+                now.advice(),
+                latest.buildChart(),
+                OptionalLong.empty());
+    }
+
+    Finding asEnded() {
+        FindingMessage advice = worst.advice().inThePast().orElseGet(() -> FindingMessage.of("ended.advice"));
+        return tell(worst, earlier.plus(current), advice, lastChart, OptionalLong.of(seenNanos));
+    }
+
+    private Finding tell(
+            Finding moment,
+            Impact impact,
+            FindingMessage advice,
+            Optional<EvidenceChart> chart,
+            OptionalLong untilNanos) {
+        List<FindingMessage> summary = new ArrayList<>(moment.summary());
+        SequencedMap<String, Number> evidence = new LinkedHashMap<>(moment.evidence());
+        if (occurrences > 1) {
+            summary.add(FindingMessage.of("recurring", occurrences));
+            evidence.put("occurrences", (long) occurrences);
+        }
+        summary.addAll(impact.sentences());
+        impact.addTo(evidence);
+        if (latest == null) {
+            summary.replaceAll(sentence -> sentence.inThePast().orElse(sentence));
+        }
+        // That this program could not reach a server needs no action once it has reconnected.
+        boolean isHarmless =
+                untilNanos.isPresent() && kind() == FindingKind.UNREACHABLE && severity() == Severity.WARNING;
+        return new Finding(
+                number,
+                kind(),
+                isHarmless ? Severity.NOTICE : moment.severity(),
+                moment.subject(),
+                moment.clients(),
+                moment.keys(),
+                moment.pattern(),
+                sinceNanos,
+                untilNanos,
+                Math.max(moment.lostNanos(), impact.lostNanos()),
+                List.copyOf(summary),
+                advice,
+                moment.nextStep(),
+                Collections.unmodifiableSequencedMap(evidence),
+                chart);
+    }
+
+    FindingKind kind() {
+        return worst.kind();
+    }
+
+    Severity severity() {
+        return worst.severity();
+    }
+
+    Optional<Key> firstKey() {
+        return worst.keys().stream().findFirst();
+    }
+
+    long sinceNanos() {
+        return sinceNanos;
+    }
+
+    /** Returns when the present occurrence began. */
+    long beganNanos() {
+        return beganNanos;
+    }
+
+    long seenNanos() {
+        return seenNanos;
+    }
+}

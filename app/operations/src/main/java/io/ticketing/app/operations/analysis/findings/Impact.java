@@ -1,0 +1,137 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.account.Item;
+import io.ticketing.app.operations.analysis.account.Tally;
+import io.ticketing.app.operations.analysis.attribution.Demand;
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.locks.WaiterGroup;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongBinaryOperator;
+
+/**
+ * What a finding has cost clients. The first three numbers are of one moment, and the others are totals.
+ *
+ * @param clients the clients that wait or were turned away recently; each waiter whose request was not seen is one
+ * @param indirect those among them that want only keys whose holders are blocked in turn
+ * @param waiting the requests that wait
+ * @param polledNanos the time that clients have spent between tries without waiting
+ */
+record Impact(
+        int clients, int indirect, int waiting, long waitedNanos, long polledNanos, long failures, long refusedTries) {
+    static final Impact NONE = new Impact(0, 0, 0, 0, 0, 0, 0);
+
+    private static final long RECENT_NANOS = 90 * Check.SECOND;
+
+    /** Returns the totals of a period. */
+    static Impact of(Tally sums) {
+        return new Impact(0, 0, 0, sums.get(Item.WAITED_NANOS), 0, sums.failures(), 0);
+    }
+
+    /** Returns the impact of some holds, and of the holds whose clients wait for them. */
+    static Impact of(List<BlockedGrant> roots, List<BlockedGrant> behind, CheckRound now) {
+        Set<Client> counted = new HashSet<>();
+        Impact direct = sum(roots, counted, now);
+        Impact others = sum(behind, counted, now);
+        return direct.plus(others)
+                .withMoment(direct.clients + others.clients, others.clients, direct.waiting + others.waiting);
+    }
+
+    private static Impact sum(List<BlockedGrant> grants, Set<Client> counted, CheckRound now) {
+        LockTracker tracker = now.observations().tracker();
+        Impact sum = NONE;
+        int clients = -counted.size();
+        int waiting = 0;
+        for (BlockedGrant grant : grants) {
+            Subject key = new Subject.OfKey(grant.key());
+            Demand demand = grant.demand();
+            long grantedNanos = grant.holder().grantedNanos();
+            long ages = 0;
+            for (Wait wait : tracker.queues().of(key)) {
+                counted.add(wait.client());
+                ages += wait.waitedNanos(grantedNanos, now.nanos());
+            }
+            for (WaiterGroup unseen : tracker.openWaits().unseen(key, now.nanos())) {
+                clients += unseen.count();
+                ages += unseen.waitedNanos(grantedNanos, now.nanos());
+            }
+            demand.turnedAwaySince(grant.lastWantedNanos() - RECENT_NANOS).forEach(counted::add);
+            waiting += grant.state().waiters();
+            // The ages include outages, during which the clients were in no queue.
+            long waitedNanos = Math.max(ages, grant.hold().waitedNanos(now.nanos()));
+            sum = sum.plus(
+                    new Impact(0, 0, 0, waitedNanos, demand.polledNanos(), demand.failures(), demand.refusedTries()));
+        }
+        return sum.withMoment(clients + counted.size(), 0, waiting);
+    }
+
+    private Impact withMoment(int allClients, int indirectClients, int requests) {
+        return new Impact(allClients, indirectClients, requests, waitedNanos, polledNanos, failures, refusedTries);
+    }
+
+    /** Returns these totals with the numbers of the other's moment. */
+    Impact withMomentOf(Impact other) {
+        return withMoment(other.clients, other.indirect, other.waiting);
+    }
+
+    /** Adds the totals, and keeps the worse moment. */
+    Impact plus(Impact other) {
+        return combine(other, Long::sum);
+    }
+
+    /** Keeps the higher totals and the worse moment. */
+    Impact max(Impact other) {
+        return combine(other, Math::max);
+    }
+
+    private Impact combine(Impact other, LongBinaryOperator total) {
+        return new Impact(
+                Math.max(clients, other.clients),
+                other.clients > clients ? other.indirect : indirect,
+                Math.max(waiting, other.waiting),
+                total.applyAsLong(waitedNanos, other.waitedNanos),
+                total.applyAsLong(polledNanos, other.polledNanos),
+                total.applyAsLong(failures, other.failures),
+                total.applyAsLong(refusedTries, other.refusedTries));
+    }
+
+    long lostNanos() {
+        return waitedNanos + polledNanos;
+    }
+
+    /** Returns a sentence for each kind of cost that there was. */
+    List<FindingMessage> sentences() {
+        List<FindingMessage> sentences = new ArrayList<>();
+        if (clients > 0 && waitedNanos > 0) {
+            String name = indirect > 0 ? "impact.indirect" : waiting > clients ? "impact.requests" : "impact.clients";
+            sentences.add(FindingMessage.of(name, clients, indirect, waiting));
+        }
+        if (waitedNanos > 0) {
+            sentences.add(FindingMessage.of(
+                    failures > 0 ? "impact.both" : "impact.waited", FindingMessage.span(waitedNanos), failures));
+        } else if (failures > 0) {
+            sentences.add(FindingMessage.of("impact.failed", failures));
+        }
+        if (refusedTries > 0) {
+            sentences.add(FindingMessage.of("impact.tries", refusedTries));
+        }
+        return sentences;
+    }
+
+    void addTo(Map<String, Number> evidence) {
+        if (clients > 0) {
+            evidence.put("blockedClients", (long) clients);
+            evidence.put("waiting", (long) waiting);
+        }
+        if (!equals(NONE)) {
+            evidence.put("lostSeconds", Symptom.seconds(lostNanos()));
+            evidence.put("failures", failures);
+        }
+    }
+}

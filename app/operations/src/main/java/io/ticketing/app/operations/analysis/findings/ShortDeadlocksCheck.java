@@ -1,0 +1,94 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.account.Item;
+import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.protocol.Key;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Finds deadlocks that each end with a time-out, and that keep coming back. */
+final class ShortDeadlocksCheck implements Check {
+    /** By chance, a few of any pattern's time-outs look like the end of a cycle. */
+    private static final double MIN_SHARE_OF_TIMEOUTS = 0.4;
+
+    private static final int MIN_GUESSES = 5;
+
+    private final BrokenCycles broken;
+
+    ShortDeadlocksCheck(BrokenCycles broken) {
+        this.broken = broken;
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.DEADLOCK;
+    }
+
+    @Override
+    public long lingerNanos() {
+        return 2 * SECOND;
+    }
+
+    @Override
+    public void examine(CheckRound now) {
+        broken.since(now.nanos() - Recurrence.WINDOW_NANOS).stream()
+                .collect(Collectors.groupingBy(
+                        cycle -> now.account().of(Collections.min(cycle.keys())),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .forEach((account, cycles) -> examine(account, cycles, now));
+    }
+
+    private void examine(PatternAccount first, List<BrokenCycles.Cycle> cycles, CheckRound now) {
+        List<Key> keys = cycles.stream()
+                .flatMap(cycle -> cycle.keys().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        List<PatternAccount> accounts =
+                keys.stream().map(now.account()::of).distinct().toList();
+        long sinceNanos = cycles.getFirst().sinceNanos();
+        long timeouts = accounts.stream()
+                .mapToLong(account ->
+                        account.ledger().since(sinceNanos, now.nanos()).get(Item.TIMEOUTS))
+                .sum();
+        boolean isCertain =
+                2 * cycles.stream().filter(BrokenCycles.Cycle::isCertain).count() > cycles.size();
+        if (!Recurrence.goesOn(cycles.stream().mapToLong(BrokenCycles.Cycle::untilNanos), now)
+                || (!isCertain && (cycles.size() < MIN_GUESSES || cycles.size() < MIN_SHARE_OF_TIMEOUTS * timeouts))) {
+            return;
+        }
+        List<Client> clients = cycles.stream()
+                .flatMap(cycle -> cycle.clients().stream())
+                .map(Client::current)
+                .distinct()
+                .toList();
+        long longestNanos = cycles.stream()
+                .mapToLong(cycle -> cycle.untilNanos() - cycle.sinceNanos())
+                .max()
+                .orElseThrow();
+        long spanNanos = cycles.getLast().untilNanos() - sinceNanos;
+        boolean isOwn = cycles.stream().allMatch(cycle -> cycle.keys().size() == 1);
+        Symptom symptom = new Symptom(kind(), first.activity().pattern(), Severity.WARNING, sinceNanos)
+                .withSubject(keys.getFirst())
+                .keys(keys)
+                .clients(clients)
+                .withIntensity(cycles.size())
+                .addSentence(
+                        isOwn ? "cycles.own" : isCertain ? "cycles" : "cycles.guess",
+                        cycles.size(),
+                        FindingMessage.span(spanNanos),
+                        now.keysOrPatterns(keys))
+                .count("deadlocks", cycles.size())
+                .count("clients", clients.size())
+                .count("keys", keys.size())
+                .seconds("lastedSeconds", spanNanos)
+                .withAdvice(new NextStep.ShowTimeline(keys.getFirst()), isOwn ? "cycles.advice.own" : "cycles.advice")
+                .chart(() -> now.harmChart(
+                        accounts.stream().map(PatternAccount::ledger).toList()));
+        now.reportPatterns(symptom, accounts, grant -> grant.heldNanos() <= 3 * longestNanos);
+    }
+}

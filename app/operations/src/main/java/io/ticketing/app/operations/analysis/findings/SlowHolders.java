@@ -1,0 +1,70 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.attribution.Charges;
+import io.ticketing.app.operations.analysis.attribution.HoldRecord;
+import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The clients of a pattern that hold its keys far longer than its other clients do.
+ *
+ * @param charges what was charged to their long holds
+ * @param share their share of all charges, from 0 to 1
+ * @param holdNanos the median of those long holds
+ * @param others the number of other clients
+ * @param othersHoldNanos the typical hold of those
+ */
+record SlowHolders(Charges charges, double share, long holdNanos, int others, long othersHoldNanos) {
+    private static final int FACTOR = 4;
+    private static final int MIN_HOLDS = 3;
+    private static final double MIN_SHARE = 0.6;
+
+    /** Compares hosts first, because a host may start a new process for each request, and then single programs. */
+    static Optional<SlowHolders> find(PatternAccount account, long sinceNanos) {
+        return find(account, sinceNanos, hold -> hold.client().host())
+                .or(() -> find(account, sinceNanos, HoldRecord::client));
+    }
+
+    private static Optional<SlowHolders> find(
+            PatternAccount account, long sinceNanos, Function<HoldRecord, Object> holder) {
+        List<HoldRecord> released = account.releasedSince(sinceNanos);
+        List<Double> means = released.stream()
+                .collect(Collectors.groupingBy(holder, Collectors.averagingLong(HoldRecord::heldNanos)))
+                .values()
+                .stream()
+                .sorted()
+                .toList();
+        if (means.isEmpty()) {
+            return Optional.empty();
+        }
+        double limitNanos = FACTOR * means.get((means.size() - 1) / 2);
+        Charges all = account.chargesSince(sinceNanos);
+        Charges overlong = all.where(hold -> hold.heldNanos() >= limitNanos);
+        Map<Object, Long> counts = overlong.holds().stream()
+                .filter(HoldRecord::isReleased)
+                .collect(Collectors.groupingBy(holder, Collectors.counting()));
+        Predicate<HoldRecord> isSlow = hold -> counts.getOrDefault(holder.apply(hold), 0L) >= MIN_HOLDS;
+        Charges slow = overlong.where(isSlow);
+        List<HoldRecord> ofOthers = released.stream().filter(isSlow.negate()).toList();
+        int others = (int) ofOthers.stream().map(holder).distinct().count();
+        // If others have long holds too, it may be chance that these clients had more of them.
+        boolean standOut = slow.totalNanos() >= MIN_SHARE * all.totalNanos()
+                && slow.holds().size()
+                        > FACTOR * (overlong.holds().size() - slow.holds().size())
+                && ofOthers.size() >= MIN_HOLDS
+                && others >= slow.by(holder).size();
+        return standOut
+                ? Optional.of(new SlowHolders(
+                        slow,
+                        all.shareOf(isSlow),
+                        HoldRecord.medianNanos(slow.holds()),
+                        others,
+                        HoldRecord.medianNanos(ofOthers)))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,98 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.account.Harm;
+import io.ticketing.app.operations.analysis.attribution.Charges;
+import io.ticketing.app.operations.analysis.attribution.HoldRecord;
+import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.usage.Usage;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Finds patterns whose waiting is charged to holds that ended by their leases, again and again. */
+final class UnreleasedLocksCheck implements Check {
+    private static final double MIN_SHARE = 0.5;
+    private static final long MIN_CHARGE_NANOS = 5 * SECOND;
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.UNRELEASED_LOCKS;
+    }
+
+    @Override
+    public void examine(CheckRound now) {
+        long fromNanos = now.nanos() - Recurrence.WINDOW_NANOS;
+        for (PatternAccount account : now.unexplainedPatterns()) {
+            // Late releases show that the holders are slow rather than forgetful.
+            if (account.lastExpiryNanos() >= fromNanos
+                    && !now.isActive(
+                            FindingKind.LEASE_OVERRUN, account.activity().pattern())) {
+                examine(account, account.chargesSince(fromNanos).where(UnreleasedLocksCheck::hasExpired), now);
+            }
+        }
+    }
+
+    private static boolean hasExpired(HoldRecord hold) {
+        return hold.outcome() == LockSpan.SpanOutcome.EXPIRED;
+    }
+
+    private void examine(PatternAccount account, Charges expired, CheckRound now) {
+        // One crash counts once, however many locks it left behind.
+        Map<Object, Long> occurrences = expired.holds().stream()
+                .collect(Collectors.toMap(
+                        hold -> hold.wasDisconnected() ? List.of(hold.client(), hold.disconnectedNanos()) : hold,
+                        HoldRecord::untilNanos,
+                        Math::max));
+        if (!Recurrence.goesOn(occurrences.values().stream().mapToLong(Long::longValue), now)
+                || expired.totalNanos() < MIN_CHARGE_NANOS) {
+            return;
+        }
+        long sinceNanos = expired.holds().stream()
+                .mapToLong(HoldRecord::grantedNanos)
+                .min()
+                .orElseThrow();
+        long leaseNanos = expired.by(HoldRecord::leaseNanos).getFirst().of();
+        Usage usage = account.activity().usage().withLease(leaseNanos);
+        boolean mayBeMeant =
+                usage.isSeldomReleased() && account.harm().filter(Harm::isLarge).isEmpty();
+        if (!mayBeMeant
+                && account.chargesSince(sinceNanos)
+                                .where(hold -> !hold.isRunning())
+                                .shareOf(UnreleasedLocksCheck::hasExpired)
+                        >= MIN_SHARE) {
+            now.reportPatterns(
+                    describe(account, expired, sinceNanos, leaseNanos, now),
+                    List.of(account),
+                    grant -> grant.hold().usage().equals(usage));
+        }
+    }
+
+    private Symptom describe(
+            PatternAccount account, Charges expired, long sinceNanos, long leaseNanos, CheckRound now) {
+        int count = expired.holds().size();
+        long disconnects =
+                expired.holds().stream().filter(HoldRecord::wasDisconnected).count();
+        Object subject = now.subjectOf(expired.keys());
+        return new Symptom(kind(), account.activity().pattern(), Severity.WARNING, sinceNanos)
+                .withSubject(subject)
+                .keys(expired.keys())
+                .clients(expired.clients())
+                .withIntensity(count)
+                .addSentence(
+                        "unreleased", count, subject, FindingMessage.span(leaseNanos), FindingMessage.time(sinceNanos))
+                .addSentence(
+                        disconnects == count
+                                ? "unreleased.crashes"
+                                : disconnects > 0 ? "unreleased.mixed" : "unreleased.holders",
+                        FindingMessage.hosts(expired.clients()),
+                        disconnects)
+                .count("expiries", count)
+                .count("disconnects", disconnects)
+                .seconds("leaseSeconds", leaseNanos)
+                .withAdvice(
+                        new NextStep.ShowTimeline(expired.keys().getFirst()),
+                        2 * disconnects > count ? "unreleased.advice.crashes" : "unreleased.advice")
+                .chart(() -> now.harmChart(List.of(account.ledger())));
+    }
+}

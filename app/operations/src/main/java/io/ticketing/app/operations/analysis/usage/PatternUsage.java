@@ -1,0 +1,115 @@
+package io.ticketing.app.operations.analysis.usage;
+
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * How the keys of one pattern are used. Keys with clearly different leases come from different code, so they are never
+ * judged by each other. This class is not thread-safe.
+ */
+public final class PatternUsage {
+    private static final int MAX_KEYS = 100;
+    private static final int SAMPLE_OF_A_KEY = 20;
+    private static final HoldTimes NO_TIMES = new HoldTimes(0);
+
+    private final Map<Integer, Usage> byLease = new HashMap<>();
+    private final BoundedMap<Key, HoldTimes> byKey = new BoundedMap<>(MAX_KEYS, true);
+
+    private final boolean areKeysAlike;
+
+    /**
+     * Creates a usage without any holds.
+     *
+     * @param areKeysAlike false for a group of unrelated keys, which are judged only by their own holds
+     */
+    public PatternUsage(boolean areKeysAlike) {
+        this.areKeysAlike = areKeysAlike;
+    }
+
+    /** Returns the usage of the keys with about this lease. There are two classes for each doubling of the lease. */
+    public Usage withLease(long leaseNanos) {
+        long seconds = Math.round(leaseNanos / 1e9);
+        return byLease.computeIfAbsent(Long.numberOfLeadingZeros(seconds * seconds), _ -> new Usage());
+    }
+
+    /** Returns the usage that has had the most grants. */
+    public Usage commonest() {
+        return byLease.values().stream()
+                .max(Comparator.comparingLong(Usage::grants))
+                .orElseGet(Usage::new);
+    }
+
+    /** Returns a key's own hold times. They are kept only for the keys that were used last. */
+    public HoldTimes timesOf(Key key) {
+        return byKey.computeIfAbsent(key, _ -> new HoldTimes(SAMPLE_OF_A_KEY));
+    }
+
+    /** Returns a key's own hold times, without beginning to keep them. */
+    public HoldTimes knownTimesOf(Key key) {
+        return byKey.getOrDefault(key, NO_TIMES);
+    }
+
+    /**
+     * Records a hold that its holder has released.
+     *
+     * @param wasHarmless false for a hold that was part of an incident, which must not become the usual
+     */
+    public void released(Key key, long leaseNanos, long heldNanos, boolean wasHarmless, long atNanos) {
+        Usage usage = withLease(leaseNanos);
+        if (wasHarmless || usage.typicalHold().filter(TypicalHold::isWellKnown).isEmpty()) {
+            timesOf(key).add(heldNanos, wasHarmless, atNanos);
+        }
+        usage.released(heldNanos, wasHarmless, atNanos);
+    }
+
+    /** Returns what is normal for the pattern as a whole. */
+    public KeyProfile profile(Expectation declared) {
+        return new KeyProfile(commonest().use(), declared, commonest().typicalHold());
+    }
+
+    /** Returns what is normal for one key. */
+    public KeyProfile profile(Usage usage, HoldTimes ofKey, Expectation declared) {
+        KeyProfile own = new KeyProfile(usage.use(), declared, ofKey.typical());
+        // Each of a fixed set of jobs does other work, however alike their names are.
+        if (!areKeysAlike || (own.is(KeyUse.JOB) && byKey.dropped() == 0)) {
+            return own;
+        }
+        return new KeyProfile(
+                own.inferred(),
+                declared,
+                usage.typicalHold()
+                        .map(ofAll -> own.typicalHold()
+                                .map(times -> combine(times, ofAll))
+                                .orElse(ofAll))
+                        .or(own::typicalHold));
+    }
+
+    private static TypicalHold combine(TypicalHold ofKey, TypicalHold ofAll) {
+        TypicalHold better = ofKey.isWellKnown() ? ofKey : ofAll;
+        return new TypicalHold(
+                better.medianNanos(),
+                better.p90Nanos(),
+                Math.max(ofKey.longestHarmlessNanos(), ofAll.longestHarmlessNanos()),
+                better.isWellKnown());
+    }
+
+    /** Adds the usage of keys that have turned out to belong to this pattern. */
+    public void merge(PatternUsage other) {
+        other.byLease.forEach((lease, usage) ->
+                byLease.computeIfAbsent(lease, _ -> new Usage()).merge(usage));
+        byKey.putAll(other.byKey);
+    }
+
+    /** Returns the {@linkplain Usage#longestWorkNanos longest work} under any lease. */
+    public long longestWorkNanos() {
+        return byLease.values().stream()
+                .mapToLong(Usage::longestWorkNanos)
+                .max()
+                .orElse(0);
+    }
+}

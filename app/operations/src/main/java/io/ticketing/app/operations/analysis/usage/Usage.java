@@ -1,0 +1,148 @@
+package io.ticketing.app.operations.analysis.usage;
+
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.protocol.Key;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How the keys of one pattern that have about the same lease are taken and given up, and the {@link KeyUse} that
+ * follows from it. A key's name plays no part. This class is not thread-safe.
+ */
+public final class Usage {
+    private static final int SAMPLE = 100;
+    private static final int MANY_KEYS = 5;
+    private static final int ENOUGH = 3;
+    private static final int RULE = 10;
+
+    private final HoldTimes holds = new HoldTimes(SAMPLE);
+    private final Set<Key> someKeys = new HashSet<>();
+    private long grants;
+    private long tries;
+    private long releases;
+    private long expiries;
+    private long holdsWithStandbys;
+    private long terms;
+    private long otherHolds;
+    private long longestWorkNanos;
+    private boolean refusesItsHolder;
+    private boolean wasQueuedFor;
+
+    /** Once keys were released as a rule, missing releases are a fault and no sign of another use. */
+    private boolean wasReleasedAsARule;
+
+    public void granted(Key key, boolean wasWillingToWait) {
+        grants++;
+        tries += wasWillingToWait ? 0 : 1;
+        if (someKeys.size() < MANY_KEYS) {
+            someKeys.add(key);
+        }
+    }
+
+    void released(long heldNanos, boolean wasHarmless, long atNanos) {
+        releases++;
+        wasReleasedAsARule |= releases >= RULE && 2 * releases > grants;
+        longestWorkNanos = Math.max(longestWorkNanos, heldNanos);
+        holds.add(heldNanos, wasHarmless, atNanos);
+    }
+
+    public void expired() {
+        expiries++;
+    }
+
+    /** Records a hold for which other clients have steadily waited or polled. */
+    public void noteStandbys() {
+        holdsWithStandbys++;
+    }
+
+    /** Records whether a hold looked like a leader's term of office. */
+    public void noteTerm(boolean isTerm) {
+        terms += isTerm ? 1 : 0;
+        otherHolds += isTerm ? 0 : 1;
+    }
+
+    /** Records that a client tried a key that it held itself. A leader knows that it leads, and does not do that. */
+    public void noteRefusedHolder() {
+        refusesItsHolder = true;
+    }
+
+    /** Returns the use that the traffic shows, or empty if it shows none yet. */
+    public Optional<KeyUse> use() {
+        if (hasStandbys() && terms > otherHolds) {
+            return Optional.of(KeyUse.LEADER);
+        }
+        if (!isTried()) {
+            return releases >= ENOUGH ? Optional.of(KeyUse.MUTEX) : Optional.empty();
+        }
+        if (isSeldomReleased()
+                && !hasStandbys()
+                && (someKeys.size() >= MANY_KEYS || (refusesItsHolder && expiries > 0))) {
+            return Optional.of(KeyUse.MARKER);
+        }
+        return releases + expiries > 0 ? Optional.of(KeyUse.JOB) : Optional.empty();
+    }
+
+    /** Returns whether most holds have other clients that stand by to take over. */
+    public boolean hasStandbys() {
+        return !refusesItsHolder && holdsWithStandbys > 0 && 3 * holdsWithStandbys >= grants;
+    }
+
+    /** Returns whether the keys are nearly always taken without waiting. */
+    private boolean isTried() {
+        return grants > 0 && 10 * tries >= 9 * grants;
+    }
+
+    /** Returns whether nothing shows that holders mean to release these keys. A marker may be released after an error. */
+    public boolean isSeldomReleased() {
+        return !wasReleasedAsARule && 3 * releases < Math.max(1, grants);
+    }
+
+    /** Returns whether the keys may be meant to outlast their holders, so that no finding may offer to release them. */
+    public boolean mayBeMarker(Expectation declared) {
+        return declared.use()
+                .map(use -> use == KeyUse.MARKER || (use == KeyUse.JOB && isSeldomReleased()))
+                .orElseGet(() -> (isTried() || (grants == 0 && !wasQueuedFor))
+                        && isSeldomReleased()
+                        && !use().equals(Optional.of(KeyUse.LEADER)));
+    }
+
+    public void noteQueue() {
+        wasQueuedFor = true;
+    }
+
+    /** Returns whether most holds end by their lease. One or two expiries are not enough, because they may be crashes. */
+    public boolean isLeftToExpire() {
+        return isSeldomReleased() && expiries >= ENOUGH;
+    }
+
+    /** Returns the longest time from a grant to its holder's release that no outage has delayed. */
+    public long longestWorkNanos() {
+        return longestWorkNanos;
+    }
+
+    public long grants() {
+        return grants;
+    }
+
+    Optional<TypicalHold> typicalHold() {
+        return holds.typical();
+    }
+
+    void merge(Usage other) {
+        holds.merge(other.holds);
+        other.someKeys.stream().limit(MANY_KEYS - someKeys.size()).forEach(someKeys::add);
+        grants += other.grants;
+        tries += other.tries;
+        releases += other.releases;
+        expiries += other.expiries;
+        holdsWithStandbys += other.holdsWithStandbys;
+        terms += other.terms;
+        otherHolds += other.otherHolds;
+        longestWorkNanos = Math.max(longestWorkNanos, other.longestWorkNanos);
+        refusesItsHolder |= other.refusesItsHolder;
+        wasQueuedFor |= other.wasQueuedFor;
+        wasReleasedAsARule |= other.wasReleasedAsARule;
+    }
+}
