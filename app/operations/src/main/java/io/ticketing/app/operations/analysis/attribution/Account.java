@@ -150,17 +150,13 @@ public final class Account implements LockListener {
     public void granted(Hold hold) {
         ReportedEvent grant = hold.grant();
         long atNanos = grant.atNanos();
-        boolean hasQueued = grant.row() == MatrixRow.A4;
         clients.noteRequest(grant.address(), hold.client(), atNanos);
         book(grant.keys(), hold.client(), ledger -> ledger.add(Item.GRANTS, 1, atNanos));
-        if (!hasQueued) {
+        if (grant.row() != MatrixRow.A4) {
             waitMicros.at(atNanos).add(0);
         }
         for (Key key : grant.keys()) {
-            patterns.of(key)
-                    .usage()
-                    .withLease(grant.leaseSeconds() * SECOND)
-                    .granted(key, hasQueued || grant.waitSeconds() > 0);
+            patterns.of(key).usage().withLease(grant.leaseSeconds() * SECOND).granted(key, !hold.wasTried());
             obstacles.granted(key, hold);
             if (!queueOf(key).isEmpty()) {
                 obstacles.at(key, atNanos).ifPresent(next -> settle(next, atNanos));

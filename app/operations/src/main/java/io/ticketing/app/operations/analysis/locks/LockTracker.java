@@ -44,6 +44,7 @@ public final class LockTracker {
     private final List<LockListener> listeners = new ArrayList<>();
     private final KeyMirror keys = new KeyMirror();
     private final Coverage coverage = new Coverage();
+    private final OpenTries tries = new OpenTries();
     private final EventLag lag = new EventLag();
     private final ClientRegistry registry = new ClientRegistry();
     private final ExpiredHolds expired = new ExpiredHolds(coverage);
@@ -291,6 +292,7 @@ public final class LockTracker {
             when kind == ObservedEvent.Kind.TIMED_OUT && event.row() == MatrixRow.A4 ->
                 waitEnded(event, queues.find(event), LockSpan.SpanOutcome.TIMED_OUT);
             case TIMED_OUT, BUSY -> {
+                var _ = tries.answered(event);
                 Client client = acquiring(event);
                 listeners.forEach(listener -> listener.refused(event, client));
             }
@@ -299,7 +301,8 @@ public final class LockTracker {
             case GRANT_RETURNED -> holdEnded(event, _ -> LockSpan.SpanOutcome.RETURNED);
             case WAITER_DROPPED -> waitEnded(event, queues.find(event), LockSpan.SpanOutcome.DROPPED);
             case NOT_CURRENT -> expired.refused(event).ifPresent(this::releasedLate);
-            case ACQUIRE_REQUESTED, RELEASE_REQUESTED -> {}
+            case ACQUIRE_REQUESTED -> tries.requested(event);
+            case RELEASE_REQUESTED -> {}
         }
     }
 
@@ -324,8 +327,10 @@ public final class LockTracker {
         boolean isFromQueue = event.row() == MatrixRow.A4;
         Wait wait = isFromQueue ? queues.find(event) : null;
         listeners.forEach(listener -> listener.granting(event, wait));
-        Hold hold =
-                new Hold(event, isFromQueue ? waitEnded(event, wait, LockSpan.SpanOutcome.GRANTED) : acquiring(event));
+        Hold hold = new Hold(
+                event,
+                isFromQueue ? waitEnded(event, wait, LockSpan.SpanOutcome.GRANTED) : acquiring(event),
+                tries.answered(event) && !isFromQueue);
         hold.client().noteGrant(event.cause() == MatrixRow.R1 && hold.client().equals(lastReleaser));
         expired.granted(event);
         Hold unended = holds.put(hold);

@@ -132,7 +132,7 @@ public final class PatternTracker implements LockListener {
     public void granted(Hold hold) {
         ReportedEvent grant = hold.grant();
         for (Key key : grant.keys()) {
-            detector.granted(key, grant.waitSeconds() != 0, grant.atNanos());
+            detector.granted(key, !hold.wasTried(), grant.atNanos());
             PatternActivity activity = of(key);
             activity.used(key, hold.client(), 1, grant.atNanos());
             activity.count(grant.atNanos(), counts -> {
