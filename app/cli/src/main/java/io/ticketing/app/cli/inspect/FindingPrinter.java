@@ -109,7 +109,7 @@ final class FindingPrinter {
                 + formatter.period(finding));
         printParagraph(formatter.summary(finding));
         if (withAdvice) {
-            printParagraph("What to do: " + formatter.advice(finding));
+            printParagraph((finding.isActive() ? "What to do: " : "") + formatter.advice(finding));
             contacts(finding)
                     .forEach(service -> printParagraph("Whom to call: " + service.summary()
                             + service.runbookLink().map(link -> " · " + link).orElse("")));

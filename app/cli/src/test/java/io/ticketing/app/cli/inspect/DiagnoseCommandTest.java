@@ -94,7 +94,10 @@ class DiagnoseCommandTest {
     void theTextGivesAdviceAndCoversTheWholeRecordingWithItsGap() {
         assertThat(new RunningCommand("diagnose", file).assertExitCode(12).out())
                 .startsWith("CRITICAL  Lease overrun")
-                .contains("What to do: Ask for a lease of at least", "covers the 3 h since", "10 min 05 s of that");
+                .contains(
+                        "A lease of 48 s instead of 30 s would have been long enough",
+                        "covers the 3 h since",
+                        "10 min 05 s of that");
     }
 
     @Test

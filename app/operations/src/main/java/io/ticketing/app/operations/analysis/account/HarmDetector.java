@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides from a ledger whether clients are being harmed at one instant. It knows nothing about causes. */
@@ -29,6 +30,8 @@ public final class HarmDetector {
     private static final long LONG_WAIT_NANOS = SECOND / 2;
     private static final int STANDING_WAITERS = 2;
     private static final int CROWD = 10;
+    private static final int MANY_DELAYS = 50;
+    private static final long SHORT_PAUSE_NANOS = 20 * SECOND;
 
     private final Ledger ledger;
     private final long normalHoldNanos;
@@ -85,7 +88,7 @@ public final class HarmDetector {
                 0.2, calm.map(usual -> 3 * usual.onAverage(Item.WAITED_NANOS)).orElse(0.0));
         List<Long> hurt = slotsWith(slot -> waiters(slot) >= unusualWaiters, fromNanos);
         Optional<Tally> usual = lasts(hurt) ? ledger.usualBefore(hurt.getFirst()) : Optional.empty();
-        if (usual.isEmpty()) {
+        if (usual.isEmpty() || usual.get().get(Item.RELEASES) < MIN_REQUESTS) {
             return Optional.empty();
         }
         Tally recent = ledger.since(hurt.getFirst(), nowNanos);
@@ -94,8 +97,8 @@ public final class HarmDetector {
                 || recent.meanWaitNanos() < WAIT_FACTOR * usual.get().meanWaitNanos()) {
             return Optional.empty();
         }
-        boolean isLarge = areManyDelayed(recent)
-                && hurt.size() * Ledger.SLOT_NANOS > Math.max(PERIODS.getFirst(), recent.get(Item.OBSERVED_NANOS) / 2)
+        boolean isLarge = areManyDelayed(recent, MIN_REQUESTS + 1)
+                && isSustained(hurt, recent)
                 && recent.meanWaitNanos()
                         >= 3 * Math.max(normalHoldNanos, usual.get().meanHoldNanos());
         return harm(isLarge ? Harm.Level.LONG_WAITS : Harm.Level.LONGER_WAITS, hurt, recent);
@@ -110,16 +113,28 @@ public final class HarmDetector {
         Tally recent = ledger.since(hurt.getFirst(), nowNanos);
         boolean isLarge = hurt.size() * Ledger.SLOT_NANOS >= PERIODS.getFirst()
                 && recent.onAverage(Item.WAITED_NANOS) >= CROWD
+                // A crowd that is served once, as after a migration, is no standing queue.
+                && recent.get(Item.DELAYS) >= Math.min(10 * CROWD, 2 * recent.onAverage(Item.WAITED_NANOS))
                 && recent.meanWaitNanos()
                         >= 2 * Math.max(LONG_WAIT_NANOS, Math.max(normalHoldNanos, recent.meanHoldNanos()));
-        return areManyDelayed(recent)
+        return areManyDelayed(recent, 2 * MIN_REQUESTS)
                 ? harm(isLarge ? Harm.Level.LONG_WAITS : Harm.Level.STANDING_QUEUE, hurt, recent)
                 : Optional.empty();
     }
 
-    private static boolean areManyDelayed(Tally recent) {
-        return recent.get(Item.DELAYS) >= Math.max(2 * MIN_REQUESTS, recent.grantsAndFailures() / 10)
+    private static boolean areManyDelayed(Tally recent, int atLeast) {
+        return recent.get(Item.DELAYS) >= Math.max(atLeast, recent.grantsAndFailures() / 10)
                 && recent.meanWaitNanos() >= LONG_WAIT_NANOS;
+    }
+
+    /** A long hold now and then, such as a compaction, leaves longer pauses and delays fewer requests. */
+    private static boolean isSustained(List<Long> hurt, Tally recent) {
+        boolean hasOnlyShortPauses = IntStream.range(1, hurt.size())
+                .allMatch(each -> hurt.get(each) - hurt.get(each - 1) <= SHORT_PAUSE_NANOS);
+        return hurt.getLast() - hurt.getFirst() >= PERIODS.getFirst()
+                && (hasOnlyShortPauses
+                        || (recent.get(Item.DELAYS) >= MANY_DELAYS
+                                && 3 * hurt.size() * Ledger.SLOT_NANOS > recent.get(Item.OBSERVED_NANOS)));
     }
 
     private static double waiters(Tally slot) {

@@ -210,7 +210,7 @@ public final class Account implements LockListener {
             return;
         }
         charged.ifPresentOrElse(known -> known.informUsageOfEnd(atNanos), () -> usage.withLease(hold.leaseNanos())
-                .noteTerm(false));
+                .noteShortHold(hold.client()));
     }
 
     @Override

@@ -71,15 +71,20 @@ public final class ChargedHold {
                 && demand.isHarmless()
                 && looksLikeTerm(Math.min(ALWAYS_A_TERM_NANOS, leaseNanos * 4 / 5), nowNanos)) {
             isTerm = true;
-            usage().noteTerm(true);
+            usage().noteTerm();
         }
     }
 
     /** A job may use much of its lease too, but nobody queues for a job. */
     void informUsageOfEnd(long atNanos) {
         informUsage(atNanos);
-        if (!isTerm) {
-            usage().noteTerm(demand.hasQueued() && looksLikeTerm(leaseNanos / 2, atNanos));
+        if (isTerm) {
+            return;
+        }
+        if (demand.hasQueued() && looksLikeTerm(leaseNanos / 2, atNanos)) {
+            usage().noteTerm();
+        } else {
+            usage().noteShortHold(client());
         }
     }
 

@@ -38,9 +38,16 @@ final class BrokenCycles implements LockListener {
      * A cycle that a time-out has ended.
      *
      * @param request the sequence number of the wait that timed out
+     * @param isTypical whether it has several keys, and that wait began right after its client had got one of them
      */
     record Cycle(
-            long request, List<Key> keys, List<Client> clients, long sinceNanos, long untilNanos, boolean isCertain) {}
+            long request,
+            List<Key> keys,
+            List<Client> clients,
+            long sinceNanos,
+            long untilNanos,
+            boolean isCertain,
+            boolean isTypical) {}
 
     BrokenCycles(Observations observations) {
         this.observations = observations;
@@ -59,7 +66,7 @@ final class BrokenCycles implements LockListener {
             List<ChargedHold> path = paths.get(next);
             ChargedHold last = path.getLast();
             if (mayBeNested(wait.request(), wait.client(), last)) {
-                byClosingToken.put(last.fencingToken(), cycleOf(wait, path));
+                byClosingToken.merge(last.fencingToken(), cycleOf(wait, path), BrokenCycles::likelier);
             }
             observations
                     .tracker()
@@ -70,6 +77,10 @@ final class BrokenCycles implements LockListener {
                     .filter(own -> mayBeNested(own.queued(), own.client(), last))
                     .forEachOrdered(own -> extend(path, own.queued(), reached, paths));
         }
+    }
+
+    private static Cycle likelier(Cycle earlier, Cycle later) {
+        return earlier.isTypical() && later.untilNanos() - earlier.untilNanos() <= PROMPT_NANOS ? earlier : later;
     }
 
     private static boolean mayBeNested(ReportedEvent request, Client sender, ChargedHold hold) {
@@ -104,7 +115,8 @@ final class BrokenCycles implements LockListener {
                 clients,
                 wait.span().fromNanos(),
                 wait.span().toNanos(),
-                isCertain);
+                isCertain,
+                path.size() > 1 && wait.span().fromNanos() - path.getLast().grantedNanos() <= Check.SECOND / 2);
     }
 
     @Override

@@ -44,7 +44,6 @@ final class CheckRound {
      */
     private static final long SETTLED_NANOS = 2 * Check.SECOND;
 
-    private static final long NESTED_NANOS = Check.SECOND / 10;
     private static final int MAX_KEYS_IN_A_CHART = 500;
 
     private final Observations observations;
@@ -144,26 +143,15 @@ final class CheckRound {
             observations.tracker().queues().of(new Subject.OfKey(all.get(next).key())).stream()
                     .collect(Collectors.groupingBy(Wait::client, LinkedHashMap::new, Collectors.toList()))
                     .forEach((client, waits) -> {
-                        if (waits.size() == 1 && visited.add(client)) {
+                        if (visited.add(client)) {
                             blockedBy(client).stream()
-                                    .filter(grant -> isHeldUp(grant, waits.getFirst()) && reached.add(grant.key()))
+                                    .filter(grant ->
+                                            waits.stream().anyMatch(grant::isHeldUpBy) && reached.add(grant.key()))
                                     .forEachOrdered(all::add);
                         }
                     });
         }
         return all.subList(roots.size(), all.size());
-    }
-
-    /** In a client with several threads, a wait belongs to a hold only if it began within the usual time of that hold. */
-    private static boolean isHeldUp(BlockedGrant grant, Wait wait) {
-        long afterNanos = wait.sinceNanos() - grant.holder().grantedNanos();
-        return !grant.profile().isMeantToStay()
-                && (!grant.client().isConcurrent()
-                        || grant.profile()
-                                .typicalHold()
-                                .filter(usual ->
-                                        afterNanos >= -NESTED_NANOS && !usual.isExceeded(2, afterNanos - NESTED_NANOS))
-                                .isPresent());
     }
 
     Account account() {

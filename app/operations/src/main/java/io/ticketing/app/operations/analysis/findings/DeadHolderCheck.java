@@ -28,6 +28,11 @@ final class DeadHolderCheck implements Check {
     private static final long GRACE_NANOS = 3 * SECOND;
 
     private static final long COMMAND_EXITS_NANOS = 2 * SECOND;
+    private static final int ACQUIRES_OF_A_COMMAND = 3;
+
+    /** A holder that others stand by for gets this long to come back, even if it usually works for longer. */
+    private static final long MISSED_NANOS = 45 * SECOND;
+
     private static final int MAX_SUSPECTS = 1_000;
 
     private final Set<Client> suspects = Collections.newSetFromMap(new BoundedMap<>(MAX_SUSPECTS, false));
@@ -88,6 +93,7 @@ final class DeadHolderCheck implements Check {
         ObservedHolder first = holder(keys.getFirst());
         return client.isDisconnected()
                 && client.grants() <= 1
+                && client.acquires() <= ACQUIRES_OF_A_COMMAND
                 && keys.stream().allMatch(key -> holder(key).fencingToken() == first.fencingToken())
                 && (!client.wasDisconnectSeen()
                         || client.disconnectedNanos() - first.grantedNanos() < COMMAND_EXITS_NANOS);
@@ -116,12 +122,17 @@ final class DeadHolderCheck implements Check {
 
     /** A holder that is within its usual time may have reconnected, which the server learns only from its next request. */
     private boolean isHarmful(BlockedGrant grant, CheckRound now) {
-        boolean leads = grant.profile().is(KeyUse.LEADER);
-        boolean mayBeWorking = (leads || !grant.profile().isHoldKnown()) && cuts.wasCut(grant);
-        return !mayBeWorking
-                && (leads || !grant.isWithinUsualTime())
+        boolean isMissed = grant.hold().usage().hasStandbys()
+                && !now.isWithin(MISSED_NANOS, grant.client().disconnectedNanos());
+        boolean isOverdue =
+                grant.profile().isHoldKnown() && !grant.profile().isMeantToStay() && !grant.isWithinUsualTime();
+        return (isOverdue || (!cuts.wasCut(grant) && (isMissed || !mayBeAtWork(grant))))
                 && (grant.isWantedNow(now) || now.isActive(kind(), grant.client()))
                 && (grant.demand().hasQueued() || grant.hold().usage().hasStandbys() || !mayBeMarker(grant.key(), now));
+    }
+
+    private static boolean mayBeAtWork(BlockedGrant grant) {
+        return grant.isWithinUsualTime() && !grant.profile().is(KeyUse.LEADER);
     }
 
     private void report(Client client, List<ReportedKey> held, KeysByClient.ClientKeys all, CheckRound now) {
@@ -170,6 +181,8 @@ final class DeadHolderCheck implements Check {
                             blocked.stream().anyMatch(grant -> grant.isWantedNow(now)) ? "dead.alive" : "dead.unwanted",
                             count)
                     .withAdvice(new NextStep.ShowKeys(), "dead.advice.none");
+        } else if (blocked.stream().allMatch(DeadHolderCheck::mayBeAtWork)) {
+            symptom.withAdvice(new NextStep.ShowKeys(), "dead.advice.ask");
         } else if (harmful.stream().allMatch(key -> mayBeMarker(key, now))) {
             symptom.withAdvice(new NextStep.ShowKeys(), "dead.advice.marker");
         } else {

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -201,17 +200,15 @@ final class DeadlockCheck implements Check {
             return false;
         }
         Long reported = reportedNanos.get(Set.copyOf(cycle.keys()));
-        if (reported != null && now.isWithin(RECURRENCE_NANOS, reported)) {
+        if (reported != null && isCertain(cycle, members) && now.isWithin(RECURRENCE_NANOS, reported)) {
             return true;
         }
         long lastedNanos =
                 now.observations().tracker().coverage().observedNanos(cycle.closedNanos(), cycle.seenNanos());
-        if (isCertain(cycle, members)
-                || members.stream().allMatch(grant -> isOverdue(grant, 10).orElse(false))) {
+        if (isCertain(cycle, members)) {
             return lastedNanos >= CERTAIN_CYCLE_NANOS;
         }
-        return lastedNanos >= UNCERTAIN_CYCLE_NANOS
-                && members.stream().allMatch(grant -> isOverdue(grant, 3).orElse(true));
+        return lastedNanos >= UNCERTAIN_CYCLE_NANOS && members.stream().noneMatch(BlockedGrant::isWithinUsualTime);
     }
 
     /**
@@ -234,10 +231,6 @@ final class DeadlockCheck implements Check {
                         .filter(usual ->
                                 usual.isExceeded(3, closedNanos - grant.holder().grantedNanos() - SECOND))
                         .isEmpty();
-    }
-
-    private static Optional<Boolean> isOverdue(BlockedGrant grant, int times) {
-        return grant.profile().typicalHold().map(usual -> usual.isExceeded(times, grant.heldNanos()));
     }
 
     private static boolean isCertain(Cycle cycle, List<BlockedGrant> members) {
@@ -280,7 +273,7 @@ final class DeadlockCheck implements Check {
                             ? "deadlock.guess.hosts"
                             : clients.size() > 1 ? "deadlock.guess" : "deadlock.guess.own",
                     FindingMessage.span(now.nanos() - cycle.closedNanos()));
-            if (!youngest.profile().isHoldKnown() || youngest.isWithinUsualTime()) {
+            if (!youngest.isReleasable()) {
                 symptom.withAdvice(new NextStep.ShowTimeline(youngest.key()), "deadlock.advice.ask");
             } else {
                 symptom.withAdvice(

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,7 +115,7 @@ final class Episode {
             return tell(
                     worst,
                     earlier.plus(current),
-                    FindingMessage.of("recurring.advice"),
+                    FindingMessage.of(hasRecurred() ? "recurring.advice" : "aftermath.advice"),
                     lastChart,
                     OptionalLong.empty());
         }
@@ -140,7 +141,7 @@ final class Episode {
             OptionalLong untilNanos) {
         List<FindingMessage> summary = new ArrayList<>(moment.summary());
         SequencedMap<String, Number> evidence = new LinkedHashMap<>(moment.evidence());
-        if (occurrences > 1) {
+        if (hasRecurred()) {
             summary.add(FindingMessage.of("recurring", occurrences));
             evidence.put("occurrences", (long) occurrences);
         }
@@ -149,13 +150,10 @@ final class Episode {
         if (latest == null) {
             summary.replaceAll(sentence -> sentence.inThePast().orElse(sentence));
         }
-        // That this program could not reach a server needs no action once it has reconnected.
-        boolean isHarmless =
-                untilNanos.isPresent() && kind() == FindingKind.UNREACHABLE && severity() == Severity.WARNING;
         return new Finding(
                 number,
                 kind(),
-                isHarmless ? Severity.NOTICE : moment.severity(),
+                untilNanos.isPresent() ? severityOnceEnded() : moment.severity(),
                 moment.subject(),
                 moment.clients(),
                 moment.keys(),
@@ -178,6 +176,10 @@ final class Episode {
         return worst.severity();
     }
 
+    SequencedSet<Key> keys() {
+        return worst.keys();
+    }
+
     Optional<Key> firstKey() {
         return worst.keys().stream().findFirst();
     }
@@ -193,5 +195,14 @@ final class Episode {
 
     long seenNanos() {
         return seenNanos;
+    }
+
+    boolean hasRecurred() {
+        return occurrences > 1;
+    }
+
+    /** That this program could not reach a server needs no action once it has reconnected. */
+    Severity severityOnceEnded() {
+        return kind() == FindingKind.UNREACHABLE && severity() == Severity.WARNING ? Severity.NOTICE : severity();
     }
 }

@@ -1,6 +1,10 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.Harm;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,7 +24,11 @@ final class EpisodeTracker {
     static final long RECURRENCE_NANOS = TimeWindow.FIVE_MINUTES.nanos();
 
     private static final int MAX_ACTIVE = 100;
+    private static final int MAX_WATCHED_KEYS = 10;
     private static final long KEPT_NANOS = TimeWindow.HOUR.nanos();
+
+    /** Harm that outlasts its cause by this long has become a finding of its own. */
+    private static final long AFTERMATH_NANOS = 60 * Check.SECOND;
 
     /** An effect may be dated this long before its cause. */
     private static final long TOGETHER_NANOS = 2 * Check.SECOND;
@@ -36,6 +44,7 @@ final class EpisodeTracker {
     /** The episodes that are not occurring now, newest first, each as it is told once it has ended. */
     private final SequencedMap<Episode, Finding> paused = new LinkedHashMap<>();
 
+    private Set<Episode> unresolved = Set.of();
     private long lastNumber;
     private long updatedNanos;
     private int leftOut;
@@ -70,6 +79,37 @@ final class EpisodeTracker {
                 .sorted(Comparator.comparing(Symptom::severity))
                 .forEachOrdered(symptom -> record(symptom, reported));
         paused.keySet().removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
+        unresolved = paused.keySet().stream()
+                .filter(episode -> isUnresolved(episode, now))
+                .collect(Collectors.toSet());
+    }
+
+    /** A warning that is not occurring stays active while it is expected back, or while its harm goes on. */
+    private boolean isUnresolved(Episode episode, CheckRound now) {
+        long pausedNanos = updatedNanos - episode.seenNanos();
+        if (episode.severityOnceEnded() == Severity.NOTICE
+                || pausedNanos > RECURRENCE_NANOS
+                || episode.firstKey()
+                        .filter(key ->
+                                now.symptoms().stream().anyMatch(other -> other.isWarning() && other.concerns(key)))
+                        .isPresent()) {
+            return false;
+        }
+        return pausedNanos < episode.expectedBackNanos()
+                || (episode.kind().explainsHarm()
+                        && pausedNanos <= AFTERMATH_NANOS
+                        && episode.keys().stream()
+                                .limit(MAX_WATCHED_KEYS)
+                                .anyMatch(key -> doesHarmGoOn(episode, key, now)));
+    }
+
+    private static boolean doesHarmGoOn(Episode episode, Key key, CheckRound now) {
+        boolean isStillQueued = now.observations().tracker().queues().of(new Subject.OfKey(key)).stream()
+                .limit(1)
+                .anyMatch(first -> first.sinceNanos() < episode.seenNanos());
+        return (isStillQueued && now.observations().patterns().profileOf(key).is(KeyUse.MUTEX))
+                || (episode.hasRecurred()
+                        && now.account().of(key).harm().filter(Harm::isLarge).isPresent());
     }
 
     private void record(Symptom symptom, Set<Identity> reported) {
@@ -170,9 +210,7 @@ final class EpisodeTracker {
                 active.values().stream().map(Episode::asActive).collect(Collectors.toCollection(ArrayList::new));
         List<Finding> ended = new ArrayList<>();
         paused.forEach((episode, finding) -> {
-            if (finding.severity() != Severity.NOTICE
-                    && updatedNanos - episode.seenNanos() < episode.expectedBackNanos()
-                    && now.size() < MAX_ACTIVE) {
+            if (unresolved.contains(episode) && now.size() < MAX_ACTIVE) {
                 now.add(episode.asActive());
             } else {
                 ended.add(finding);

@@ -7,9 +7,11 @@ import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.InheritedHolders;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 
 /** Finds the one hold to which the waiting is charged, when it lasts far longer than usual. */
 final class HangingHolderCheck implements Check {
@@ -22,11 +24,7 @@ final class HangingHolderCheck implements Check {
     /** Without a usual hold time, the time that others lose is the only evidence, so there must be more of it. */
     private static final long DEMAND_WITHOUT_USUAL_NANOS = 20 * SECOND;
 
-    /** While a few clients wait and none fails, a rare long piece of work gets this much time before a release is offered. */
-    private static final long PATIENCE_NANOS = 30 * SECOND;
-
     private static final long GROWTH_STEP_NANOS = 15 * SECOND;
-    private static final int CROWD = 25;
 
     @Override
     public FindingKind kind() {
@@ -36,9 +34,12 @@ final class HangingHolderCheck implements Check {
     /** Examines the holders that do not wait first, because one that waits may itself be a victim. */
     @Override
     public void examine(CheckRound now) {
-        for (Client client : now.blockers().stream()
-                .sorted(Comparator.comparing(each -> waitsForOthers(each, now)))
-                .toList()) {
+        List<Client> victims = now.blockers().stream()
+                .filter(each -> waitsForOthers(each, now))
+                .toList();
+        SequencedSet<Client> inOrder = new LinkedHashSet<>(now.blockers());
+        victims.forEach(inOrder::addLast);
+        for (Client client : inOrder) {
             boolean stands = now.isActive(kind(), client);
             List<BlockedGrant> overdue = now.blockedBy(client).stream()
                     .filter(HangingHolderCheck::isOverdue)
@@ -55,13 +56,19 @@ final class HangingHolderCheck implements Check {
     }
 
     private static boolean waitsForOthers(Client client, CheckRound now) {
+        return now.blockedBy(client).stream().anyMatch(grant -> isOverdue(grant) && isVictim(grant, now));
+    }
+
+    /** Returns whether a hold goes on because its holder waits for a key of another client. */
+    private static boolean isVictim(BlockedGrant grant, CheckRound now) {
+        Client client = grant.client();
         return client.openWaits() > 0
+                && !grant.isHolderGone()
                 && now.observations().tracker().queues().of(new Subject.OfAddress(client.host())).stream()
-                        .filter(wait -> wait.client().equals(client))
+                        .filter(wait -> wait.client().equals(client) && grant.isHeldUpBy(wait))
                         .flatMap(wait ->
                                 now.account().chargedHoldOf(wait.queued().keys().getFirst()).stream())
-                        .anyMatch(hold -> !hold.client().equals(client)
-                                && now.nanos() - hold.grantedNanos() >= MIN_HANG_NANOS / 2);
+                        .anyMatch(hold -> !hold.client().equals(client) && !hold.isWaitingNormal());
     }
 
     static boolean isOverdue(BlockedGrant grant) {
@@ -88,8 +95,7 @@ final class HangingHolderCheck implements Check {
                 .declared()
                 .use()
                 .map(use -> use == KeyUse.MUTEX)
-                .orElseGet(() ->
-                        grant.demand().timeouts() > 1 || grant.state().waiters() >= CROWD || keepsGrowing(grant, now));
+                .orElseGet(() -> grant.demand().timeouts() > 1 || grant.isCrowded() || keepsGrowing(grant, now));
     }
 
     private static boolean keepsGrowing(BlockedGrant grant, CheckRound now) {
@@ -140,17 +146,18 @@ final class HangingHolderCheck implements Check {
                 .seconds("leaseLeftSeconds", leaseLeftNanos)
                 .chart(() -> now.demandChart(keys));
         compareWithUsual(symptom, first);
-        boolean waitsItself = !client.isConcurrent() && client.openWaits() > 0;
+
         if (first.isHolderGone()) {
             symptom.addSentence("hanging.closed", first.key());
-        } else if (waitsItself) {
+        } else if (isVictim(first, now)) {
             symptom.addSentence("hanging.waits");
+        } else if (first.holder().presence() == ObservedHolder.Presence.NOT_SEEN) {
+            symptom.addSentence("hanging.unseen");
         }
-        List<BlockedGrant> releasable =
-                grants.stream().filter(HangingHolderCheck::isReleasable).toList();
-        if (severity == Severity.NOTICE
-                || !releasable.contains(first)
-                || (waitsItself && !first.isHolderGone() && waitsForOthers(client, now))) {
+        List<BlockedGrant> releasable = grants.stream()
+                .filter(grant -> grant.isReleasable() && !isVictim(grant, now))
+                .toList();
+        if (severity == Severity.NOTICE || !releasable.contains(first)) {
             symptom.withAdvice(
                     new NextStep.ShowTimeline(first.key()),
                     severity == Severity.NOTICE ? "hanging.advice.unsure" : "hanging.advice.ask",
@@ -167,15 +174,6 @@ final class HangingHolderCheck implements Check {
             }
         }
         now.reportHolds(symptom, grants);
-    }
-
-    private static boolean isReleasable(BlockedGrant grant) {
-        boolean mayLead = !grant.profile().isHoldKnown()
-                && grant.profile().use().isEmpty()
-                && grant.state().waiters() < CROWD;
-        return !grant.hold().usage().mayBeMarker(grant.profile().declared())
-                && (grant.isHolderGone()
-                        || (!mayLead && (!grant.demand().isHarmless() || grant.heldNanos() >= PATIENCE_NANOS)));
     }
 
     private static void compareWithUsual(Symptom symptom, BlockedGrant grant) {

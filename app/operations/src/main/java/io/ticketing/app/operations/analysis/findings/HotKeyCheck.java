@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.attribution.ChargedHold;
 import io.ticketing.app.operations.analysis.attribution.HoldRecord;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
@@ -92,7 +91,8 @@ final class HotKeyCheck implements Check {
         return now.causeOf(now.account().of(key)).isEmpty()
                 && now.account()
                         .chargedHoldOf(key)
-                        .filter(ChargedHold::isWaitingNormal)
+                        .filter(hold -> hold.isWaitingNormal()
+                                || (hold.usage().mayBeLeader() && hold.demand().isHarmless()))
                         .isEmpty();
     }
 

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.locks.WaiterGroup;
+import io.ticketing.app.operations.state.clients.OwnerSeries;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +49,7 @@ record Impact(
         Impact sum = NONE;
         int clients = -counted.size();
         int waiting = 0;
+        Set<String> hosts = new HashSet<>();
         for (BlockedGrant grant : grants) {
             Subject key = new Subject.OfKey(grant.key());
             Demand demand = grant.demand();
@@ -55,13 +57,18 @@ record Impact(
             long ages = 0;
             for (Wait wait : tracker.queues().of(key)) {
                 counted.add(wait.client());
+                hosts.add(wait.client().host());
                 ages += wait.waitedNanos(grantedNanos, now.nanos());
             }
             for (WaiterGroup unseen : tracker.openWaits().unseen(key, now.nanos())) {
                 clients += unseen.count();
                 ages += unseen.waitedNanos(grantedNanos, now.nanos());
             }
-            demand.turnedAwaySince(grant.lastWantedNanos() - RECENT_NANOS).forEach(counted::add);
+            // Without a series of owners, a client that asks again on its other connection looks like a new one.
+            demand.turnedAwaySince(grant.lastWantedNanos() - RECENT_NANOS)
+                    .filter(client -> hosts.add(client.host())
+                            || OwnerSeries.isInSeries(client.snapshot().owner()))
+                    .forEachOrdered(counted::add);
             waiting += grant.state().waiters();
             // The ages include outages, during which the clients were in no queue.
             long waitedNanos = Math.max(ages, grant.hold().waitedNanos(now.nanos()));

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** Finds deadlocks that each end with a time-out, and that keep coming back. */
 final class ShortDeadlocksCheck implements Check {
     /** By chance, a few of any pattern's time-outs look like the end of a cycle. */
-    private static final double MIN_SHARE_OF_TIMEOUTS = 0.4;
+    private static final double MIN_SHARE = 0.4;
 
     private static final int MIN_GUESSES = 5;
 
@@ -51,14 +51,10 @@ final class ShortDeadlocksCheck implements Check {
         List<PatternAccount> accounts =
                 keys.stream().map(now.account()::of).distinct().toList();
         long sinceNanos = cycles.getFirst().sinceNanos();
-        long timeouts = accounts.stream()
-                .mapToLong(account ->
-                        account.ledger().since(sinceNanos, now.nanos()).get(Item.TIMEOUTS))
-                .sum();
         boolean isCertain =
                 2 * cycles.stream().filter(BrokenCycles.Cycle::isCertain).count() > cycles.size();
         if (!Recurrence.goesOn(cycles.stream().mapToLong(BrokenCycles.Cycle::untilNanos), now)
-                || (!isCertain && (cycles.size() < MIN_GUESSES || cycles.size() < MIN_SHARE_OF_TIMEOUTS * timeouts))) {
+                || (!isCertain && !areTooManyForChance(cycles, accounts, now))) {
             return;
         }
         List<Client> clients = cycles.stream()
@@ -90,5 +86,22 @@ final class ShortDeadlocksCheck implements Check {
                 .chart(() -> now.harmChart(
                         accounts.stream().map(PatternAccount::ledger).toList()));
         now.reportPatterns(symptom, accounts, grant -> grant.heldNanos() <= 3 * longestNanos);
+    }
+
+    /** The requests that queue behind a cycle time out too, so cycles are also compared with the holds of their length. */
+    private static boolean areTooManyForChance(
+            List<BrokenCycles.Cycle> cycles, List<PatternAccount> accounts, CheckRound now) {
+        BrokenCycles.Cycle first = cycles.getFirst();
+        long timeouts = accounts.stream()
+                .mapToLong(account ->
+                        account.ledger().since(first.sinceNanos(), now.nanos()).get(Item.TIMEOUTS))
+                .sum();
+        long longHolds = accounts.stream()
+                .flatMap(account -> account.chargesSince(first.sinceNanos()).holds().stream())
+                .filter(hold -> hold.heldNanos() >= first.untilNanos() - first.sinceNanos())
+                .count();
+        long typical = cycles.stream().filter(BrokenCycles.Cycle::isTypical).count();
+        return (cycles.size() >= MIN_GUESSES && cycles.size() >= MIN_SHARE * timeouts)
+                || (typical >= MIN_GUESSES && typical >= MIN_SHARE * longHolds);
     }
 }

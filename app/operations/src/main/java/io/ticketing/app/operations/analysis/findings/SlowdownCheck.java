@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
 final class SlowdownCheck implements Check {
     private static final int FACTOR = 2;
     private static final int MIN_HOLDS = 5;
+    private static final int OUTLIER_FACTOR = 10;
+    private static final int MIN_OUTLIERS = 3;
     private static final double MIN_SHARE = 0.6;
 
     /** Waits that are merely longer than usual may be chance, so then the holds must show more. */
@@ -36,7 +38,7 @@ final class SlowdownCheck implements Check {
             long holdNanos,
             long usualNanos,
             List<Client> clients,
-            boolean isStalled) {}
+            String sentence) {}
 
     @Override
     public FindingKind kind() {
@@ -79,7 +81,8 @@ final class SlowdownCheck implements Check {
                                         usual.meanHoldNanos(),
                                         harm.isLarge() ? FACTOR : CLEAR_FACTOR)
                                         .stream())
-                                .findFirst());
+                                .findFirst()
+                                .or(() -> slowedAtTimes(account, harm, usual.meanHoldNanos())));
     }
 
     private static Optional<Case> slowed(PatternAccount account, long sinceNanos, long usualNanos, int factor) {
@@ -101,7 +104,35 @@ final class SlowdownCheck implements Check {
                         holdNanos,
                         usualNanos,
                         slow.stream().map(HoldRecord::client).distinct().toList(),
-                        false))
+                        "slowdown"))
+                : Optional.empty();
+    }
+
+    /** Finds a few very long holds among ordinary ones, when they do not all come from one of several clients. */
+    private static Optional<Case> slowedAtTimes(PatternAccount account, Harm harm, long usualNanos) {
+        long limitNanos = Math.max(OUTLIER_FACTOR * usualNanos, account.declaredHoldNanos());
+        long sinceNanos = account.periodsOf(harm).getFirst();
+        Charges all = account.chargesSince(sinceNanos);
+        Charges slow = all.where(hold -> hold.isReleased() && hold.heldNanos() > limitNanos);
+        // The holds of one chain are all long at once, and count as one.
+        long moments = slow.holds().stream()
+                .mapToLong(hold -> hold.untilNanos() / STALL_NANOS)
+                .distinct()
+                .count();
+        // The ordinary holds bear the waiting while each queue drains, so the long ones need only half the share.
+        boolean isCause = harm.isLarge()
+                && moments >= MIN_OUTLIERS
+                && slow.totalNanos() >= MIN_SHARE / 2 * all.totalNanos()
+                && slow.clients().size() >= Math.min(2, all.clients().size());
+        return isCause
+                ? Optional.of(new Case(
+                        account,
+                        sinceNanos,
+                        slow,
+                        HoldRecord.medianNanos(slow.holds()),
+                        usualNanos,
+                        slow.clients(),
+                        "slowdown.some"))
                 : Optional.empty();
     }
 
@@ -134,7 +165,13 @@ final class SlowdownCheck implements Check {
         return othersWork || charges.holds().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Case(
-                        account, sinceNanos, charges, oldest.get().heldNanos(), usual.medianNanos(), clients, true));
+                        account,
+                        sinceNanos,
+                        charges,
+                        oldest.get().heldNanos(),
+                        usual.medianNanos(),
+                        clients,
+                        "slowdown.stalled"));
     }
 
     private void report(List<Case> cases, CheckRound now) {
@@ -155,7 +192,7 @@ final class SlowdownCheck implements Check {
                 .clients(worst.clients())
                 .withIntensity((double) worst.holdNanos() * cases.size())
                 .addSentence(
-                        worst.isStalled() ? "slowdown.stalled" : "slowdown",
+                        worst.sentence(),
                         subjects.getFirst(),
                         FindingMessage.span(worst.holdNanos()),
                         FindingMessage.span(worst.usualNanos()),

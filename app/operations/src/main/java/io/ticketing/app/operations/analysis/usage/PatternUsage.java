@@ -7,6 +7,7 @@ import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How the keys of one pattern are used. Keys with clearly different leases come from different code, so they are never
@@ -74,6 +75,9 @@ public final class PatternUsage {
 
     /** Returns what is normal for one key. */
     public KeyProfile profile(Usage usage, HoldTimes ofKey, Expectation declared) {
+        if (usage.mayBeLeader() && declared.use().isEmpty()) {
+            return new KeyProfile(usage.use(), declared, Optional.empty());
+        }
         KeyProfile own = new KeyProfile(usage.use(), declared, ofKey.typical());
         // Each of a fixed set of jobs does other work, however alike their names are.
         if (!areKeysAlike || (own.is(KeyUse.JOB) && byKey.dropped() == 0)) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.usage;
 
+import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.protocol.Key;
@@ -19,13 +20,13 @@ public final class Usage {
 
     private final HoldTimes holds = new HoldTimes(SAMPLE);
     private final Set<Key> someKeys = new HashSet<>();
+    private final Terms terms = new Terms();
     private long grants;
     private long tries;
     private long releases;
     private long expiries;
     private long holdsWithStandbys;
-    private long terms;
-    private long otherHolds;
+
     private long longestWorkNanos;
     private boolean refusesItsHolder;
     private boolean wasQueuedFor;
@@ -57,10 +58,19 @@ public final class Usage {
         holdsWithStandbys++;
     }
 
-    /** Records whether a hold looked like a leader's term of office. */
-    public void noteTerm(boolean isTerm) {
-        terms += isTerm ? 1 : 0;
-        otherHolds += isTerm ? 0 : 1;
+    /** Records a hold that looked like a leader's term of office. */
+    public void noteTerm() {
+        terms.addTerm();
+    }
+
+    /** Records a hold that has ended without looking like a term. */
+    public void noteShortHold(Client holder) {
+        terms.addShortHold(holder);
+    }
+
+    /** Returns whether all holds so far could have been terms, so that their lengths say nothing yet. */
+    public boolean mayBeLeader() {
+        return hasStandbys() && terms.areUncontradicted();
     }
 
     /** Records that a client tried a key that it held itself. A leader knows that it leads, and does not do that. */
@@ -70,8 +80,11 @@ public final class Usage {
 
     /** Returns the use that the traffic shows, or empty if it shows none yet. */
     public Optional<KeyUse> use() {
-        if (hasStandbys() && terms > otherHolds) {
+        if (hasStandbys() && terms.prevail()) {
             return Optional.of(KeyUse.LEADER);
+        }
+        if (mayBeLeader()) {
+            return Optional.empty();
         }
         if (!isTried()) {
             return releases >= ENOUGH ? Optional.of(KeyUse.MUTEX) : Optional.empty();
@@ -138,8 +151,7 @@ public final class Usage {
         releases += other.releases;
         expiries += other.expiries;
         holdsWithStandbys += other.holdsWithStandbys;
-        terms += other.terms;
-        otherHolds += other.otherHolds;
+        terms.merge(other.terms);
         longestWorkNanos = Math.max(longestWorkNanos, other.longestWorkNanos);
         refusesItsHolder |= other.refusesItsHolder;
         wasQueuedFor |= other.wasQueuedFor;

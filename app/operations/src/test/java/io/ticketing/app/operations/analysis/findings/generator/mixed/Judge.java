@@ -47,7 +47,10 @@ final class Judge {
         List<FindingsAtSecond> wrong =
                 harmed.stream().filter(this::hasWrongCause).toList();
         boolean isRight = 2 * (green.size() + wrong.size()) < harmed.size();
-        noteDuringHarm(Miss.GREEN_DURING_HARM, green, harmed.size());
+        noteDuringHarm(
+                story.hasDeathWithoutEvidence() ? Miss.GREEN_WITHOUT_EVIDENCE : Miss.GREEN_DURING_HARM,
+                green,
+                harmed.size());
         if (!isRight) {
             noteDuringHarm(Miss.WRONG_CAUSE, wrong, harmed.size());
         }

@@ -10,6 +10,8 @@ enum Miss {
     HARM_WITHOUT_DISTURBANCE(true),
     /** Such a release may be the way out, as in a deadlock. */
     RELEASES_WORKING_HOLDER_IN_TROUBLE(false),
+    /** A leader died after a failover, and had sent the new server nothing. Its events equal those of a healthy run. */
+    GREEN_WITHOUT_EVIDENCE(false),
     WRONG_CAUSE(false),
     WARNING_IN_HEALTHY_RUN(false),
     WARNING_BEFORE_DISTURBANCE(false);

@@ -20,6 +20,7 @@ final class MixedStory implements Story {
     Optional<Disturbance> disturbance = Optional.empty();
     double calmUntilSeconds = Double.POSITIVE_INFINITY;
     int seconds;
+    private final List<Hold> inherited = new ArrayList<>();
     private boolean failsOver;
 
     @Override
@@ -57,7 +58,15 @@ final class MixedStory implements Story {
             }
         }
         if (failsOver) {
-            world.after(dice.between(10, seconds - 20), world::failOver);
+            world.after(dice.between(10, seconds - 20), () -> {
+                victims.forEach(victim -> victim.instances.forEach(instance -> inherited.addAll(instance.holds())));
+                world.failOver();
+            });
         }
+    }
+
+    boolean hasDeathWithoutEvidence() {
+        return disturbance.equals(Optional.of(Disturbance.DEAD_LEADER))
+                && inherited.stream().anyMatch(hold -> hold.abandoned < seconds);
     }
 }

@@ -1,0 +1,51 @@
+package io.ticketing.app.operations.analysis.usage;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Weighs the holds that looked like a leader's term of office against those that did not. A deployment cuts several
+ * terms short, so a short hold counts fully only if its holder came back for more. This class is not thread-safe.
+ */
+final class Terms {
+    private static final int HOLDS_OF_A_DEPLOYMENT = 10;
+
+    private long terms;
+    private long shortHolds;
+    private long returns;
+    private @Nullable Client lastHolder;
+    private long acquiresOfLastHolder;
+
+    void addTerm() {
+        terms++;
+    }
+
+    void addShortHold(Client holder) {
+        returns = returns();
+        shortHolds++;
+        lastHolder = holder;
+        acquiresOfLastHolder = holder.current().acquires();
+    }
+
+    private long returns() {
+        return returns + (lastHolder != null && lastHolder.current().acquires() > acquiresOfLastHolder ? 1 : 0);
+    }
+
+    private long evidenceAgainst() {
+        return Math.max(returns(), shortHolds / HOLDS_OF_A_DEPLOYMENT);
+    }
+
+    boolean prevail() {
+        return terms > evidenceAgainst();
+    }
+
+    boolean areUncontradicted() {
+        return evidenceAgainst() == 0;
+    }
+
+    void merge(Terms other) {
+        terms += other.terms;
+        shortHolds += other.shortHolds;
+        returns += other.returns();
+    }
+}
