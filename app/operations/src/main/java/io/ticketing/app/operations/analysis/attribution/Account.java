@@ -120,7 +120,7 @@ public final class Account implements LockListener {
         long atNanos = span.toNanos();
         obstacles.heldUpWith(wait.client()).forEach(hold -> settle(hold, atNanos));
         span.keys().forEach(key -> obstacles.knownAt(key).ifPresent(hold -> settle(hold, atNanos)));
-        obstacles.endedWait(wait.client());
+        obstacles.endedWait(wait);
         Long booked = span.beginSeen() ? bookedNanos.remove(span.sequence()) : null;
         if (!isWaitingNormal(wait.request())) {
             long fromNanos = booked != null
@@ -181,7 +181,9 @@ public final class Account implements LockListener {
         } else if (span.outcome() == LockSpan.SpanOutcome.EXPIRED) {
             book(span.keys(), hold.client(), ledger -> ledger.add(Item.EXPIRIES, 1, atNanos));
         }
-        span.keys().forEach(key -> end(key, hold, outcome));
+        span.keys()
+                .forEach(key ->
+                        end(key, hold, obstacles.wasSpentWaiting(hold) ? LockSpan.SpanOutcome.NOT_SEEN : outcome));
     }
 
     private void end(Key key, EndedSpan hold, LockSpan.SpanOutcome outcome) {
@@ -206,7 +208,7 @@ public final class Account implements LockListener {
             usage.released(key, hold.leaseNanos(), hold.lastedNanos(), wasHarmless, atNanos);
         } else if (outcome == LockSpan.SpanOutcome.EXPIRED) {
             usage.withLease(hold.leaseNanos()).expired();
-        } else {
+        } else if (hold.span().outcome() != LockSpan.SpanOutcome.RELEASED) {
             return;
         }
         charged.ifPresentOrElse(known -> known.informUsageOfEnd(atNanos), () -> usage.withLease(hold.leaseNanos())

@@ -1,8 +1,10 @@
 package io.ticketing.app.operations.analysis.attribution;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.platform.BoundedMap;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Obstacles {
     private static final int MAX_CHAIN = 16;
     private static final int MAX_NESTED = 8;
+    private static final long LONG_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LockTracker tracker;
     private final PatternTracker patterns;
@@ -32,6 +35,7 @@ final class Obstacles {
     private final Map<Key, ChargedHold> charged;
     private final Map<Client, Set<Key>> queuedBehind;
     private final Map<Client, ReportedEvent> lastWaits;
+    private final Map<Client, LockSpan> lastLongWaits;
 
     /** The keys' states may still show a holder whose end the events have reported. */
     private final Set<Long> endedTokens;
@@ -43,6 +47,7 @@ final class Obstacles {
         charged = new BoundedMap<>(limits.waits(), true);
         queuedBehind = new BoundedMap<>(limits.waits(), true);
         lastWaits = new BoundedMap<>(limits.waits(), false);
+        lastLongWaits = new BoundedMap<>(limits.waits(), false);
         endedTokens = Collections.newSetFromMap(new BoundedMap<>(limits.waits(), false));
     }
 
@@ -132,8 +137,21 @@ final class Obstacles {
         lastWaits.put(client, queued);
     }
 
-    void endedWait(Client client) {
-        lastWaits.remove(client);
+    void endedWait(EndedSpan wait) {
+        lastWaits.remove(wait.client());
+        if (wait.lastedNanos() >= LONG_WAIT_NANOS) {
+            lastLongWaits.put(wait.client(), wait.span());
+        }
+    }
+
+    /** Returns whether a released hold coincides with its client's wait for another key, and so shows no slow work. */
+    boolean wasSpentWaiting(EndedSpan hold) {
+        LockSpan wait = lastLongWaits.get(hold.client());
+        return wait != null
+                && hold.span().outcome() == LockSpan.SpanOutcome.RELEASED
+                && !wait.keys().equals(hold.span().keys())
+                && wait.fromNanos() >= hold.span().fromNanos()
+                && wait.toNanos() - wait.fromNanos() >= hold.lastedNanos() / 10 * 9;
     }
 
     /**

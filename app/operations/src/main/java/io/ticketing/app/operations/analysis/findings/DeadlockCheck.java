@@ -36,7 +36,8 @@ final class DeadlockCheck implements Check {
      */
     private static final long CERTAIN_CYCLE_NANOS = 7 * SECOND / 2;
 
-    private static final long UNCERTAIN_CYCLE_NANOS = 10 * SECOND;
+    /** This is shorter than the time after which each hold of the cycle would be reported as hanging. */
+    private static final long UNCERTAIN_CYCLE_NANOS = 8 * SECOND;
 
     /**
      * How long a cycle of waiting clients is remembered after it was last seen. A cycle breaks briefly whenever a wait

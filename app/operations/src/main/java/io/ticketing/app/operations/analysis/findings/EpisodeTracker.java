@@ -1,6 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Harm;
+import io.ticketing.app.operations.analysis.account.Ledger;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.settings.names.KeyUse;
@@ -108,8 +108,13 @@ final class EpisodeTracker {
                 .limit(1)
                 .anyMatch(first -> first.sinceNanos() < episode.seenNanos());
         return (isStillQueued && now.observations().patterns().profileOf(key).is(KeyUse.MUTEX))
-                || (episode.hasRecurred()
-                        && now.account().of(key).harm().filter(Harm::isLarge).isPresent());
+                || now.account()
+                        .of(key)
+                        .harm()
+                        .filter(harm -> harm.isLarge()
+                                && (episode.hasRecurred()
+                                        || harm.sinceNanos() < episode.beganNanos() - 2 * Ledger.SLOT_NANOS))
+                        .isPresent();
     }
 
     private void record(Symptom symptom, Set<Identity> reported) {

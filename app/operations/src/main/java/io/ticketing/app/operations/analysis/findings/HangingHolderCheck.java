@@ -112,6 +112,7 @@ final class HangingHolderCheck implements Check {
         long demandNanos =
                 grants.stream().mapToLong(BlockedGrant::lastWantedNanos).max().orElseThrow() - wantedSinceNanos(grants);
         return grants.getFirst().profile().isHoldKnown()
+                        || grants.getFirst().demand().timeouts() > Demand.FEW
                 ? demandNanos >= MIN_DEMAND_NANOS
                         && (stands || grants.stream().anyMatch(grant -> grant.isWantedNow(now)))
                 : demandNanos >= DEMAND_WITHOUT_USUAL_NANOS;

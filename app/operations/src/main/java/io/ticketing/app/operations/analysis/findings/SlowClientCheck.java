@@ -2,6 +2,8 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.account.Harm;
 import io.ticketing.app.operations.analysis.account.Item;
+import io.ticketing.app.operations.analysis.account.Ledger;
+import io.ticketing.app.operations.analysis.attribution.HoldRecord;
 import io.ticketing.app.operations.analysis.attribution.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
@@ -52,17 +54,22 @@ final class SlowClientCheck implements Check {
                 .filter(found -> !account.isHeldUpByOthers() && found.slow().holdNanos() > account.declaredHoldNanos())
                 .filter(found -> harm.isLarge()
                         || (harm.recent().get(Item.DELAYS) >= MANY_DELAYS
-                                && (harm.level() == Harm.Level.STANDING_QUEUE || usedToBeFast(found, now))))
+                                && (harm.level() == Harm.Level.STANDING_QUEUE || hasBecomeSlow(found, now))))
                 .findFirst();
     }
 
-    /** A client that has always held for longer probably has other work to do, such as a compaction. */
-    private static boolean usedToBeFast(Case found, CheckRound now) {
+    /** A client that has always held for longer, or does so only now and then, probably has other work to do. */
+    private static boolean hasBecomeSlow(Case found, CheckRound now) {
+        List<Client> clients = found.slow().charges().clients();
+        long medianNanos =
+                HoldRecord.medianNanos(found.account().releasedSince(found.sinceNanos() + Ledger.SLOT_NANOS).stream()
+                        .filter(hold -> clients.contains(hold.client()))
+                        .toList());
         return now.account()
                 .clients()
                 .of(found.host())
                 .usualBefore(found.sinceNanos())
-                .filter(usual -> FACTOR * usual.meanHoldNanos() <= found.slow().holdNanos())
+                .filter(usual -> FACTOR * usual.meanHoldNanos() <= medianNanos)
                 .isPresent();
     }
 

@@ -1,8 +1,7 @@
 /**
- * Detects problems on a lock server, such as deadlocks and hanging holders. Each kind of problem has one
- * {@link io.ticketing.app.operations.analysis.findings.Check}, which reads the statistics of {@code app.insight} and reports what it sees
- * at the moment. {@link io.ticketing.app.operations.analysis.findings.EpisodeTracker} combines those reports into findings, which are
- * problems with a start and an end. See {@code docs/slow-or-stuck.md} for the kinds.
+ * Explains the harm that the account shows, and finds trouble with the server itself. Each {@code Check} reports what it
+ * sees at the moment, and {@code EpisodeTracker} combines those reports into findings with a start and an end.
+ * {@code docs/slow-or-stuck.md} describes the kinds.
  */
 @NullMarked
 package io.ticketing.app.operations.analysis.findings;
