@@ -61,10 +61,10 @@ public final class Analysis {
         this.request = request;
         this.wallMillis = wallMillis;
         this.insight = statistics.map(limits -> new Insight(limits, absences));
-        this.monitor = new ThresholdMonitor(alarmKeys, absences);
+        this.monitor = new ThresholdMonitor(alarmKeys, absences, insight.map(stage -> stage::patterns));
     }
 
-    /** Creates an analysis that raises alarms for the selected keys, and saves the cost of statistics and findings. */
+    /** Creates an analysis that raises alarms for the selected keys, and saves the cost of statistics and findings. It takes every threshold literally, so it suits only thresholds that the user chose. */
     public static Analysis ofAlarms(AnalysisRequest request, LongUnaryOperator wallMillis, Predicate<Key> keys) {
         return new Analysis(request, wallMillis, Optional.empty(), keys);
     }

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -183,6 +184,11 @@ final class Insight {
     Diagnosis diagnosis(long nowNanos) {
         advance(nowNanos);
         return statistics.engine.diagnosis();
+    }
+
+    /** Returns the patterns of the selected server. Another server gets a new instance. */
+    PatternTracker patterns() {
+        return statistics.patterns;
     }
 
     void makeChecksDue() {

@@ -64,6 +64,11 @@ public final class EventScript {
         return add(Kind.QUEUED, MatrixRow.A4, null, who, 0, 0, 0, 0, keys);
     }
 
+    /** Adds the request of an acquire that is not willing to wait. */
+    public EventScript tried(long who, String... keys) {
+        return add(Kind.ACQUIRE_REQUESTED, null, null, who, 0, 0, 0, 0, keys);
+    }
+
     /** Adds an immediate grant of a free key (locking rule A1). */
     public EventScript granted(long who, long token, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A1, null, who, token, 0, 0, 0, keys);
@@ -135,7 +140,7 @@ public final class EventScript {
                 before,
                 asked ? connectionOf(who) : 0,
                 asked ? nextAddress.orElse(addresses.apply(connectionOf(who))) : "",
-                WAIT_SECONDS,
+                kind == Kind.ACQUIRE_REQUESTED ? 0 : WAIT_SECONDS,
                 30,
                 waitedMillis,
                 heldMillis,

@@ -1,11 +1,17 @@
 package io.ticketing.app.operations.analysis.alarms;
 
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.settings.AlarmSettings;
 
 /** A measured quantity and its limit. {@link ThresholdParser} parses its text form. Instances are immutable. */
 public sealed interface Threshold {
     /** Returns the text form, such as {@code waiters>10}. */
     String text();
+
+    /** Returns whether this equals a default threshold. The settings do not say who entered a threshold. */
+    default boolean isDefault() {
+        return AlarmSettings.DEFAULT.everywhere().contains(text());
+    }
 
     /** Returns the length of the window over which the value is counted, or 0 if it is measured at one instant. */
     default long windowNanos() {

@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.alarms;
 
 import io.ticketing.app.operations.analysis.series.SlidingWindow;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -19,6 +18,8 @@ final class ThresholdGauge {
     private static final AlarmSubject SERVER = new AlarmSubject.OfServer();
 
     private final Threshold threshold;
+    private final Exemptions exemptions;
+    private final ExpiryCounter expired;
     private final SlidingWindow<AtomicLong> hits;
     private final SlidingWindow<AtomicLong> answers;
 
@@ -30,8 +31,10 @@ final class ThresholdGauge {
 
     private long measurements;
 
-    ThresholdGauge(Threshold threshold) {
+    ThresholdGauge(Threshold threshold, Exemptions exemptions) {
         this.threshold = threshold;
+        this.exemptions = exemptions;
+        this.expired = new ExpiryCounter(threshold.windowNanos(), SLOTS, exemptions);
         this.hits = new SlidingWindow<>(threshold.windowNanos(), SLOTS, AtomicLong::new);
         this.answers = new SlidingWindow<>(threshold.windowNanos(), SLOTS, AtomicLong::new);
     }
@@ -47,7 +50,7 @@ final class ThresholdGauge {
                 count(hits, events, share.refusal()::is);
             }
             case Threshold.Rate rate -> count(hits, events, rate.refusal()::is);
-            case Threshold.Expiries _ -> count(hits, events, event -> event.kind() == ObservedEvent.Kind.EXPIRED);
+            case Threshold.Expiries _ -> events.forEach(expired::accept);
             case Threshold.LeaderChanges _ ->
                 leaderChanges.forEach(nanos -> hits.at(nanos).incrementAndGet());
             case Threshold.NodeDown _ -> {}
@@ -70,7 +73,7 @@ final class ThresholdGauge {
                 note(SERVER, all < Threshold.Share.MIN_ANSWERS ? 0 : 100 * count / all, share.percent());
             }
             case Threshold.Rate rate -> note(SERVER, count * 1e9 / rate.windowNanos(), rate.perSecond());
-            case Threshold.Expiries expiries -> note(SERVER, count, expiries.limit());
+            case Threshold.Expiries expiries -> note(SERVER, (double) expired.count(nowNanos), expiries.limit());
             case Threshold.LeaderChanges changes -> note(SERVER, count, changes.limit());
             case Threshold.NodeDown _ ->
                 watched.absentNodes()
@@ -79,7 +82,29 @@ final class ThresholdGauge {
         }
         Map<AlarmSubject, Double> passed = peaks;
         peaks = new HashMap<>();
+        passed.entrySet()
+                .removeIf(peak -> peak.getKey() instanceof AlarmSubject.OfKey(Key key)
+                        && isExempt(key, peak.getValue(), watched));
         return passed;
+    }
+
+    private boolean isExempt(Key key, double figure, ThresholdInputs watched) {
+        return threshold instanceof Threshold.WaitTime
+                ? hasStandbys(key, watched) || figure <= exemptions.declaredHoldNanos(key)
+                : exemptions.areStandbys(key, (int) figure);
+    }
+
+    private boolean hasStandbys(Key key, ThresholdInputs watched) {
+        return exemptions.areStandbys(
+                key, watched.contended(key).map(ReportedKey::waiters).orElse(0));
+    }
+
+    /** Returns whether a wait whose start is unknown may exceed the threshold. */
+    boolean mayWaitTooLong(AlarmSubject about, ThresholdInputs watched) {
+        return threshold instanceof Threshold.WaitTime
+                && about instanceof AlarmSubject.OfKey(Key key)
+                && watched.mayWaitLonger(key)
+                && !hasStandbys(key, watched);
     }
 
     /**
@@ -95,7 +120,9 @@ final class ThresholdGauge {
                         .mapToLong(ReportedKey::changedNanos)
                         .findAny();
             case Threshold.WaitTime(long limit) ->
-                found.mapToLong(key -> key.oldestWaiterSinceNanos() + limit).findAny();
+                found.mapToLong(key ->
+                                key.oldestWaiterSinceNanos() + Math.max(limit, exemptions.declaredHoldNanos(key.key())))
+                        .findAny();
             case Threshold.NodeDown _ ->
                 Stream.ofNullable(watched.absentNodes().get(about))
                         .mapToLong(since -> since + Threshold.NodeDown.GRACE_NANOS)

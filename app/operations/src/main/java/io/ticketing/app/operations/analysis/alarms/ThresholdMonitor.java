@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.alarms;
 
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.observer.ReportedEvent;
@@ -11,9 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Checks the console's state and the server's events against alarm thresholds. Events from before the server was
@@ -23,6 +26,7 @@ import java.util.function.Predicate;
 public final class ThresholdMonitor {
     private final Predicate<Key> keyFilter;
     private final NodeAbsences absences;
+    private final Exemptions ofDefaults;
     private ThresholdInputs watched;
     private final AlarmTracker alarms = new AlarmTracker();
     private final Map<Threshold, ThresholdGauge> gauges = new LinkedHashMap<>();
@@ -34,8 +38,11 @@ public final class ThresholdMonitor {
      * Creates a monitor without any thresholds.
      *
      * @param keyFilter selects the keys that are considered
+     * @param patterns knows the use of each key, which the default thresholds respect; without it, they are literal too
      */
-    public ThresholdMonitor(Predicate<Key> keyFilter, NodeAbsences absences) {
+    public ThresholdMonitor(
+            Predicate<Key> keyFilter, NodeAbsences absences, Optional<Supplier<PatternTracker>> patterns) {
+        this.ofDefaults = patterns.<Exemptions>map(ExemptionsByUse::new).orElse(Exemptions.NONE);
         this.absences = absences;
         this.keyFilter = keyFilter;
         this.watched = new ThresholdInputs(keyFilter, absences);
@@ -44,8 +51,12 @@ public final class ThresholdMonitor {
     /** Replaces the watched thresholds. Those that were already watched keep their state. */
     public void watch(List<Threshold> thresholds, ClockReading now) {
         gauges.keySet().retainAll(thresholds);
-        thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, ThresholdGauge::new));
+        thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, this::newGauge));
         alarms.retain(gauges::containsKey, now);
+    }
+
+    private ThresholdGauge newGauge(Threshold threshold) {
+        return new ThresholdGauge(threshold, threshold.isDefault() ? ofDefaults : Exemptions.NONE);
     }
 
     /** Applies one update of the console's state. */
@@ -72,7 +83,7 @@ public final class ThresholdMonitor {
         missedEvents = 0;
         watched = new ThresholdInputs(keyFilter, absences);
         alarms.clear();
-        gauges.replaceAll((threshold, _) -> new ThresholdGauge(threshold));
+        gauges.replaceAll((threshold, _) -> newGauge(threshold));
     }
 
     /** Counts missed events. Those before the first received event predate the observation and are ignored. */
@@ -103,8 +114,7 @@ public final class ThresholdMonitor {
     }
 
     private ClockReading startOf(AlarmTracker.Cause cause, ClockReading now) {
-        OptionalLong since =
-                Objects.requireNonNull(gauges.get(cause.threshold())).exceededSince(cause.about(), watched);
+        OptionalLong since = gaugeOf(cause).exceededSince(cause.about(), watched);
         long agoNanos = Math.max(0, now.nanos() - since.orElse(now.nanos()));
         return new ClockReading(now.nanos() - agoNanos, now.wallMillis() - TimeUnit.NANOSECONDS.toMillis(agoNanos));
     }
@@ -115,10 +125,12 @@ public final class ThresholdMonitor {
     }
 
     private boolean canEnd(AlarmTracker.Cause cause) {
-        boolean mayWaitLonger = cause.threshold() instanceof Threshold.WaitTime
-                && cause.about() instanceof AlarmSubject.OfKey(Key key)
-                && watched.mayWaitLonger(key);
-        return canEvaluate(cause.threshold()) && !mayWaitLonger;
+
+        return canEvaluate(cause.threshold()) && !gaugeOf(cause).mayWaitTooLong(cause.about(), watched);
+    }
+
+    private ThresholdGauge gaugeOf(AlarmTracker.Cause cause) {
+        return Objects.requireNonNull(gauges.get(cause.threshold()));
     }
 
     private boolean canEvaluate(Threshold threshold) {

@@ -7,7 +7,6 @@ import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
-import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
@@ -76,9 +75,7 @@ public final class ThresholdFindings {
     }
 
     private static Severity severity(Alarm alarm) {
-        return AlarmSettings.DEFAULT.everywhere().contains(alarm.threshold().text())
-                ? Severity.NOTICE
-                : Severity.WARNING;
+        return alarm.threshold().isDefault() ? Severity.NOTICE : Severity.WARNING;
     }
 
     private static boolean explains(Finding cause, Alarm alarm) {

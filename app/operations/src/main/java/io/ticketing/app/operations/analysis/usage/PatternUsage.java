@@ -34,8 +34,23 @@ public final class PatternUsage {
 
     /** Returns the usage of the keys with about this lease. There are two classes for each doubling of the lease. */
     public Usage withLease(long leaseNanos) {
+        return byLease.computeIfAbsent(classOf(leaseNanos), _ -> new Usage());
+    }
+
+    /** Longer leases have lower classes. */
+    private static int classOf(long leaseNanos) {
         long seconds = Math.round(leaseNanos / 1e9);
-        return byLease.computeIfAbsent(Long.numberOfLeadingZeros(seconds * seconds), _ -> new Usage());
+        return Long.numberOfLeadingZeros(seconds * seconds);
+    }
+
+    /** Returns the usage with the longest lease that can have ended after this time. */
+    public Usage withLeaseUpTo(long heldNanos) {
+        return byLease.entrySet().stream()
+                .filter(each ->
+                        each.getKey() >= classOf(heldNanos) && each.getValue().grants() > 0)
+                .min(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .orElseGet(() -> withLease(heldNanos));
     }
 
     /** Returns the usage that has had the most grants. */

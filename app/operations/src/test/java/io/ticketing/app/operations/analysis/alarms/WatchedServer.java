@@ -5,6 +5,8 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -20,6 +22,8 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
@@ -32,14 +36,29 @@ public final class WatchedServer {
 
     private final AnalysisRequest request = new AnalysisRequest();
     private final List<Alarm> unreported = new ArrayList<>();
-    public final Analysis analysis = Analysis.ofAlarms(
-            request, WatchedServer::wallMillis, key -> !key.text().startsWith("other:"));
+    public final Analysis analysis;
     public long now = 100 * SECOND;
     private final Steps steps = new Steps(() -> now);
     private final EventScript script = new EventScript(now);
 
+    /** Analyses the server as {@code watch --fail-if} does. */
     public WatchedServer() {
+        this(request -> Analysis.ofAlarms(
+                request, WatchedServer::wallMillis, key -> !key.text().startsWith("other:")));
+    }
+
+    private WatchedServer(Function<AnalysisRequest, Analysis> factory) {
+        analysis = factory.apply(request);
         analysis.onAlarm(unreported::add);
+    }
+
+    /** Analyses the server as the console and {@code diagnose} do. */
+    static WatchedServer diagnosed() {
+        return new WatchedServer(request -> new Analysis(request, WatchedServer::wallMillis));
+    }
+
+    void declare(String prefix, Expectation expected) {
+        request.query(query -> query.withDeclared(new DeclaredKeys(List.of(), Map.of(prefix, expected))));
     }
 
     private static long wallMillis(long nanos) {
