@@ -25,6 +25,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -37,10 +38,13 @@ import org.junit.jupiter.api.Test;
  */
 class DemoStoriesTest {
     /**
-     * How long the diagnosis may take to report a problem. The slowest demo, the leak, needs less than half of this
+     * How long the diagnosis may take to report a problem. The slowest demos need about half of this
      * time on an idle machine.
      */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** The stories in which no client is harmed. */
+    private static final Set<Story> NOTICES = Set.of(Story.THRESHOLD, Story.TRAFFIC_CHANGE);
 
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
@@ -81,10 +85,10 @@ class DemoStoriesTest {
                     List<Finding> now = standing.get();
                     assertThat(now).as(story.label()).isNotEmpty();
                     assertThat(now.getFirst().kind().id()).as(story.label()).isEqualTo(story.label());
-                    // Exceeding a default alarm threshold is reported only as a notice, not as a warning.
+
                     assertThat(now.getFirst()
                                     .severity()
-                                    .isAtLeast(story == Story.THRESHOLD ? Severity.NOTICE : Severity.WARNING))
+                                    .isAtLeast(NOTICES.contains(story) ? Severity.NOTICE : Severity.WARNING))
                             .as("%s is urgent enough", story.label())
                             .isTrue();
                 }));

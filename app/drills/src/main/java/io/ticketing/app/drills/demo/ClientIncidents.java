@@ -1,11 +1,15 @@
 package io.ticketing.app.drills.demo;
 
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
+import io.ticketing.tls.ClientTls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -15,6 +19,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ClientIncidents {
     /** The seconds of normal work before an incident begins. */
     private static final int CALM_SECONDS = 5;
+
+    /** The seconds of normal work before an incident that shows only in comparison with the usual. */
+    private static final int USUAL_SECONDS = 25;
 
     private static final int HOUR = 3_600;
 
@@ -123,6 +130,77 @@ final class ClientIncidents {
         }
     }
 
+    static void slowClient(StoryRun play) throws IOException {
+        for (int i = 0; i < 6; i++) {
+            Worker invoicing = play.worker(DemoService.INVOICING, i);
+            AtomicInteger workMillis = new AtomicInteger(50);
+            play.repeat(0, 1_000, () -> invoicing.work("invoice-number", 30, 30, workMillis.get()));
+            if (i == 3) {
+                play.after(2 * CALM_SECONDS, () -> workMillis.set(3_000));
+            }
+        }
+    }
+
+    /** Slows the work of all clients at once, as a database that they share would. */
+    static void slowdown(StoryRun play) throws IOException {
+        AtomicInteger workMillis = new AtomicInteger(100);
+        play.after(USUAL_SECONDS, () -> workMillis.set(2_000));
+        for (int i = 0; i < 8; i++) {
+            Worker transfers = play.worker(DemoService.TRANSFERS, i);
+            play.repeat(0, 1_000, () -> transfers.work("wallet:" + play.between(1, 5), 30, 30, workMillis.get()));
+        }
+    }
+
+    /** Skips the release after every twelfth mail, as an error path without a {@code finally} does. */
+    static void unreleasedLocks(StoryRun play) throws IOException {
+        String key = "queue:emails";
+        AtomicInteger mails = new AtomicInteger();
+        for (int i = 0; i < 4; i++) {
+            Worker mailer = play.worker(DemoService.MAILER, i);
+            play.repeat(0, 1_000, () -> {
+                if (mails.incrementAndGet() % 12 == 0) {
+                    mailer.acquire(key, 30, 5);
+                } else {
+                    mailer.work(key, 30, 5, play.between(30, 70));
+                }
+            });
+        }
+    }
+
+    /** Lets requests wait for less time than an ordinary hold takes, so that many time out and no holder is at fault. */
+    static void degraded(StoryRun play) throws IOException {
+        for (int i = 0; i < 16; i++) {
+            Worker api = play.worker(DemoService.ORDER_API, i);
+            play.repeat(
+                    CALM_SECONDS,
+                    500,
+                    () -> api.work("customer:" + play.between(1, 20), 1, 30, play.between(1_500, 2_500)));
+        }
+    }
+
+    /** Starts clients that use TLS although the server does not. The library keeps reconnecting by itself. */
+    static void refusedConnections(StoryRun play) throws IOException {
+        for (int i = 0; i < 4; i++) {
+            DemoProxy machine = play.closeLater(new DemoProxy(play.server(), DemoService.FULFILMENT.host(i)));
+            ClientOptions options = ClientOptions.to(machine.address()).withTls(new ClientTls.SystemRoots());
+            play.after(CALM_SECONDS, () -> play.closeLater(NettyTicketingClient.open(options)));
+        }
+    }
+
+    /** Stops the steady work of clients that stay connected, as if their message queue had stalled. */
+    static void trafficChange(StoryRun play) throws IOException {
+        AtomicBoolean hasWork = new AtomicBoolean(true);
+        play.after(USUAL_SECONDS, () -> hasWork.set(false));
+        for (int i = 0; i < 3; i++) {
+            Worker fulfilment = play.worker(DemoService.FULFILMENT, i);
+            play.repeat(0, 300, () -> {
+                if (hasWork.get()) {
+                    fulfilment.work("shipment:" + play.between(1, 100_000), 5, 30, play.between(30, 70));
+                }
+            });
+        }
+    }
+
     /** Makes 100 threads compete for one key, although the demo's server allows only 64 waiters for a key. */
     static void capacity(StoryRun play) throws IOException {
         for (int i = 0; i < 4; i++) {
@@ -135,10 +213,10 @@ final class ClientIncidents {
 
     /**
      * Lets leases expire on purpose. That is healthy, but it exceeds the default alarm threshold
-     * {@code expiries>10/min}.
+     * {@code expiries>10/min}. The requests are willing to wait, so the keys count as markers only once that is declared.
      */
     static void threshold(StoryRun play) throws IOException {
         Worker notifier = play.worker(DemoService.NOTIFIER, 0);
-        play.repeat(0, 500, () -> notifier.acquire("notified:user-" + play.between(1, 100_000), 0, 2));
+        play.repeat(0, 500, () -> notifier.acquire("notified:user-" + play.between(1, 100_000), 5, 2));
     }
 }

@@ -22,7 +22,9 @@ public enum DemoService {
     NOTIFIER("Platform"),
     SCHEDULER("Platform"),
     SEARCH_INDEXER("Data"),
-    MEDIA("Storefront");
+    MEDIA("Storefront"),
+    DISPATCHER("Logistics"),
+    WEBHOOKS("Payments");
 
     private static final int FIRST_HOST = 10;
     private static final NameTable NAMES =

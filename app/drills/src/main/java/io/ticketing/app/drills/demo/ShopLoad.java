@@ -11,9 +11,9 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 
 /**
- * The lock traffic of a simulated online shop, from an hour before the demo starts until it ends. The shop takes about two
+ * The lock traffic of a simulated online shop, from an hour before the demo starts until it ends. The shop takes two or three
  * locks a second, at a rate that rises and falls. Its past hour has two incidents that are over: a sale that made one
- * key hot, and a holder that hung. It uses none of the keys that the scripted incidents in {@link Story} use.
+ * key hot, and a holder that hung. It has keys of all four uses. It uses none of the keys that the scripted incidents in {@link Story} use.
  */
 final class ShopLoad {
     /** This is a little more than the hour that the console shows, so that its charts are full. */
@@ -25,6 +25,7 @@ final class ShopLoad {
     private static final int MINUTE = 60;
     private static final String BESTSELLER = "stock:sku-1042";
     private static final String LEDGER = "ledger:main";
+    private static final String LEADER = "dispatcher:leader";
     private static final List<String> JOBS = List.of("job:sitemap", "job:price-sync", "job:cleanup");
 
     /** These keys show how the console displays a control character, an emoji and another script. */
@@ -53,6 +54,8 @@ final class ShopLoad {
         checkout(isBusy);
         ledger();
         backgroundJobs();
+        leaderElection();
+        duplicateProtection();
         if (isBusy) {
             SimulatedClient importer = clients.connect(DemoService.IMPORTER.host(FIRST_MACHINE));
             repeat(() -> 20, then -> importer.work(oneOf(UNUSUAL_KEYS), 5, 60, between(5, 20), then));
@@ -124,6 +127,28 @@ final class ShopLoad {
             String key = "search-index:" + part;
             repeat(() -> 10, then -> indexer.work(key, 10, 180, between(30, 80), then));
         }
+    }
+
+    /** One machine leads, and takes the key again shortly before each lease ends. Two standbys keep trying. */
+    private void leaderElection() {
+        machines(DemoService.DISPATCHER, 3).forEach(machine -> repeat(() -> 4, then -> lead(machine, then)));
+    }
+
+    private void lead(SimulatedClient machine, Runnable standBy) {
+        machine.work(LEADER, 0, 20, 18, () -> lead(machine, standBy), standBy);
+    }
+
+    /** Marks each event of the payment provider as seen. Some are delivered again, and their marker refuses them. */
+    private void duplicateProtection() {
+        List<SimulatedClient> receivers = machines(DemoService.WEBHOOKS, 2);
+        arrivals(() -> 0.25 * demand(), () -> {
+            String key = "webhook:" + random.nextInt(100_000, 1_000_000);
+            Runnable delivery = () -> oneOf(receivers).holdUntilExpiry(key, 45);
+            delivery.run();
+            if (random.nextInt(10) == 0) {
+                clients.after(between(2, 20), delivery);
+            }
+        });
     }
 
     /** Returns the number of visitors relative to the average. Waves of different lengths make it irregular. */

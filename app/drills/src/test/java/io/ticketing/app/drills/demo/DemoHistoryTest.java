@@ -11,15 +11,19 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
+import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.history.Backfill;
 import io.ticketing.app.operations.settings.AlarmSettings;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -67,7 +71,7 @@ class DemoHistoryTest {
         assertThat(diagnosis.ended())
                 .extracting(formatter::summary)
                 .as("the waiting that the hanging holder caused is still counted in its last moment")
-                .anyMatch(summary -> summary.matches("billing .* have waited \\d min .*"));
+                .anyMatch(summary -> summary.matches("billing .* Requests waited \\d min .*"));
         assertThat(diagnosis.scope().unobservedNanos()).isZero();
         Activity activity = analysis.insights().newest().activity();
         assertThat(activity.markers()).isEmpty();
@@ -86,6 +90,36 @@ class DemoHistoryTest {
     }
 
     @Test
+    void theShopHasAllFourUsesAndItsLeaderAndMarkersRaiseNoAlarm() {
+        observe(keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {})).start(true));
+        awaitHistory();
+
+        assertThat(patternOf("ledger:main").profile().inferred()).contains(KeyUse.MUTEX);
+        assertThat(patternOf("job:sitemap").profile().inferred()).contains(KeyUse.JOB);
+        assertThat(patternOf("dispatcher:leader").profile().inferred()).contains(KeyUse.LEADER);
+        assertThat(patternOf("dispatcher:leader").suggestedLeaseSeconds()).isZero();
+        assertThat(patternOf("webhook:1").profile().inferred()).contains(KeyUse.MARKER);
+        assertThat(patternOf("webhook:1").expiries())
+                .as("more than ten a minute")
+                .isGreaterThan(50);
+        assertThat(analysis.alarms().newest().current()).isEmpty();
+        assertThat(analysis.alarms().newest().ended()).isEmpty();
+    }
+
+    @Test
+    void noShorterLeaseIsAdvisedForTheKeyWhoseHolderHungWithinTheHour() {
+        observe(keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {})).start(true));
+        awaitHistory();
+
+        PatternSummary ledger = patternOf("ledger:main");
+        assertThat(Duration.ofNanos(ledger.longestHold()))
+                .as("the hang is older than the five minutes that Patterns shows")
+                .isLessThan(Duration.ofSeconds(10));
+        assertThat(ledger.fit()).isEqualTo(LeaseFit.FITS);
+        assertThat(ledger.suggestedLeaseSeconds()).isZero();
+    }
+
+    @Test
     void aSandboxThatAlreadyRunsGetsTheClientsAndLosesThemAgain() {
         Sandbox sandbox = keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {}));
         Sandbox.Start quiet = sandbox.start(false);
@@ -97,6 +131,13 @@ class DemoHistoryTest {
         sandbox.start(false);
         await().until(() -> connections() == 0);
         assertThat(store.state().facts().figures().getWaiters()).isZero();
+    }
+
+    private PatternSummary patternOf(String key) {
+        return analysis.insights().newest().patterns().stream()
+                .filter(summary -> summary.pattern().matches(Key.of(key)))
+                .findFirst()
+                .orElseThrow();
     }
 
     private long connections() {

@@ -46,15 +46,21 @@ public final class SimulatedClient {
      * @param then runs after the release or the refusal
      */
     public void work(String key, int waitSeconds, int leaseSeconds, double workSeconds, Runnable then) {
+        work(key, waitSeconds, leaseSeconds, workSeconds, then, then);
+    }
+
+    /** Works under the key, and goes on in one way after the release and in another after a refusal. */
+    public void work(
+            String key, int waitSeconds, int leaseSeconds, double workSeconds, Runnable released, Runnable refused) {
         acquire(key, waitSeconds, leaseSeconds, reply -> {
             if (reply instanceof Effect.Granted grant) {
                 toRelease.add(grant);
                 simulation.after(LATENCY_SECONDS + workSeconds, () -> {
                     release(grant);
-                    then.run();
+                    released.run();
                 });
             } else {
-                simulation.after(LATENCY_SECONDS, then);
+                simulation.after(LATENCY_SECONDS, refused);
             }
         });
     }
