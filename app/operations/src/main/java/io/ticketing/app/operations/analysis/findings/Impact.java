@@ -61,7 +61,9 @@ record Impact(
                 ages += wait.waitedNanos(grantedNanos, now.nanos());
             }
             for (WaiterGroup unseen : tracker.openWaits().unseen(key, now.nanos())) {
-                clients += unseen.count();
+                // A newer one is a known client, on which the events and the key's state do not agree yet.
+                clients +=
+                        unseen.sinceNanos() <= tracker.coverage().unbrokenSinceNanos(now.nanos()) ? unseen.count() : 0;
                 ages += unseen.waitedNanos(grantedNanos, now.nanos());
             }
             // Without a series of owners, a client that asks again on its other connection looks like a new one.
