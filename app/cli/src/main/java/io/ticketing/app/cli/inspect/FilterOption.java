@@ -217,6 +217,14 @@ final class FilterOption extends CommandPart {
         return prefixMatcher().and(keyMatcher());
     }
 
+    /** Applies {@code --prefix} and a valid {@code --filter} to a name that need not be a valid key, such as a client's. */
+    Predicate<String> nameMatcher() {
+        Predicate<String> isFound = isRegex()
+                ? regex().asPredicate()
+                : name -> KeyPattern.finds(filter.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
+        return isFound.and(name -> name.startsWith(prefix().text()));
+    }
+
     /** The server knows no patterns, so it applies only the part of the prefix before the first star. */
     private Predicate<Key> prefixMatcher() {
         return prefix.isEmpty() ? _ -> true : new KeyPattern(prefix().text() + "**")::matches;

@@ -10,9 +10,13 @@ import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.cli.base.terminal.CsvPrinter;
 import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.columns.AccountColumns;
+import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.columns.PatternColumns;
+import io.ticketing.app.operations.columns.SearchTexts;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.history.ServerAssessor;
@@ -25,6 +29,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,7 +43,8 @@ import picocli.CommandLine.Option;
             "  ticketing keys --contended --sort waiters --first 20",
             "  ticketing keys --filter '/^order:/' --json",
             "  ticketing keys --csv > keys.csv",
-            "  ticketing keys --patterns"
+            "  ticketing keys --patterns",
+            "  ticketing keys --by client"
         })
 public final class KeysCommand extends BaseCommand {
     private static final long TIMEOUT_SECONDS = 15;
@@ -54,17 +61,34 @@ public final class KeysCommand extends BaseCommand {
                     + " with the leases.")
     private boolean patterns;
 
+    @Option(
+            names = "--by",
+            paramLabel = "GROUP",
+            description =
+                    "Sum up the requests, failures, holds and waits of the last 5 minutes by pattern or by client,"
+                            + " each beside its usual value.")
+    private @Nullable Group by;
+
     @Option(names = "--json", description = "Print the table as one JSON array.")
     private boolean json;
 
     @Option(names = "--csv", description = "Print the table as CSV.")
     private boolean csv;
 
+    /** The values of {@code --by}. */
+    enum Group {
+        PATTERN,
+        CLIENT
+    }
+
     @Override
     protected ExitCode run() throws InterruptedException {
         checkOneFormat(json, csv);
-        if (patterns) {
-            return printPatterns();
+        if (patterns && by != null) {
+            throw usageError("--patterns and --by print different tables. Use one of them.");
+        }
+        if (patterns || by != null) {
+            return printSummary();
         }
         ObserverSubscription subscription = filter.subscription(false);
         return printKeys(server.observedTarget(), subscription);
@@ -95,10 +119,10 @@ public final class KeysCommand extends BaseCommand {
         }
     }
 
-    private ExitCode printPatterns() throws InterruptedException {
+    private ExitCode printSummary() throws InterruptedException {
         EnglishLocale.makeDefault();
         Predicate<Key> passes = filter.validatedKeyMatcher();
-        filter.warnWithoutTable("patterns");
+        filter.warnWithoutTable(by == Group.CLIENT ? "clients" : "patterns");
         Target target = server.observedTarget();
         NameLookup lookup = server.names();
         InsightQuery query = InsightQuery.DEFAULT.withDeclared(lookup.declared());
@@ -111,18 +135,45 @@ public final class KeysCommand extends BaseCommand {
             }
             RelayNotice.print(assessor.state().nodes(), errors());
             MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
-            List<PatternSummary> rows = now.patterns().stream()
-                    .filter(row -> passes(row.pattern().text(), passes))
-                    .sorted(Comparator.comparing(row -> row.pattern().text()))
-                    .toList();
-            if (csv) {
-                new CsvPrinter(out(), lookup).patterns(rows, now.at());
-            } else if (json) {
-                textOut().list(rows.stream().map(PatternColumns.ALL.json(now.at(), lookup)));
+            Stream<PatternSummary> matching =
+                    now.patterns().stream().filter(row -> passes(row.pattern().text(), passes));
+            if (by == null) {
+                printRows(
+                        PatternColumns.ALL,
+                        matching.sorted(Comparator.comparing(
+                                        row -> row.pattern().text()))
+                                .toList(),
+                        now.at(),
+                        lookup);
+            } else if (by == Group.PATTERN) {
+                printAccount(AccountColumns.BY_PATTERN, matching, now.at(), lookup);
             } else {
-                PatternTable.print(textOut(), rows);
+                printAccount(AccountColumns.BY_CLIENT, clients(now, lookup), now.at(), lookup);
             }
             return ExitCode.OK;
+        }
+    }
+
+    private Stream<ClientBalance> clients(Assessment now, NameLookup lookup) {
+        Predicate<String> passes = filter.nameMatcher();
+        return now.clients().stream()
+                .filter(row -> SearchTexts.ofClient(row, lookup).anyMatch(passes));
+    }
+
+    private <R> void printAccount(AccountColumns<R> columns, Stream<R> rows, ClockMapping now, NameLookup lookup) {
+        printRows(columns, rows.sorted(columns.worstFirst()).toList(), now, lookup);
+        if (!csv && !json) {
+            errors().line("Usual values are in parentheses, and ? means unknown. ! marks a value that stands out.");
+        }
+    }
+
+    private <R> void printRows(Columns<R> columns, List<R> rows, ClockMapping now, NameLookup lookup) {
+        if (csv) {
+            new CsvPrinter(out(), lookup).print(columns.sheet(rows, now));
+        } else if (json) {
+            textOut().list(rows.stream().map(columns.json(now, lookup)));
+        } else {
+            new SummaryTable<>(columns, lookup).print(textOut(), rows);
         }
     }
 

@@ -85,7 +85,7 @@ class DiagnoseServerTest {
                             line -> assertThat(line).startsWith("job:*").contains("1–30 s", "Too short: use"),
                             line -> assertThat(line)
                                     .startsWith("user:*:profile")
-                                    .endsWith("Not enough data"));
+                                    .containsPattern("Not enough data +Unknown$"));
             assertThat(run(server, "keys", "--patterns", "--json", "--prefix", "job")
                             .assertExitCode(0)
                             .out())
@@ -100,6 +100,40 @@ class DiagnoseServerTest {
                     .last()
                     .asString()
                     .startsWith("user:*:profile,1,");
+        }
+    }
+
+    @Test
+    void theAccountIsPrintedByClientAndByPattern() {
+        try (TicketingServer server = start("16")) {
+            run(server, "acquire", "job:1", "--lease", "600").assertExitCode(0);
+            run(server, "acquire", "job:1", "--wait", "1").assertExitCode(3);
+
+            assertThat(run(server, "keys", "--by", "client")
+                            .assertExitCode(0)
+                            .out()
+                            .lines())
+                    .satisfiesExactly(
+                            line -> assertThat(line)
+                                    .matches(
+                                            "CLIENT +CONNECTIONS +REFUSED +REQUESTS +FAILURES +MEAN-HOLD +WAITED +CAUSED"),
+                            line -> assertThat(line)
+                                    .containsSubsequence("127.0.0.1", " 0 (?)", " 2 (?)", " 1 (?)", " - (?)"));
+            assertThat(run(server, "keys", "--by", "pattern", "--json")
+                            .assertExitCode(0)
+                            .out())
+                    .startsWith("[{\"pattern\":\"job:*\",\"use\":\"unknown\",\"requests\":2,\"failures\":1,");
+            assertThat(run(server, "keys", "--by", "client", "--csv", "--filter", "10.9.")
+                            .assertExitCode(0)
+                            .out()
+                            .lines())
+                    .singleElement()
+                    .asString()
+                    .startsWith("address,connections,usualConnections,");
+            assertThat(run(server, "keys", "--by", "client", "--patterns")
+                            .assertExitCode(2)
+                            .err())
+                    .contains("Use one of them.");
         }
     }
 

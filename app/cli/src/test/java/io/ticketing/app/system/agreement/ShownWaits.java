@@ -26,6 +26,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -104,7 +105,9 @@ record ShownWaits(ConsoleFixture console) {
 
     /** Patterns counts a wait when it has ended. */
     void assertEndedWait(WaitingClients truth, double waitedSeconds) {
-        in("patterns", () -> assertThat(rows("patterns-table", "PATTERN", truth))
+        console.open("patterns");
+        new UiRobot().interact(() -> ((ToggleButton) console.window.lookup("#patterns-leases")).setSelected(true));
+        in("patterns", () -> assertThat(rows("leases-table", "PATTERN", truth))
                 .singleElement()
                 .satisfies(
                         row -> assertThat(seconds(row.get("WAIT_P99"))).isCloseTo(waitedSeconds, withinPercentage(7))));

@@ -30,23 +30,28 @@ record Navigation(
     /** Creates the navigation, together with the models and views that it navigates to. */
     static Navigation create(Views views, ConsoleServices services) {
         KeysViewModel keys = new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx());
+        TimelineView timeline = new TimelineView(
+                new TimelineViewModel(services.source(), services::now),
+                services.names(),
+                services.clocks().pace(),
+                views::openConnect,
+                () -> views.open(Views.KEYS));
         return new Navigation(
                 views,
                 keys,
                 new NodesViewModel(
                         node -> services.intents().accept(new Intent.ShowReplica(node)), services.isReplay()),
-                new TimelineView(
-                        new TimelineViewModel(services.source(), services::now),
-                        services.names(),
-                        services.clocks().pace(),
-                        views::openConnect,
-                        () -> views.open(Views.KEYS)),
+                timeline,
                 new PatternsView(
-                        new PatternsViewModel(services.source()),
+                        new PatternsViewModel(services.source(), services.names()),
                         services.clocks(),
                         pattern -> {
                             keys.showOnly(pattern.shown(), pattern::matches);
                             views.open(Views.KEYS);
+                        },
+                        client -> {
+                            timeline.show(client);
+                            views.open("timeline");
                         },
                         views::openConnect),
                 new RequestsView(services.intents(), services.names(), services.owners()),

@@ -196,6 +196,7 @@ class ManualPicturesTest extends ConsoleTestBase {
         robot.clickOn("#details-timeline").clickOn("#timeline-zoom-in").clickOn("#timeline-zoom-in");
         take("timeline-light");
         open("patterns");
+        robot.clickOn("#patterns-leases");
         awaitText("The lease is too short.");
         take("patterns-light");
         open("events");

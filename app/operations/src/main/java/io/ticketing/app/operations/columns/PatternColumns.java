@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * The columns of the table of key patterns (groups of similar keys, such as {@code job:*}), in the console, in an
+ * The columns of the table that compares the leases of each pattern with its holds, in the console, in an
  * export and in the output of {@code keys --patterns}.
  */
 public final class PatternColumns extends Columns<PatternSummary> {
@@ -33,11 +33,7 @@ public final class PatternColumns extends Columns<PatternSummary> {
             LeaseFit.UNKNOWN);
 
     private PatternColumns() {
-        field("pattern", row -> new Cell.Text(row.pattern().text()))
-                .shown("PATTERN", 180, (row, _) -> name(row.pattern()))
-                .cutInMiddle()
-                .styled("key-cell")
-                .printed("PATTERN", -7);
+        addPattern(this);
         count("held", "HELD", 60, PatternSummary::held).printed("HELD", 4);
         field("clients", row -> new Cell.Whole(row.clients()))
                 .shown("CLIENTS", 58, (row, _) -> count(row.clients()) + (row.clients() >= MAX_CLIENTS ? "+" : ""))
@@ -78,8 +74,10 @@ public final class PatternColumns extends Columns<PatternSummary> {
         field(
                 "suggestedLeaseSeconds",
                 row -> row.suggestedLeaseSeconds() == 0 ? Cell.NOTHING : new Cell.Whole(row.suggestedLeaseSeconds()));
+        addUse(this);
         screenOrder(
                 "PATTERN",
+                "USE",
                 "VERDICT",
                 "LEASE",
                 "HOLD_P50",
@@ -89,6 +87,29 @@ public final class PatternColumns extends Columns<PatternSummary> {
                 "WAIT_P50",
                 "WAIT_P99",
                 "GRANTS");
+    }
+
+    static void addPattern(Columns<PatternSummary> columns) {
+        columns.field("pattern", row -> new Cell.Text(row.pattern().text()))
+                .shown("PATTERN", 180, (row, _) -> ALL.name(row.pattern()))
+                .cutInMiddle()
+                .styled("key-cell")
+                .printed("PATTERN", -7);
+    }
+
+    static Column<PatternSummary> addUse(Columns<PatternSummary> columns) {
+        UseFormatter uses = new UseFormatter();
+        Column<PatternSummary> column = columns.field("use", row -> new Cell.Text(UseFormatter.id(row.profile())))
+                .shown("USE", 76, (row, _) -> uses.name(row.profile()))
+                .withTooltip(row -> uses.explanation(row.profile()))
+                .printed("USE", -3);
+        columns.field("useSource", row -> Cell.text(UseFormatter.source(row.profile())));
+        return column;
+    }
+
+    /** Returns whether the keys are left to expire because they are markers or elect a leader. */
+    public static boolean expiresByDesign(PatternSummary row) {
+        return row.fit() == LeaseFit.LEFT_TO_EXPIRE && row.profile().isMeantToStay();
     }
 
     /** Returns the text of a key pattern, such as {@code job:*}, escaped for display. */
@@ -122,7 +143,9 @@ public final class PatternColumns extends Columns<PatternSummary> {
     }
 
     private String verdict(PatternSummary row) {
-        return texts().text("verdict." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
+        return expiresByDesign(row)
+                ? texts().text("verdict.intended")
+                : texts().text("verdict." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
     }
 
     private Column<PatternSummary> count(String name, String id, double width, ToLongFunction<PatternSummary> count) {

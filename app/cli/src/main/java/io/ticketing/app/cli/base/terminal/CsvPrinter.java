@@ -1,9 +1,7 @@
 package io.ticketing.app.cli.base.terminal;
 
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.EventColumns;
 import io.ticketing.app.operations.columns.KeyColumns;
-import io.ticketing.app.operations.columns.PatternColumns;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.CsvWriter;
 import io.ticketing.app.operations.output.export.RowSource;
@@ -38,10 +36,6 @@ public final class CsvPrinter {
         print(KeyColumns.ALL.sheet(keys, now));
     }
 
-    public void patterns(List<PatternSummary> patterns, ClockMapping now) {
-        print(PatternColumns.ALL.sheet(patterns, now));
-    }
-
     /** Prints the events that pass the filter, after a row with the number of missed events if there are any. */
     public void events(Signal.Events batch, Predicate<ReportedEvent> passes, String node) {
         List<EventLine> lines = new ArrayList<>();
@@ -53,7 +47,7 @@ public final class CsvPrinter {
         print(EventColumns.LIVE.sheet(RowSource.of(lines)));
     }
 
-    private void print(Sheet<?> plain) {
+    public void print(Sheet<?> plain) {
         Sheet<?> sheet = NamedFields.addTo(plain, lookup);
         if (!hasHeader) {
             hasHeader = true;

@@ -16,7 +16,7 @@ final class LeaseAdviceFormatter {
 
     /** Returns one sentence on whether the lease suits how long the keys are held. */
     String answer(PatternSummary row) {
-        return texts.text("answer." + row.fit());
+        return PatternColumns.expiresByDesign(row) ? texts.text("answer.intended") : texts.text("answer." + row.fit());
     }
 
     /** Returns the evidence on whether the lease suits how long the keys are held, one sentence per line. */
@@ -36,13 +36,15 @@ final class LeaseAdviceFormatter {
             sentences.add(texts.text("overlaps", row.overlaps()));
         }
         if (row.expiries() > row.lateReleases()) {
-            sentences.add(texts.text("expiries", row.expiries()));
+            sentences.add(texts.text(row.profile().isMeantToStay() ? "expiries.intended" : "expiries", row.expiries()));
         }
         return String.join("\n", sentences);
     }
 
     /** Returns what to do about the lease. */
     String advice(PatternSummary row) {
-        return texts.text("advice." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
+        return PatternColumns.expiresByDesign(row)
+                ? ""
+                : texts.text("advice." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
     }
 }

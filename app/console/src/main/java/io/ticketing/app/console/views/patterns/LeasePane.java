@@ -7,6 +7,7 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.columns.PatternColumns;
+import io.ticketing.app.operations.columns.UseFormatter;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.Optional;
@@ -21,13 +22,15 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 
 /**
- * Shows whether the lease of the selected key pattern (such as {@code order:*}) suits its hold times, charts the hold
+ * Shows what the selected pattern is used for and whether its lease suits its hold times, charts the hold
  * times against the lease, and links to the matching keys. Use it only on the JavaFX thread.
  */
 final class LeasePane extends HBox {
     private final Texts texts = Texts.forPackageOf(LeasePane.class);
     private final LeaseAdviceFormatter formatter = new LeaseAdviceFormatter();
     private final Label pattern = Labels.of("", "strip-title", "mono", Labels.CUT_IN_MIDDLE);
+    private final UseFormatter uses = new UseFormatter();
+    private final Label use = Labels.note("pattern-use", "muted");
     private final Label answer = Labels.note("pattern-answer", "strip-title");
     private final Label reasons = Labels.note("pattern-reasons", "muted");
     private final Label advice = Labels.note("pattern-advice");
@@ -50,7 +53,7 @@ final class LeasePane extends HBox {
         chartTitle.minHeightProperty().bind(keys.heightProperty());
         setMinWidth(0);
         getStyleClass().add("lease-pane");
-        getChildren().addAll(half(heading, answer, advice, reasons), half(chartTitle, chart));
+        getChildren().addAll(half(heading, use, answer, advice, reasons), half(chartTitle, chart));
     }
 
     private VBox half(Node... parts) {
@@ -69,6 +72,7 @@ final class LeasePane extends HBox {
     void show(KeyPattern which, Optional<PatternSummary> row) {
         shown = row;
         pattern.setText(PatternColumns.ALL.name(which));
+        use.setText(row.map(PatternSummary::profile).map(uses::explanation).orElse(""));
         answer.setText(row.map(formatter::answer).orElse(""));
         advice.setText(row.map(formatter::advice).orElse(""));
         reasons.setText(row.map(formatter::reasons).orElseGet(() -> texts.text("quiet")));

@@ -8,7 +8,9 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.pages.names.ContactPane;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.columns.KeyStatus;
+import io.ticketing.app.operations.columns.UseFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -36,6 +39,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
  * available actions.
  */
 public final class DetailsView extends StackPane {
+    private static final PseudoClass MEANT_TO_STAY = PseudoClass.getPseudoClass("meant-to-stay");
+
     private final Texts texts = Texts.forPackageOf(DetailsView.class);
     private final DetailsViewModel model;
     private final EmptyView nothing = new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, texts, "none");
@@ -43,6 +48,8 @@ public final class DetailsView extends StackPane {
     private final CopyLabel key = new CopyLabel(texts.text("copy"), "details-key");
     private final Label withoutHolder = Labels.paragraph("", "hint");
     private final Label status = Labels.uncut("", "details-status");
+    private final UseFormatter uses = new UseFormatter();
+    private final Label use = Labels.note("details-use", "hint");
     private final VBox holderSection = Panes.column("details-section", 4);
     private final HolderPane facts;
     private final ContactPane contact;
@@ -86,7 +93,13 @@ public final class DetailsView extends StackPane {
         holderSection.managedProperty().bind(holderSection.visibleProperty());
         return Panes.scrolling(new VBox(
                 Panes.column(
-                        "details-head", 8, key, Panes.row(8, status, Panes.spacer(), timeline), withoutHolder, contact),
+                        "details-head",
+                        8,
+                        key,
+                        Panes.row(8, status, Panes.spacer(), timeline),
+                        use,
+                        withoutHolder,
+                        contact),
                 holderSection,
                 Panes.column("details-section", 4, heading("queue"), chart, estimatedOrder, queue),
                 Panes.column("details-section", 4, heading("events"), events)));
@@ -129,6 +142,7 @@ public final class DetailsView extends StackPane {
         if (holder != null) {
             facts.tick(holder, lastAddress, details.status(), now);
         }
+        showUse(model.profileOf(details.key()));
         int waiters = state == null ? 0 : state.waiters();
         contact.show(lastAddress.orElse(holder == null ? "" : holder.address()), details.key());
         chart.show(model.queueOf(details.key()), waiters, model.isLive(), now);
@@ -138,6 +152,14 @@ public final class DetailsView extends StackPane {
                 waiters,
                 waiter -> model.isLowerBound(details.key(), waiter),
                 now);
+    }
+
+    private void showUse(Optional<KeyProfile> profile) {
+        // The text of the previous key keeps its space for a moment, so that the pane does not jump at each selection.
+        use.setOpacity(profile.isPresent() ? 1 : 0);
+        profile.map(uses::explanation).ifPresent(use::setText);
+        status.pseudoClassStateChanged(
+                MEANT_TO_STAY, profile.filter(KeyProfile::isMeantToStay).isPresent());
     }
 
     private void showStatus(KeyStatus next) {

@@ -6,6 +6,7 @@ import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
@@ -77,6 +78,12 @@ public final class DetailsViewModel {
     Series queueOf(Key key) {
         InsightSnapshot newest = source.newest();
         return newest.query().selected().equals(Optional.of(key)) ? newest.queue() : Series.NONE;
+    }
+
+    /** Returns what is normal for the key, or empty until that has been computed for this key. */
+    Optional<KeyProfile> profileOf(Key key) {
+        InsightSnapshot newest = source.newest();
+        return newest.query().selected().filter(key::equals).map(_ -> newest.profile());
     }
 
     private KeyDetails detailsOf(KeyRow row, long nowNanos) {

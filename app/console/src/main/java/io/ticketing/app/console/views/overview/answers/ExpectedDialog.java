@@ -6,6 +6,7 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.pages.names.NamesViewModel;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.columns.UseFormatter;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.ExpectationText;
@@ -89,12 +90,11 @@ public final class ExpectedDialog {
     }
 
     private Node useChoice(KeyUse use, Proposal proposal) {
-        RadioButton button = choice(
-                "expected-" + use.id(),
-                texts.text("use." + use.id()),
-                proposal.use().equals(Optional.of(use)));
+        UseFormatter uses = new UseFormatter();
+        RadioButton button =
+                choice("expected-" + use.id(), uses.name(use), proposal.use().equals(Optional.of(use)));
         button.setUserData(use);
-        return new VBox(2, button, meaningOf(button, texts.text("meaning." + use.id())));
+        return new VBox(2, button, meaningOf(button, uses.meaning(use)));
     }
 
     private RadioButton choice(String id, String text, boolean isProposed) {

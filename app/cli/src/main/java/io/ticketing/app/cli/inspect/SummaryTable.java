@@ -2,22 +2,20 @@ package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.base.terminal.TerminalText;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.Column;
-import io.ticketing.app.operations.columns.PatternColumns;
+import io.ticketing.app.operations.columns.Columns;
+import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Formats a table of key patterns such as {@code order:*} as lines for a terminal, without truncating anything. */
-final class PatternTable {
-    private PatternTable() {}
-
-    static void print(Printer out, List<PatternSummary> rows) {
-        Map<Column<PatternSummary>, Integer> widths = new LinkedHashMap<>();
-        for (Column<PatternSummary> column : PatternColumns.ALL.inTerminal()) {
+/** Prints a table of patterns or clients for a terminal, with the texts of the console and without truncating anything. */
+record SummaryTable<R>(Columns<R> columns, NameLookup lookup) {
+    void print(Printer out, List<R> rows) {
+        Map<Column<R>, Integer> widths = new LinkedHashMap<>();
+        for (Column<R> column : columns.inTerminal()) {
             widths.put(
                     column,
                     TerminalText.widest(
@@ -29,13 +27,12 @@ final class PatternTable {
         out.lines(rows.stream().map(row -> line(widths, column -> text(column, row))));
     }
 
-    private static String text(Column<PatternSummary> column, PatternSummary row) {
-        String text = column.text(row, 0);
+    private String text(Column<R> column, R row) {
+        String text = column.text(row, 0, lookup);
         return text.isEmpty() ? "-" : text;
     }
 
-    private static String line(
-            Map<Column<PatternSummary>, Integer> widths, Function<Column<PatternSummary>, String> text) {
+    private String line(Map<Column<R>, Integer> widths, Function<Column<R>, String> text) {
         List<String> cells = new ArrayList<>();
         widths.forEach((column, width) -> {
             String cell = text.apply(column);

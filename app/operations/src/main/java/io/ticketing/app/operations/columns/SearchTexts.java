@@ -1,0 +1,35 @@
+package io.ticketing.app.operations.columns;
+
+import io.ticketing.app.operations.analysis.account.ClientBalance;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.observer.ClientAddress;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The texts in which a filter searches for a pattern or a client. */
+public final class SearchTexts {
+    private SearchTexts() {}
+
+    /** Returns the pattern, its use, and its service and team. */
+    public static Stream<String> ofPattern(PatternSummary row, NameLookup lookup) {
+        return Stream.concat(
+                Stream.of(
+                        row.pattern().text(),
+                        PatternColumns.ALL.name(row.pattern()),
+                        new UseFormatter().name(row.profile())),
+                ofService(lookup.ofKey(row.pattern().text())));
+    }
+
+    /** Returns the client's address, the name under which it is shown, and its service and team. */
+    public static Stream<String> ofClient(ClientBalance row, NameLookup lookup) {
+        return Stream.concat(
+                Stream.of(ClientAddress.withoutName(row.host()), lookup.client(row.host())),
+                ofService(lookup.ofAddress(row.host())));
+    }
+
+    private static Stream<String> ofService(Optional<Service> service) {
+        return service.stream().flatMap(known -> Stream.of(known.name(), known.team()));
+    }
+}
