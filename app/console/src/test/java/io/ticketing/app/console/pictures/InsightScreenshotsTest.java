@@ -10,14 +10,12 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LeasedServer;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
-import io.ticketing.app.operations.analysis.client.Grouping;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.MatrixRow;
 import java.util.Locale;
 import javafx.geometry.Pos;
-import javafx.scene.control.ComboBox;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +57,7 @@ class InsightScreenshotsTest extends ConsoleTestBase {
         console.connectAndAwaitKeys();
         LeasedServer.play(console);
         open("patterns");
+        robot.clickOn("#patterns-leases");
         await().until(() -> isShown(robot, "The lease is too short."));
         take("patterns");
         open("timeline");
@@ -133,9 +132,6 @@ class InsightScreenshotsTest extends ConsoleTestBase {
     private void showOtherParts() throws Exception {
         open("contention");
         take("contention");
-        ComboBox<Grouping> grouping = robot.lookup("#contention-grouping").query();
-        robot.interact(() -> grouping.setValue(Grouping.CONNECTION));
-        await().until(() -> isShown(robot, "20  checkout (10.0.3.20:4000)"));
         open("waitgraph");
         await().until(() ->
                 robot.lookup("#fairness-verdict").queryLabeled().getText().startsWith("Waiters were served in order"));

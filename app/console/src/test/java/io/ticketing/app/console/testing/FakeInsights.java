@@ -3,7 +3,6 @@ package io.ticketing.app.console.testing;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
-import io.ticketing.app.operations.analysis.client.Grouping;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
@@ -34,13 +33,12 @@ public final class FakeInsights implements InsightSource {
     }
 
     /** Returns a snapshot that contains only the given statistics. */
-    public static InsightSnapshot withStatistics(
-            long now, Grouping grouping, TimeWindow window, ContentionStatistics... figures) {
+    public static InsightSnapshot withStatistics(long now, TimeWindow window, ContentionStatistics... figures) {
         InsightSnapshot none = InsightSnapshot.NONE;
         return new InsightSnapshot(
                 now,
                 now,
-                InsightQuery.DEFAULT.withGrouping(grouping).withWindow(window),
+                InsightQuery.DEFAULT.withWindow(window),
                 List.of(figures),
                 1,
                 0,

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis;
 
-import io.ticketing.app.operations.analysis.client.Grouping;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
@@ -10,7 +9,6 @@ import java.util.Optional;
 /**
  * Selects which statistics are computed for the views. Instances are immutable.
  *
- * @param grouping whether the contention statistics are listed by key, owner id, connection or host
  * @param window the time window of the contention statistics and the heat map
  * @param focus the key, owner id, connection or host whose timeline is wanted
  * @param selected the key whose queue length over time is wanted
@@ -18,7 +16,6 @@ import java.util.Optional;
  * @param declared what the table of names says about keys
  */
 public record InsightQuery(
-        Grouping grouping,
         TimeWindow window,
         Optional<Subject> focus,
         Optional<Key> selected,
@@ -26,40 +23,30 @@ public record InsightQuery(
         DeclaredKeys declared) {
     /** The default query, which is used until a view changes it. */
     public static final InsightQuery DEFAULT = new InsightQuery(
-            Grouping.KEY,
-            TimeWindow.FIVE_MINUTES,
-            Optional.empty(),
-            Optional.empty(),
-            TimeWindow.FIVE_MINUTES,
-            DeclaredKeys.NONE);
-
-    /** Returns a copy that groups the contention statistics in another way: by key, owner id, connection or host. */
-    public InsightQuery withGrouping(Grouping next) {
-        return new InsightQuery(next, window, focus, selected, patternWindow, declared);
-    }
+            TimeWindow.FIVE_MINUTES, Optional.empty(), Optional.empty(), TimeWindow.FIVE_MINUTES, DeclaredKeys.NONE);
 
     /** Returns this query with another window for the contention statistics and the heat map. */
     public InsightQuery withWindow(TimeWindow next) {
-        return new InsightQuery(grouping, next, focus, selected, patternWindow, declared);
+        return new InsightQuery(next, focus, selected, patternWindow, declared);
     }
 
     /** Returns a copy that asks for the timeline of another key, owner id, connection or host. */
     public InsightQuery withFocus(Subject next) {
-        return new InsightQuery(grouping, window, Optional.of(next), selected, patternWindow, declared);
+        return new InsightQuery(window, Optional.of(next), selected, patternWindow, declared);
     }
 
     /** Returns this query with another selected key, or with none. */
     public InsightQuery withSelected(Optional<Key> next) {
-        return new InsightQuery(grouping, window, focus, next, patternWindow, declared);
+        return new InsightQuery(window, focus, next, patternWindow, declared);
     }
 
     /** Returns a copy with another time window for the statistics of key patterns such as {@code user:*}. */
     public InsightQuery withPatternWindow(TimeWindow next) {
-        return new InsightQuery(grouping, window, focus, selected, next, declared);
+        return new InsightQuery(window, focus, selected, next, declared);
     }
 
     /** Returns this query with another table of names. */
     public InsightQuery withDeclared(DeclaredKeys next) {
-        return new InsightQuery(grouping, window, focus, selected, patternWindow, next);
+        return new InsightQuery(window, focus, selected, patternWindow, next);
     }
 }

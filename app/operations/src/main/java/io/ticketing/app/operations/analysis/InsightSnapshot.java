@@ -22,8 +22,7 @@ import java.util.List;
  * @param atNanos when the snapshot was taken, from the local monotonic clock
  * @param statisticsNanos when {@code rows}, {@code blockers} and the time series were computed
  * @param query the query that {@code rows} and {@code timeline} answer
- * @param rows the statistics of each contended key, owner id, connection or host, as the query's grouping selects, in
- *     no particular order
+ * @param rows the statistics of each contended key, in no particular order
  * @param events the number of events that were seen
  * @param missed the number of events that were missed
  * @param leftOut what was dropped because of size limits
@@ -109,8 +108,7 @@ public record InsightSnapshot(
     /**
      * Counts what was dropped because of size limits.
      *
-     * @param subjects the keys, owner ids, connections or hosts (as the query's grouping selects) whose statistics were
-     *     evicted
+     * @param subjects the keys whose statistics were evicted
      * @param waits the waits that were not tracked
      * @param holds the holds that were not tracked to their end
      * @param keys the keys that the server had at this point in time but did not keep in its history

@@ -67,7 +67,7 @@ final class InsightStatistics {
         patterns = tracker.listen(new PatternTracker(tracker));
         account = tracker.listen(new Account(tracker, patterns, limits));
         timeline = tracker.listen(new TimelineTracker(tracker, patterns, limits.spans(), limits.focusSpans()));
-        contention = tracker.listen(new ContentionTracker(limits, tracker.openWaits()));
+        contention = tracker.listen(new ContentionTracker(limits.keys(), tracker.openWaits()));
         fairness = tracker.listen(new FairnessChecker(tracker.queues()));
         blockages = tracker.listen(new BlockageTracker(tracker, limits.waits()));
         client = new KeysByClient(tracker);
@@ -105,7 +105,7 @@ final class InsightStatistics {
                 tracker.events(),
                 tracker.missedEvents(),
                 new InsightSnapshot.LeftOut(
-                        contention.leftOut(query.grouping()),
+                        contention.leftOut(),
                         tracker.queues().leftOut(),
                         tracker.holds().leftOut(),
                         tracker.keysLeftOut()),
@@ -128,8 +128,7 @@ final class InsightStatistics {
         return new Counted(
                 nowNanos,
                 query,
-                contention.statistics(
-                        query.grouping(), query.window(), tracker.coverage().fromNanos(nowNanos), nowNanos),
+                contention.statistics(query.window(), tracker.coverage().fromNanos(nowNanos), nowNanos),
                 new BlockerFinder(tracker, client, blockages, heat(TimeWindow.MINUTE), nowNanos).find(),
                 activity.read(open, nowNanos),
                 heat(query.window()).read(open.byKey(nowNanos), nowNanos),

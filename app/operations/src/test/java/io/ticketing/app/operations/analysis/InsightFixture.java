@@ -21,7 +21,7 @@ public final class InsightFixture {
 
     /** Returns a fixture with small limits that a test can easily exceed. */
     public static InsightFixture withSmallLimits() {
-        return new InsightFixture(new InsightLimits(100, 30, 2_000, 2_000, 2_000, 100));
+        return new InsightFixture(new InsightLimits(100, 2_000, 2_000, 2_000, 100));
     }
 
     /** Applies these keys as a snapshot from the server. */

@@ -6,7 +6,8 @@ import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.ticketing.app.operations.analysis.client.Grouping;
+import io.ticketing.app.operations.analysis.account.Item;
+import io.ticketing.app.operations.analysis.account.Tally;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -102,41 +103,7 @@ class InsightTest {
         script.granted(1, 5, "k").after(30 * SECOND).expired(1, 5, 30_000, "k");
         see();
         assertThat(key("k").expiries()).isEqualTo(1);
-        query = query.withGrouping(Grouping.CONNECTION);
-        assertThat(snapshot().rows()).singleElement().satisfies(row -> {
-            assertThat(row.subject()).isEqualTo(new Subject.OfConnection(1, "10.0.3.1:4000"));
-            assertThat(row.expiries()).isEqualTo(1);
-        });
-    }
-
-    @Test
-    void theSameStatisticsAreKeptForOwnersConnectionsAndHosts() {
-        script.granted(1, 5, "k").queued(71, "k").queued(72, "k");
-        see();
-        query = query.withGrouping(Grouping.OWNER);
-        assertThat(snapshot().rows())
-                .extracting(ContentionStatistics::subject)
-                .containsExactlyInAnyOrder(new Subject.OfOwner(71), new Subject.OfOwner(72));
-        query = query.withGrouping(Grouping.ADDRESS);
-        assertThat(snapshot().rows()).singleElement().satisfies(row -> {
-            assertThat(row.subject()).isEqualTo(new Subject.OfAddress("10.0.3.7"));
-            assertThat(row.waiting()).isEqualTo(2);
-        });
-    }
-
-    @Test
-    void theOwnerIdsOfOneClientAreCountedTogether() {
-        long client = 0x5EED_1234_0000_0000L;
-        for (int i = 1; i <= 5; i++) {
-            script.granted(client + i, i, "k" + i).expired(client + i, i, 100, "k" + i);
-        }
-        see();
-        query = query.withGrouping(Grouping.OWNER);
-
-        assertThat(snapshot().rows()).singleElement().satisfies(statistics -> {
-            assertThat(statistics.subject()).isEqualTo(new Subject.OfOwner(client + 3));
-            assertThat(statistics.expiries()).isEqualTo(5);
-        });
+        assertThat(client("10.0.3.1").get(Item.EXPIRIES)).isEqualTo(1);
     }
 
     @Test
@@ -160,8 +127,7 @@ class InsightTest {
         see();
         assertThat(key("a").timeouts()).isEqualTo(1);
         assertThat(key("b").timeouts()).isEqualTo(1);
-        query = query.withGrouping(Grouping.OWNER);
-        assertThat(snapshot().rows().getFirst().timeouts()).as("one request").isEqualTo(1);
+        assertThat(client("10.0.3.2").failures()).as("one request").isEqualTo(1);
     }
 
     @Test
@@ -181,7 +147,7 @@ class InsightTest {
 
     @Test
     void keysBeyondTheLimitEvictTheIdlestAndEvictionsAreCounted() {
-        FedInsight small = new FedInsight(new InsightLimits(10, 10, 100, 100, 100, 10));
+        FedInsight small = new FedInsight(new InsightLimits(10, 100, 100, 100, 10));
         for (int i = 0; i < 15; i++) {
             script.timedOut(2, 0, "k" + i);
         }
@@ -211,12 +177,21 @@ class InsightTest {
         return insight.snapshot(query, script.now);
     }
 
+    private Tally client(String host) {
+        return snapshot().clients().stream()
+                .filter(row -> row.host().equals(host))
+                .findFirst()
+                .orElseThrow()
+                .balance()
+                .recent();
+    }
+
     private ContentionStatistics key(String key) {
         script.after(SECOND);
         InsightSnapshot snapshot = snapshot();
         script.after(-SECOND);
         return snapshot.rows().stream()
-                .filter(row -> row.subject().equals(new Subject.OfKey(Key.of(key))))
+                .filter(row -> row.key().equals(Key.of(key)))
                 .findFirst()
                 .orElseThrow();
     }

@@ -22,7 +22,7 @@ class TimelineTest {
     private static final long START = 1_000 * SECOND;
 
     private final EventScript script = new EventScript(START);
-    private final FedInsight insight = new FedInsight(new InsightLimits(10, 10, 100, 100, 50, 20));
+    private final FedInsight insight = new FedInsight(new InsightLimits(10, 100, 100, 50, 20));
     private Subject subject = new Subject.OfKey(Key.of("k"));
 
     @Test

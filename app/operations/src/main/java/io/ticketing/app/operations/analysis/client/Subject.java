@@ -9,11 +9,11 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Something that statistics and timelines are kept for: a key, an owner id, a connection or a host. */
+/** Something that has a timeline: a key, a pattern, an owner id, a connection or a host. */
 public sealed interface Subject {
     record OfKey(Key key) implements Subject {}
 
-    /** All keys that match a pattern. It has a timeline, but no statistics. */
+    /** All keys that match a pattern. */
     record OfPattern(KeyPattern pattern) implements Subject {}
 
     /** An owner, or a whole {@link OwnerSeries}, which its first owner represents. */
@@ -43,18 +43,8 @@ public sealed interface Subject {
         }
     }
 
-    /** Returns whether this is a key, an owner id, a connection or a host. */
-    default Grouping grouping() {
-        return switch (this) {
-            case OfKey _, OfPattern _ -> Grouping.KEY;
-            case OfOwner _ -> Grouping.OWNER;
-            case OfConnection _ -> Grouping.CONNECTION;
-            case OfAddress _ -> Grouping.ADDRESS;
-        };
-    }
-
     /**
-     * Returns everything whose statistics a request counts towards: its keys, its owner id and, if they are known, its
+     * Returns everything that a request belongs to: its keys, its owner id and, if they are known, its
      * connection and host.
      */
     static List<Subject> allOf(ReportedEvent request) {

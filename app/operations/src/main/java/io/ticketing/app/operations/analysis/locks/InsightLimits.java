@@ -4,14 +4,13 @@ package io.ticketing.app.operations.analysis.locks;
  * The size limits of the statistics.
  *
  * @param keys the maximum number of keys with statistics
- * @param others the maximum number of owner ids with statistics, and likewise of connections and of hosts
  * @param waits the maximum number of waits that are tracked at once
  * @param holds the maximum number of holds that are tracked at once
  * @param spans the maximum number of ended holds and waits that are kept for timelines
  * @param focusSpans the maximum number of ended holds and waits that are kept for the key or client whose timeline is
  *     shown
  */
-public record InsightLimits(int keys, int others, int waits, int holds, int spans, int focusSpans) {
+public record InsightLimits(int keys, int waits, int holds, int spans, int focusSpans) {
     /** The default limits. They use about 200 MB when all are reached, and a tenth of that under a typical load. */
-    public static final InsightLimits DEFAULT = new InsightLimits(1_000, 300, 20_000, 150_000, 150_000, 10_000);
+    public static final InsightLimits DEFAULT = new InsightLimits(1_000, 20_000, 150_000, 150_000, 10_000);
 }

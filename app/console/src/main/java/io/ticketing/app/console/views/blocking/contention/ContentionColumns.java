@@ -1,7 +1,5 @@
 package io.ticketing.app.console.views.blocking.contention;
 
-import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.columns.Column;
@@ -24,13 +22,14 @@ final class ContentionColumns extends Columns<ContentionStatistics> {
      */
     ContentionColumns(NameLookup lookup, Supplier<TimeWindow> window) {
         ContentionFormatter formatter = new ContentionFormatter(texts());
-        shown("SUBJECT", 240, (row, _) -> SubjectNames.name(row.subject(), lookup))
+        shown("SUBJECT", 240, (row, _) -> lookup.key(row.key()))
                 .styled("subject-cell", "key-cell")
                 .cutInMiddle();
-        field("key", row -> row.subject() instanceof Subject.OfKey key ? new Cell.OfKey(key.key()) : Cell.NOTHING);
-        field("owner", row -> owner(row.subject()));
-        field("connection", row -> connection(row.subject()));
-        field("address", row -> address(row.subject()));
+        field("key", row -> new Cell.OfKey(row.key()));
+        // Released exports have these empty columns, and scripts may rely on the positions of the others.
+        field("owner", _ -> Cell.NOTHING);
+        field("connection", _ -> Cell.NOTHING);
+        field("address", _ -> Cell.NOTHING);
         field("seconds", row -> new Cell.Fraction(row.seconds()));
         count("waiting", "WAITING", 66, ContentionStatistics::waiting).essential();
         field("longestWaitMillis", ContentionColumns::longestWait)
@@ -53,7 +52,7 @@ final class ContentionColumns extends Columns<ContentionStatistics> {
                 .styled("trend-cell")
                 .withTooltip(row -> formatter.trend(row.trend(), window.get()))
                 .sorted(Comparator.comparingInt(row -> row.trend().stream().reduce(0, Integer::sum)));
-        field("name", row -> new Cell.Text(SubjectNames.name(row.subject(), lookup)));
+        field("name", row -> new Cell.Text(lookup.key(row.key())));
         screenOrder("SUBJECT", "WAITING", "TREND");
     }
 
@@ -89,26 +88,5 @@ final class ContentionColumns extends Columns<ContentionStatistics> {
 
     private static Cell trend(ContentionStatistics row) {
         return new Cell.Texts(row.trend().stream().map(String::valueOf).toList());
-    }
-
-    /**
-     * Returns the owner as text. A table row combines all owners of a client, so there is no single number to return.
-     */
-    private static Cell owner(Subject subject) {
-        return subject instanceof Subject.OfOwner ? new Cell.Text(SubjectNames.name(subject)) : Cell.NOTHING;
-    }
-
-    private static Cell connection(Subject subject) {
-        return subject instanceof Subject.OfConnection connection
-                ? new Cell.Unsigned(connection.number())
-                : Cell.NOTHING;
-    }
-
-    private static Cell address(Subject subject) {
-        return switch (subject) {
-            case Subject.OfConnection(var _, String address) -> new Cell.Text(address);
-            case Subject.OfAddress(String host) -> new Cell.Text(host);
-            case Subject.OfKey _, Subject.OfPattern _, Subject.OfOwner _ -> Cell.NOTHING;
-        };
     }
 }

@@ -5,7 +5,6 @@ import io.ticketing.app.console.kit.Charts;
 import io.ticketing.app.console.kit.EmptyReason;
 import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.kit.EnumToggleBar;
-import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LiveRow;
 import io.ticketing.app.console.kit.LiveTable;
@@ -14,9 +13,7 @@ import io.ticketing.app.console.kit.ThemeColours;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.status.LowerBounds;
-import io.ticketing.app.operations.analysis.client.Grouping;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -27,12 +24,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.Node;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** Shows the table of contention statistics, which reveals the contended keys and the affected clients. */
+/** Shows the table of contention statistics, which reveals the contended keys. */
 public final class ContentionView extends BorderPane implements View {
 
     private final Texts texts = Texts.forPackageOf(ContentionView.class);
@@ -49,7 +45,7 @@ public final class ContentionView extends BorderPane implements View {
     /**
      * Creates the view.
      *
-     * @param open navigates to the key or client that a table row is about
+     * @param open navigates to the key that a table row is about
      * @param connect runs when the user presses the button that is shown while no server is chosen
      */
     public ContentionView(ContentionViewModel model, WindowClocks clocks, Consumer<Subject> open, Runnable connect) {
@@ -70,7 +66,7 @@ public final class ContentionView extends BorderPane implements View {
 
     private void prepareTable(Consumer<Subject> open) {
         table.sortBy(model::sortBy, "WAITING", false);
-        table.onOpen(row -> open.accept(row.value().subject()));
+        table.onOpen(row -> open.accept(new Subject.OfKey(row.value().key())));
         table.onInteraction(() -> model.touch(clocks.paceNanos()));
         table.decorate(
                 "LONGEST",
@@ -84,16 +80,9 @@ public final class ContentionView extends BorderPane implements View {
         });
     }
 
-    /** Creates the controls for the grouping and the time window, which belong in the toolbar of the enclosing view. */
+    /** Creates the control for the time window, which belongs in the toolbar of the enclosing view. */
     public Node tools() {
-        ComboBox<Grouping> grouping = Inputs.list(
-                "contention-grouping", List.of(Grouping.values()), Grouping.KEY, by -> texts.text("by." + by));
-        grouping.setAccessibleText(texts.text("grouping"));
-        grouping.valueProperty().bindBidirectional(model.groupingProperty());
-        return Panes.row(8, grouping, windows());
-    }
 
-    private EnumToggleBar<TimeWindow> windows() {
         return new EnumToggleBar<>(
                 "contention", window -> texts.text("window", window.seconds() / 60), model.windowProperty());
     }
@@ -112,9 +101,7 @@ public final class ContentionView extends BorderPane implements View {
     }
 
     private boolean isLowerBound(ContentionStatistics row) {
-        return row.subject() instanceof Subject.OfKey one
-                ? undated.isLowerBound(List.of(one.key()), row.longestSinceNanos())
-                : undated.isLowerBound(row.longestSinceNanos());
+        return undated.isLowerBound(List.of(row.key()), row.longestSinceNanos());
     }
 
     @Override

@@ -5,24 +5,19 @@ import io.ticketing.app.console.kit.LiveRow;
 import io.ticketing.app.console.kit.RecentInteraction;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
-import io.ticketing.app.operations.analysis.client.Grouping;
-import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * Holds the contention rows with their grouping, time window and sort order. Rows are updated in place and sorted once
+ * Holds the contention rows with their time window and sort order. Rows are updated in place and sorted once
  * per second, but never while the user interacts with the table. Use this class only on the JavaFX thread.
  */
 public final class ContentionViewModel {
@@ -31,7 +26,6 @@ public final class ContentionViewModel {
     private final ObservableList<LiveRow<ContentionStatistics>> shown = FXCollections.observableArrayList();
     private final ContentionColumns columns;
     private final RecentInteraction interaction = new RecentInteraction();
-    private final ObjectProperty<Grouping> grouping = new SimpleObjectProperty<>(Grouping.KEY);
     private final ObjectProperty<TimeWindow> window = new SimpleObjectProperty<>(TimeWindow.FIVE_MINUTES);
     private InsightSnapshot newest = InsightSnapshot.NONE;
     private List<LiveRow<ContentionStatistics>> rows = List.of();
@@ -41,7 +35,6 @@ public final class ContentionViewModel {
     public ContentionViewModel(InsightSource source, NameLookup lookup) {
         this.source = source;
         this.columns = new ContentionColumns(lookup, () -> newest().query().window());
-        grouping.addListener((_, _, next) -> source.query(query -> query.withGrouping(next)));
         window.addListener((_, _, next) -> source.query(query -> query.withWindow(next)));
     }
 
@@ -52,10 +45,6 @@ public final class ContentionViewModel {
 
     ContentionColumns columns() {
         return columns;
-    }
-
-    public ObjectProperty<Grouping> groupingProperty() {
-        return grouping;
     }
 
     /** Returns the time window that the statistics cover. */
@@ -80,13 +69,12 @@ public final class ContentionViewModel {
         interaction.note(nowNanos);
     }
 
-    /** Takes the newest statistics if they match the selected grouping and time window. */
+    /** Takes the newest statistics if they match the selected time window. */
     public void tick(long nowNanos) {
         InsightSnapshot next = source.newest();
-        boolean answers =
-                next.query().grouping() == grouping.get() && next.query().window() == window.get();
+        boolean answers = next.query().window() == window.get();
         boolean anew = next.statisticsNanos() != newest.statisticsNanos()
-                || next.query().grouping() != newest.query().grouping();
+                || next.query().window() != newest.query().window();
         if (answers && anew) {
             newest = next;
             take(next.rows(), nowNanos);
@@ -96,7 +84,7 @@ public final class ContentionViewModel {
     }
 
     private void take(List<ContentionStatistics> figures, long nowNanos) {
-        rows = LiveRow.updated(rows, figures, ContentionStatistics::subject);
+        rows = LiveRow.updated(rows, figures, ContentionStatistics::key);
         if (!interaction.isRecent(nowNanos)) {
             order();
         }
@@ -105,10 +93,8 @@ public final class ContentionViewModel {
     /** Sorts the rows. Ties are broken by name, so that equal rows keep their positions. */
     private void order() {
         List<LiveRow<ContentionStatistics>> next = new ArrayList<>(rows);
-        Map<Subject, String> names = new HashMap<>();
-        Comparator<ContentionStatistics> order = columns.get(column)
-                .order(ascending, newest.statisticsNanos())
-                .thenComparing(row -> names.computeIfAbsent(row.subject(), SubjectNames::name));
+        Comparator<ContentionStatistics> order =
+                columns.get(column).order(ascending, newest.statisticsNanos()).thenComparing(ContentionStatistics::key);
         next.sort(Comparator.comparing(LiveRow::value, order));
         ItemLists.update(shown, next);
     }

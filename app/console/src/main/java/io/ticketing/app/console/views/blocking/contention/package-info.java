@@ -1,5 +1,5 @@
 /**
- * Shows which keys are contended and who is affected: waiters, waits, holds, refusals and expiries over a time window.
+ * Shows which keys are contended: waiters, waits, holds, refusals and expiries over a time window.
  */
 @NullMarked
 package io.ticketing.app.console.views.blocking.contention;

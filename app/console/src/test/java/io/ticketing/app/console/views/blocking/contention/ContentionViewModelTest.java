@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.console.kit.LiveRow;
 import io.ticketing.app.console.testing.FakeInsights;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
-import io.ticketing.app.operations.analysis.client.Grouping;
-import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
@@ -39,9 +36,7 @@ class ContentionViewModelTest {
     @Test
     void theKeyWithTheMostWaitersComesFirst() {
         show(statistics("a", 1, 0), statistics("b", 4, 0), statistics("c", 2, 0));
-        assertThat(model.shown())
-                .extracting(row -> SubjectNames.name(row.value().subject()))
-                .containsExactly("b", "c", "a");
+        assertThat(model.shown()).extracting(row -> row.value().key().text()).containsExactly("b", "c", "a");
     }
 
     @Test
@@ -53,8 +48,7 @@ class ContentionViewModelTest {
         assertThat(model.shown().getFirst()).isSameAs(first);
         now += 2 * SECOND;
         show(statistics("a", 10, 0), statistics("b", 4, 0));
-        assertThat(SubjectNames.name(model.shown().getFirst().value().subject()))
-                .isEqualTo("a");
+        assertThat(model.shown().getFirst().value().key().text()).isEqualTo("a");
     }
 
     @Test
@@ -83,22 +77,6 @@ class ContentionViewModelTest {
                 .hasSize(2);
     }
 
-    /**
-     * A client sends many owner numbers with its acquires, so no single number identifies it. The timeline and the
-     * event filter accept the displayed name instead.
-     */
-    @Test
-    void theOwnersOfAClientAreExportedByTheNameThatIsShown() {
-        ContentionStatistics client = statistics(new Subject.OfOwner(0xC3C2_5506_0000_0007L), 1, 0);
-        ContentionStatistics byHand = statistics(new Subject.OfOwner(71), 1, 0);
-
-        assertThat(ExportedText.csv(model.columns().sheet(List.of(client, byHand), new ClockMapping(now, 0))))
-                .satisfiesExactly(
-                        names -> assertThat(names).startsWith("key,owner,"),
-                        first -> assertThat(first).startsWith(",#c3c25506…,,"),
-                        second -> assertThat(second).startsWith(",71,,"));
-    }
-
     @Test
     void aTrendCanBeReadInNumbers() {
         assertThat(new ContentionFormatter(Texts.forPackageOf(ContentionView.class))
@@ -111,27 +89,21 @@ class ContentionViewModelTest {
         show(statistics("a", 1, 0));
         model.windowProperty().set(TimeWindow.HOUR);
         assertThat(insights.query().window()).isEqualTo(TimeWindow.HOUR);
-        insights.setSnapshot(snapshot(Grouping.KEY, TimeWindow.FIVE_MINUTES, statistics("b", 1, 0)));
+        insights.setSnapshot(snapshot(TimeWindow.FIVE_MINUTES, statistics("b", 1, 0)));
         model.tick(now);
-        assertThat(model.shown())
-                .extracting(row -> SubjectNames.name(row.value().subject()))
-                .containsExactly("a");
-        insights.setSnapshot(snapshot(Grouping.KEY, TimeWindow.HOUR, statistics("b", 1, 0)));
+        assertThat(model.shown()).extracting(row -> row.value().key().text()).containsExactly("a");
+        insights.setSnapshot(snapshot(TimeWindow.HOUR, statistics("b", 1, 0)));
         model.tick(now);
-        assertThat(model.shown())
-                .extracting(row -> SubjectNames.name(row.value().subject()))
-                .containsExactly("b");
+        assertThat(model.shown()).extracting(row -> row.value().key().text()).containsExactly("b");
     }
 
     @Test
     void sortingByARateReordersTheRows() {
         show(statistics("a", 1, 7), statistics("b", 4, 0));
         model.sortBy("TIME_OUTS", false);
-        assertThat(SubjectNames.name(model.shown().getFirst().value().subject()))
-                .isEqualTo("a");
+        assertThat(model.shown().getFirst().value().key().text()).isEqualTo("a");
         model.sortBy("SUBJECT", false);
-        assertThat(SubjectNames.name(model.shown().getFirst().value().subject()))
-                .isEqualTo("b");
+        assertThat(model.shown().getFirst().value().key().text()).isEqualTo("b");
     }
 
     @Test
@@ -147,7 +119,7 @@ class ContentionViewModelTest {
 
     @Test
     void aNoteListsWhatTheStatisticsOmit() {
-        InsightSnapshot of = snapshot(Grouping.KEY, TimeWindow.FIVE_MINUTES);
+        InsightSnapshot of = snapshot(TimeWindow.FIVE_MINUTES);
         assertThat(formatter.leftOut(of)).isEmpty();
         assertThat(formatter.leftOut(new InsightSnapshot(
                         0,
@@ -172,22 +144,19 @@ class ContentionViewModelTest {
     }
 
     private void show(ContentionStatistics... figures) {
-        insights.setSnapshot(snapshot(Grouping.KEY, model.windowProperty().get(), figures));
+        insights.setSnapshot(snapshot(model.windowProperty().get(), figures));
         model.tick(now);
     }
 
-    private InsightSnapshot snapshot(Grouping grouping, TimeWindow window, ContentionStatistics... figures) {
+    private InsightSnapshot snapshot(TimeWindow window, ContentionStatistics... figures) {
         now += SECOND / 4;
-        return FakeInsights.withStatistics(now, grouping, window, figures);
+        return FakeInsights.withStatistics(now, window, figures);
     }
 
     private ContentionStatistics statistics(String key, int waiting, long timeOuts) {
-        return statistics(new Subject.OfKey(Key.of(key)), waiting, timeOuts);
-    }
 
-    private ContentionStatistics statistics(Subject subject, int waiting, long timeOuts) {
         return new ContentionStatistics(
-                subject,
+                Key.of(key),
                 waiting,
                 now,
                 1,

@@ -1,14 +1,13 @@
 package io.ticketing.app.operations.analysis.statistics.contention;
 
-import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.protocol.Key;
 import java.util.List;
 
 /**
- * The contention statistics of one key, owner id, connection or host over one time window. Durations are in
+ * The contention statistics of one key over one time window. Durations are in
  * nanoseconds, and percentiles are within a sixteenth of the true value. Instances are immutable.
  *
- * @param waiting the current number of waiters; for a key it is the server's count, and otherwise it is derived from
- *     the events
+ * @param waiting the server's count of the current waiters
  * @param longestSinceNanos when the oldest waiter began to wait, from the local monotonic clock; meaningless if there
  *     are no waiters
  * @param waits the number of waits that ended, whether by a grant, a timeout or a lost connection
@@ -26,7 +25,7 @@ import java.util.List;
  *     observed event are omitted
  */
 public record ContentionStatistics(
-        Subject subject,
+        Key key,
         int waiting,
         long longestSinceNanos,
         long waits,

@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.analysis.statistics.contention;
 
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.Samples;
 import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 
@@ -119,10 +119,9 @@ public final class EventCounts {
                 holds.percentile(99));
     }
 
-    ContentionStatistics statistics(
-            Subject subject, int waiting, long longestSinceNanos, double seconds, List<Integer> trend) {
+    ContentionStatistics statistics(Key key, int waiting, long longestSinceNanos, double seconds, List<Integer> trend) {
         return new ContentionStatistics(
-                subject,
+                key,
                 waiting,
                 longestSinceNanos,
                 waits.count(),
