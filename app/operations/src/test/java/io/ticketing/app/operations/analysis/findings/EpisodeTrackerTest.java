@@ -1,0 +1,81 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Findings;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EpisodeTrackerTest {
+    private final Scene scene = new Scene();
+    private final Actor holder = scene.usuallyHeld("ledger", 0.1);
+
+    /** Hangs for 15 seconds, in which one request times out. */
+    private void hang() {
+        holder.hold("ledger", 15);
+        scene.run(1);
+        scene.client().waiting(12).take("ledger");
+        scene.run(14);
+    }
+
+    @Test
+    void anEndedFindingIsToldInThePastAtItsWorstAndOffersNothing() {
+        holder.hold("ledger", 40);
+        scene.run(1);
+        scene.queue(3, "ledger");
+        scene.clients(9).forEach(client -> client.waiting(20).take("ledger"));
+        scene.run(50);
+        Findings findings = scene.findings().assertCalm();
+        assertThat(findings.text(HANGING_HOLDER))
+                .startsWith("10.0.3.1 held ledger")
+                .contains("At the worst moment, 12 clients were blocked", "9 failed")
+                .endsWith("needs no action now.");
+        assertThat(findings.evidence(HANGING_HOLDER, "waiting")).isEqualTo(12);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"285, 1", "295, 2"})
+    void troubleThatIsFoundAgainWithinFiveMinutesIsOneFinding(int pause, int findings) {
+        scene.times(2, pause, _ -> hang());
+        assertThat(scene.findings().endedKinds()).hasSize(findings).containsOnly(HANGING_HOLDER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 5,", "3, 70, WARNING", "3, 80,"})
+    void fromItsThirdTimeAFindingLastsWhileItIsExpectedBack(int times, int quiet, Severity expected) {
+        scene.times(times - 1, 40, _ -> hang());
+        hang();
+        scene.run(quiet);
+        Findings findings =
+                scene.findings().assertSeverity(HANGING_HOLDER, expected).assertOffers();
+        assertThat(findings.evidence(HANGING_HOLDER, "occurrences")).isEqualTo(times);
+        assertThat(findings.evidence(HANGING_HOLDER, "failures")).isEqualTo(times);
+    }
+
+    @Test
+    void anEndedFindingIsKeptForAnHour() {
+        hang();
+        scene.run(3_595);
+        assertThat(scene.findings().endedKinds()).containsExactly(HANGING_HOLDER);
+        scene.run(10);
+        assertThat(scene.findings().endedKinds()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0", "101, 1"})
+    void atMostAHundredFindingsAreListed(int holders, int leftOut) {
+        List<Actor> clients = scene.clients(holders);
+        scene.times(holders, 0, id -> clients.get(id).take("order:" + id));
+        scene.run(5);
+        clients.forEach(Actor::crash);
+        scene.run(10);
+        Diagnosis diagnosis = scene.assess().diagnosis();
+        assertThat(diagnosis.active()).hasSize(100);
+        assertThat(diagnosis.leftOut()).isEqualTo(leftOut);
+    }
+}

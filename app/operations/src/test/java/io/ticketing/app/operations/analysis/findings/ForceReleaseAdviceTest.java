@@ -1,0 +1,104 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import static io.ticketing.app.operations.analysis.findings.FindingKind.DEAD_HOLDER;
+import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that a force release is offered only where it is safe to follow that advice. */
+class ForceReleaseAdviceTest {
+    private final Scene scene = new Scene();
+
+    @ParameterizedTest
+    @CsvSource({"29, false", "31, true"})
+    void aHolderThatMakesNobodyFailGetsThirtySeconds(int held, boolean isOffered) {
+        scene.usuallyHeld("ledger", 0.1).take("ledger");
+        scene.run(1);
+        scene.queue(2, "ledger");
+        scene.run(held - 1);
+        scene.findings().assertWarnings(HANGING_HOLDER).assertOffersIf(isOffered, "ledger");
+    }
+
+    @Test
+    void aHolderThatMakesRequestsFailIsOfferedAtOnce() {
+        scene.usuallyHeld("ledger", 0.1).take("ledger");
+        scene.client().waiting(2).repeat("ledger", 0.1, 1);
+        scene.run(11);
+        scene.findings().assertOffers("ledger");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aLeaderIsOfferedOnlyOnceItIsGone(boolean isGone) {
+        scene.declare("primary", KeyUse.LEADER);
+        Actor leader = scene.client();
+        leader.take("primary");
+        scene.clients(3).forEach(standby -> standby.waiting(5).repeat("primary", 500, 1));
+        scene.run(60);
+        if (isGone) {
+            leader.crash();
+        }
+        scene.run(10);
+        scene.findings()
+                .assertSeverity(DEAD_HOLDER, isGone ? Severity.WARNING : null)
+                .assertOffersIf(isGone, "primary");
+    }
+
+    @Test
+    void redeliveredMarkersOfAConsumerThatIsGoneStay() {
+        Actor consumer = scene.client().trying();
+        scene.times(30, 1, id -> consumer.take("payment:" + id));
+        consumer.crash();
+        Actor successor = scene.client().trying();
+        scene.times(60, 1, id -> successor.take("payment:" + id % 8));
+        scene.findings().assertCalm();
+    }
+
+    @Test
+    void markersFromBeforeTheObservationStay() {
+        Actor consumer = scene.client().trying();
+        IntStream.range(0, 30).forEach(id -> consumer.take("payment:" + id));
+        scene.runUnobserved(30);
+        consumer.crash();
+        Actor successor = scene.client().trying();
+        scene.times(60, 1, id -> successor.take("payment:" + id % 8));
+        scene.findings().assertOffers();
+    }
+
+    @Test
+    void aDeadHoldersMutexIsOfferedWithoutItsMarkers() {
+        Actor consumer = scene.usuallyHeld("ledger", 0.1);
+        consumer.take("ledger");
+        scene.times(8, 0.5, id -> consumer.trying().take("payment:" + id));
+        consumer.crash();
+        scene.queue(2, "ledger");
+        scene.run(10);
+        assertThat(scene.findings().assertOffers("ledger").only(DEAD_HOLDER).nextStep())
+                .isInstanceOfSatisfying(NextStep.Release.class, release -> {
+                    assertThat(release.isWholeClient()).isFalse();
+                    assertThat(release.probable()).isEmpty();
+                });
+    }
+
+    @Test
+    void aKilledWorkersLockIsPreferredToThatOfItsLivingSibling() {
+        Actor living = scene.usuallyHeld("order:1", 0.1);
+        Actor killed = living.fork();
+        living.take("order:2");
+        scene.run(1);
+        killed.take("order:3");
+        scene.run(1);
+        killed.crash();
+        scene.queue(1, "order:2");
+        scene.queue(1, "order:3");
+        scene.run(40);
+        scene.findings().assertOffers("order:3");
+    }
+}

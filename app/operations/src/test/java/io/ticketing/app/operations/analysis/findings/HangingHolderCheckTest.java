@@ -1,0 +1,139 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HangingHolderCheckTest {
+    private final Scene scene = new Scene();
+
+    private void hang(Actor holder) {
+        holder.take("ledger");
+        scene.run(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.1, 9,", "0.1, 11, WARNING", "10, 29,", "10, 31, WARNING"})
+    void aHoldHangsAfterTenSecondsAndThreeTimesItsUsualTime(double usual, int held, Severity expected) {
+        hang(scene.usuallyHeld("ledger", usual));
+        scene.queue(2, "ledger");
+        scene.run(held - 1);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,", "4, WARNING"})
+    void theKeyMustBeWantedForThreeSeconds(int wanted, Severity expected) {
+        hang(scene.usuallyHeld("ledger", 0.1));
+        scene.run(60);
+        scene.queue(1, "ledger");
+        scene.run(wanted);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19,", "21, NOTICE", "300, NOTICE"})
+    void aFirstLongHoldWithPatientWaitersIsOnlyANotice(int wanted, Severity expected) {
+        hang(scene.client());
+        scene.queue(3, "ledger");
+        scene.run(wanted);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected).assertCalm();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, NOTICE", "2, WARNING"})
+    void aFirstLongHoldIsAWarningOnceRequestsTimeOut(int timeouts, Severity expected) {
+        hang(scene.client());
+        scene.queue(1, "ledger");
+        scene.clients(timeouts).forEach(client -> client.waiting(5).take("ledger"));
+        scene.run(40);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected).assertOffers();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 4, NOTICE", "11, 4, WARNING", "24, 0, NOTICE", "25, 0, WARNING"})
+    void aFirstLongHoldIsAWarningIfItsQueueKeepsGrowingOrIsACrowd(int waiters, int everySeconds, Severity expected) {
+        hang(scene.client());
+        scene.times(waiters, everySeconds, _ -> scene.queue(1, "ledger"));
+        scene.run(25);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"59,", "61, WARNING"})
+    void aDeclaredHoldOverrulesTheUsualOne(int held, Severity expected) {
+        scene.declareHold("ledger", 60);
+        hang(scene.usuallyHeld("ledger", 0.1));
+        scene.queue(2, "ledger");
+        scene.run(held - 1);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MUTEX, WARNING", "JOB, NOTICE", "LEADER,", "MARKER,"})
+    void aDeclaredUseDecidesAboutAFirstLongHold(KeyUse use, Severity expected) {
+        scene.declare("ledger", use);
+        hang(scene.client());
+        scene.queue(2, "ledger");
+        scene.run(30);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600, WARNING", "3600, NOTICE"})
+    void aKeyIsNotJudgedByKeysWithAnotherLease(int lease, Severity expected) {
+        scene.usuallyHeld("order:1", 0.1).leasing(lease).take("order:2");
+        scene.run(1);
+        scene.queue(2, "order:2");
+        scene.run(30);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"job:1, WARNING", "job:2,"})
+    void aJobIsJudgedByItsOwnRuns(String key, Severity expected) {
+        Actor winner = scene.client().trying();
+        scene.times(4, 60, _ -> {
+            winner.hold("job:1", 1);
+            winner.hold("job:2", 40);
+        });
+        winner.take(key);
+        scene.client().trying().repeat(key, 1, 10);
+        scene.run(45);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected);
+    }
+
+    @Test
+    void aHangRanksAboveALeaderWhoseStandbysHaveWaitedLonger() {
+        scene.clients(4).forEach(client -> client.take("primary"));
+        scene.run(200);
+        hang(scene.usuallyHeld("ledger", 0.1));
+        scene.queue(1, "ledger");
+        scene.run(40);
+        scene.findings().assertWarnings(HANGING_HOLDER).assertOffers("ledger");
+        assertThat(scene.assess().diagnosis().active().getFirst().subject()).isEqualTo("ledger");
+    }
+
+    @Test
+    void theEvidenceKeepsItsReleasedNames() {
+        hang(scene.usuallyHeld("ledger", 0.1));
+        scene.queue(2, "ledger");
+        scene.run(15);
+        scene.findings()
+                .assertEvidence(
+                        HANGING_HOLDER,
+                        "keys",
+                        "heldSeconds",
+                        "leaseLeftSeconds",
+                        "usualHoldSeconds",
+                        "blockedClients",
+                        "waiting",
+                        "lostSeconds");
+    }
+}

@@ -1,0 +1,57 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import static io.ticketing.app.operations.analysis.findings.FindingKind.RESTART;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Findings;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RestartCheckTest {
+    private final Scene scene = Scene.withoutDataDirectory();
+
+    private void restartDuringAHold(double usualSeconds) {
+        scene.usuallyHeld("ledger", usualSeconds).take("ledger");
+        scene.run(1);
+        scene.restart(8);
+        scene.run(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.5, NOTICE", "3.5, WARNING"})
+    void aLostLockIsHarmlessAfterThreeTimesItsUsualHold(double usual, Severity expected) {
+        restartDuringAHold(usual);
+        scene.findings().assertSeverity(RESTART, expected).assertEvidence(RESTART, "forgottenLocks", "grantedAgain");
+    }
+
+    @Test
+    void aSecondHolderMakesItCritical() {
+        restartDuringAHold(10);
+        scene.queue(1, "ledger");
+        scene.run(2);
+        assertThat(scene.findings().assertSeverity(RESTART, Severity.CRITICAL).endedKinds())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,", "2, WARNING"})
+    void twoTokensOfAnEarlierProcessShowAnUnobservedRestart(int locks, Severity expected) {
+        Actor holder = scene.client();
+        IntStream.range(0, locks).forEach(id -> holder.take("order:" + id));
+        scene.runUnobserved(1);
+        scene.restart(1);
+        scene.runUnobserved(2);
+        scene.queue(1, "ledger");
+        scene.run(2);
+        holder.release();
+        scene.run(2);
+        Findings findings = scene.findings().assertSeverity(RESTART, expected);
+        if (expected != null) {
+            findings.assertEvidence(RESTART, "unknownTokens");
+        }
+    }
+}

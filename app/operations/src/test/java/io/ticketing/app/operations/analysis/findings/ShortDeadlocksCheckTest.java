@@ -1,0 +1,44 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import static io.ticketing.app.operations.analysis.findings.FindingKind.DEADLOCK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ShortDeadlocksCheckTest {
+    private final Scene scene = new Scene();
+    private final Actor first = scene.client().waiting(2);
+    private final Actor second = scene.client();
+
+    private void deadlock(int times, int everySeconds) {
+        scene.times(times, everySeconds, _ -> {
+            first.nest("account:1", "account:2");
+            second.nest("account:2", "account:1");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,", "3, WARNING"})
+    void theThirdCycleThatEndsWithATimeOutIsAWarning(int times, Severity expected) {
+        deadlock(times, 5);
+        scene.findings().assertSeverity(DEADLOCK, expected).assertOffers();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"26, WARNING", "31,"})
+    void theFindingEndsHalfAMinuteAfterTheLastCycle(int pause, Severity expected) {
+        deadlock(4, 5);
+        scene.run(pause);
+        scene.findings().assertSeverity(DEADLOCK, expected);
+    }
+
+    @Test
+    void manyCyclesAreOneFindingWithACount() {
+        deadlock(24, 4);
+        assertThat(scene.findings().assertWarnings(DEADLOCK).text(DEADLOCK)).startsWith("24 times");
+    }
+}

@@ -1,0 +1,191 @@
+package io.ticketing.app.operations.analysis.findings.generator;
+
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.Assessment;
+import io.ticketing.app.operations.analysis.alarms.Thresholds;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.recording.SignalEntry;
+import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.lock.Effect;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
+
+/**
+ * A run that a test scripts step by step, on the simulated service of the stories. Its {@linkplain Actor clients} use
+ * the real lock table, and a real {@link Analysis} observes it. Durations are in seconds. The checks run once a second,
+ * so a test stays a second or two away from a limit of time.
+ */
+public final class Scene {
+    private final VirtualTime time = new VirtualTime();
+    private final Dice dice = new Dice(1);
+    private final AnalysisRequest request = new AnalysisRequest();
+    private final Analysis analysis = new Analysis(request, _ -> 0);
+    private final Service service;
+    private final Store store;
+    private Observer observer;
+    private long observedNanos = time.nowNanos();
+    private int hosts;
+
+    /** Starts a single server that keeps its locks through a restart. */
+    public Scene() {
+        this(1, LockLimits.DEFAULT, true);
+    }
+
+    private Scene(int nodes, LockLimits limits, boolean keepsLocks) {
+        service = new Service(new Setup(nodes, WireVersion.V0_3, limits, keepsLocks, false, false), time, dice);
+        store = Store.onCallingThread(() -> observedNanos);
+        var _ = store.listen((state, changes) -> analysis.accept(state, changes, observedNanos));
+    }
+
+    public static Scene ofCluster() {
+        return new Scene(3, LockLimits.DEFAULT, true);
+    }
+
+    public static Scene withoutDataDirectory() {
+        return new Scene(1, LockLimits.DEFAULT, false);
+    }
+
+    public static Scene withLimits(int keys, int waitersPerKey) {
+        LockLimits usual = LockLimits.DEFAULT;
+        return new Scene(
+                1,
+                new LockLimits(
+                        waitersPerKey, usual.waiters(), keys, usual.connections(), usual.pipelinedPerConnection()),
+                true);
+    }
+
+    /** Starts a client on a host of its own. The first host is 10.0.3.1. */
+    public Actor client() {
+        hosts++;
+        Host host = new Host("10.0." + (3 + hosts / 250) + "." + hosts % 250, dice);
+        long ownerBase = dice.bits();
+        return new Actor(() -> new Program(
+                service,
+                time,
+                dice,
+                new Program.Identity(
+                        host, WireVersion.V0_3, Program.Library.OURS, ownerBase ^ dice.count(0, 1 << 30))));
+    }
+
+    public List<Actor> clients(int count) {
+        return Stream.generate(this::client).limit(count).toList();
+    }
+
+    /** Lets new clients wait patiently for a key, which they release at once. */
+    public void queue(int clients, String key) {
+        clients(clients).forEach(client -> client.hold(key, 0.1));
+    }
+
+    /** Runs the action now and then at this interval, with the number of the round. */
+    public void times(int rounds, double everySeconds, IntConsumer action) {
+        for (int round = 0; round < rounds; round++) {
+            action.accept(round);
+            run(everySeconds);
+        }
+    }
+
+    /** Shows the analysis ten ordinary holds, and returns the client that made them. */
+    public Actor usuallyHeld(String key, double seconds) {
+        Actor client = client();
+        times(10, seconds + 1, _ -> client.hold(key, seconds));
+        return client;
+    }
+
+    /** Lets time pass. The observation begins with the first call. */
+    public void run(double seconds) {
+        if (observer == null) {
+            observer = new Observer(service, time, Sampling.HISTORY, dice);
+            observedNanos = time.nowNanos();
+            store.dispatch(new Action.TargetChosen(observer.target(), false));
+        }
+        runUnobserved(seconds);
+        for (SignalEntry entry : observer.signals()) {
+            observedNanos = entry.atNanos();
+            store.dispatch(new Action.Observed(observer.target(), entry.node(), entry.signal()));
+        }
+        observer.signals().clear();
+    }
+
+    /** Lets time pass before the observation begins. */
+    public void runUnobserved(double seconds) {
+        long endNanos = time.nowNanos() + VirtualTime.nanos(seconds);
+        // The clock stops at its last timer.
+        time.after(seconds, () -> {});
+        time.runUntil(() -> endNanos);
+    }
+
+    public void restart(double downSeconds) {
+        service.restart(downSeconds);
+    }
+
+    public void failOver(double electionSeconds) {
+        Node next = service.followers().getFirst();
+        service.stepDown();
+        time.after(electionSeconds, () -> service.elect(next));
+    }
+
+    public void killFollower() {
+        service.kill(service.followers().getLast());
+    }
+
+    public void damageFollower() {
+        service.followers().getLast().hasDamagedReplica = true;
+    }
+
+    /** Cuts the observer off from the server or the leader, or lets it back. Clients are not affected. */
+    public void setReachable(boolean isReachable) {
+        service.leader().route = isReachable ? Node.Route.OPEN : Node.Route.REFUSED;
+    }
+
+    /** Loses the reply of the next grant, and breaks its connection. */
+    public void loseNextGrant() {
+        AtomicBoolean isDue = new AtomicBoolean(true);
+        service.loseReplies(reply -> reply instanceof Effect.Granted && isDue.getAndSet(false));
+    }
+
+    /** Replaces the table of names with one row. */
+    public void declare(String pattern, Expectation expected) {
+        request.query(query ->
+                query.withDeclared(new DeclaredKeys(List.of(), Map.of(), Map.of(new KeyPattern(pattern), expected))));
+    }
+
+    public void declare(String pattern, KeyUse use) {
+        declare(pattern, Expectation.of(use));
+    }
+
+    public void declareHold(String pattern, long seconds) {
+        declare(pattern, Expectation.ofHold(Duration.ofSeconds(seconds)));
+    }
+
+    public void watch(String threshold) {
+        request.watch(Thresholds.of(threshold));
+    }
+
+    public Assessment assess() {
+        var _ = analysis.diagnoseNow(time.nowNanos());
+        return analysis.assess(time.nowNanos());
+    }
+
+    public PatternSummary pattern(String text) {
+        return assess().patterns().stream()
+                .filter(summary -> summary.pattern().text().equals(text))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    public Findings findings() {
+        return new Findings(assess());
+    }
+}

@@ -1,0 +1,69 @@
+package io.ticketing.app.operations.analysis.statistics.pattern;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LeaseRulesTest {
+    private final Scene scene = new Scene();
+
+    private void work(int holds, double seconds, int lease) {
+        Actor client = scene.client().leasing(lease);
+        scene.times(holds, seconds + 1, _ -> client.hold("ledger:1", seconds));
+    }
+
+    private int suggestedSeconds() {
+        return scene.pattern("ledger:*").suggestedLeaseSeconds();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "19, 0.1, 600, 0",
+        "20, 0.1, 600, 15",
+        "20, 0.1, 30, 0",
+        "20, 0.1, 31, 15",
+        "20, 4, 79, 0",
+        "20, 4, 81, 20"
+    })
+    void twentyHoldsShowThatALeaseIsNeedlesslyLong(int holds, double held, int lease, int expected) {
+        work(holds, held, lease);
+        assertThat(suggestedSeconds()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 100", "120, 0"})
+    void aLongHoldCountsAfterItHasLeftTheWindow(int held, int expected) {
+        work(1, held, 600);
+        scene.run(600);
+        work(20, 0.1, 600);
+        assertThat(suggestedSeconds()).isEqualTo(expected);
+    }
+
+    @Test
+    void aHoldThatRunsSinceBeforeTheObservationCounts() {
+        scene.client().take("ledger:2");
+        scene.runUnobserved(120);
+        work(20, 0.1, 600);
+        assertThat(suggestedSeconds()).isZero();
+    }
+
+    @Test
+    void aDeclaredHoldCounts() {
+        scene.declareHold("ledger:*", 20);
+        work(20, 0.1, 600);
+        assertThat(suggestedSeconds()).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MUTEX, 15", "JOB, 15", "LEADER, 0", "MARKER, 0"})
+    void keysThatAreMeantToStayKeepTheirLease(KeyUse use, int expected) {
+        scene.declare("ledger:*", use);
+        work(20, 0.1, 600);
+        assertThat(suggestedSeconds()).isEqualTo(expected);
+    }
+}
