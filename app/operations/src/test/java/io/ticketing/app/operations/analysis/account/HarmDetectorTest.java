@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.series.Coverage;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -81,5 +82,12 @@ class HarmDetectorTest {
         serve(3_000, 0);
         timeOut(failures);
         assertHarm(expected);
+    }
+
+    @Test
+    void theFirstFailuresOfAnIncidentAreNotItsOwnUsual() {
+        serve(300, 0);
+        timeOut(40);
+        assertHarm(Harm.Level.FAILURES);
     }
 }

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.account.Item;
 import io.ticketing.app.operations.analysis.account.ServiceLevel;
 import io.ticketing.app.operations.analysis.account.Tally;
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.List;
@@ -61,6 +62,30 @@ class AccountTest {
         assertThat(seconds(ofHost("10.0.3.1"), Item.CAUSED_NANOS)).isEqualTo(4 + 3);
         assertThat(seconds(ofHost("10.0.3.2"), Item.CAUSED_NANOS)).isEqualTo(5);
         assertThat(seconds(ofHost("10.0.3.3"), Item.WAITED_NANOS)).isEqualTo(3 + 5);
+    }
+
+    @Test
+    void aChainIsChargedToItsRoot() {
+        scene.client().hold("ledger", 11);
+        scene.run(1);
+        scene.client().nest("stock", "ledger");
+        scene.run(1);
+        scene.queue(1, "stock");
+        scene.run(20);
+        assertThat(seconds(ofHost("10.0.3.1"), Item.CAUSED_NANOS)).isEqualTo(10 + 9);
+        assertThat(seconds(ofHost("10.0.3.2"), Item.CAUSED_NANOS)).isZero();
+    }
+
+    @Test
+    void aShortChainIsChargedToItsRoot() {
+        List<Actor> chain = scene.clients(3);
+        scene.times(10, 2, _ -> {
+            chain.get(0).hold("ledger", 1);
+            chain.get(1).nest("stock", "ledger");
+            scene.run(0.2);
+            chain.get(2).hold("stock", 0.1);
+        });
+        assertThat(seconds(ofHost("10.0.3.1"), Item.CAUSED_NANOS)).isEqualTo(9 + 8);
     }
 
     @Test

@@ -49,6 +49,16 @@ class DegradedCheckTest {
     }
 
     @Test
+    void aClientThatCausesMoreThanHalfOfTheWaitingIsNotCleared() {
+        scene.times(180, 0.25, id -> {
+            clients.get(id % 9 < 5 ? 0 : id % 9 - 4).hold("customer:" + id, 1.5);
+            scene.run(0.25);
+            clients.get(5 + id % 2).waiting(1).hold("customer:" + id, 1.5);
+        });
+        assertThat(scene.findings().text(DEGRADED)).doesNotContain("No single key or client");
+    }
+
+    @Test
     void refusedTriesAreNoHarm() {
         scene.times(20, 5, _ -> clients.forEach(client -> client.trying().hold("report", 1)));
         scene.findings().assertCalm();

@@ -35,6 +35,16 @@ class ExpectedHoldsTest {
     }
 
     @Test
+    void twiceTheHoldQuietsAHangingHolderWithAQueue() {
+        scene.queue(2, "ledger");
+        scene.run(25);
+        scene.findings().assertWarnings(HANGING_HOLDER);
+        scene.declareHold("ledger", 60);
+        scene.run(20);
+        scene.findings().assertCalm();
+    }
+
+    @Test
     void aLeaderQuietsAHangingHolderWhoseStandbysTimeOut() {
         scene.clients(3).forEach(client -> client.waiting(5).repeat("ledger", 0.1, 1));
         scene.run(60);
@@ -52,6 +62,31 @@ class ExpectedHoldsTest {
         scene.findings().assertWarnings(DEAD_HOLDER);
         scene.declare("ledger", KeyUse.MARKER);
         scene.run(2);
+        scene.findings().assertCalm();
+    }
+
+    @Test
+    void aDeadHolderTellsTheHoldThatTheProposalDoubles() {
+        holder.crash();
+        scene.queue(2, "ledger");
+        scene.run(25);
+        scene.declareHold("ledger", Math.round(2 * scene.findings().evidence(DEAD_HOLDER, "heldSeconds")));
+        scene.run(20);
+        scene.findings().assertCalm();
+    }
+
+    @Test
+    void twiceTheHoldQuietsAHangThatRecurs() {
+        holder.release();
+        scene.run(1);
+        scene.times(3, 60, _ -> {
+            holder.hold("ledger", 14);
+            scene.run(1);
+            scene.client().waiting(12).take("ledger");
+        });
+        scene.findings().assertWarnings(HANGING_HOLDER);
+        scene.declareHold("ledger", 30);
+        scene.run(20);
         scene.findings().assertCalm();
     }
 }

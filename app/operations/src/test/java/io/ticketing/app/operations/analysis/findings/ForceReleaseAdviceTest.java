@@ -88,6 +88,19 @@ class ForceReleaseAdviceTest {
     }
 
     @Test
+    void aHoldWithinItsUsualTimeIsNotOfferedAlongWithAnOverdueOne() {
+        scene.declareHold("export", 300);
+        Actor holder = scene.usuallyHeld("ledger", 0.1);
+        holder.take("export");
+        holder.take("ledger");
+        scene.run(1);
+        holder.reconnect();
+        scene.queue(2, "ledger");
+        scene.run(10);
+        scene.findings().assertOffers("ledger");
+    }
+
+    @Test
     void aKilledWorkersLockIsPreferredToThatOfItsLivingSibling() {
         Actor living = scene.usuallyHeld("order:1", 0.1);
         Actor killed = living.fork();

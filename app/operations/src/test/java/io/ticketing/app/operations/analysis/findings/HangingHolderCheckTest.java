@@ -136,4 +136,20 @@ class HangingHolderCheckTest {
                         "waiting",
                         "lostSeconds");
     }
+
+    @Test
+    void aHangThatWasAWarningDoesNotExcuseTheNextOne() {
+        Actor holder = scene.usuallyHeld("ledger", 0.1);
+        hang(holder);
+        scene.queue(4, "ledger");
+        scene.run(120);
+        scene.findings().assertWarnings(HANGING_HOLDER);
+        holder.release();
+        scene.run(60);
+
+        hang(holder);
+        scene.queue(8, "ledger");
+        scene.run(150);
+        scene.findings().assertWarnings(HANGING_HOLDER);
+    }
 }

@@ -54,4 +54,11 @@ class ImpactTest {
                 .contains("15 tries without waiting were refused")
                 .doesNotContain("waited");
     }
+
+    @Test
+    void clientsThatGaveUpLongAgoAreNotSaidToBeBlocked() {
+        scene.clients(3).forEach(client -> client.waiting(15).take("ledger"));
+        scene.run(300);
+        assertThat(scene.findings().text(HANGING_HOLDER)).doesNotContain("are blocked");
+    }
 }

@@ -51,6 +51,16 @@ class LeaseOverrunCheckTest {
     }
 
     @Test
+    void theAdviceIgnoresKeysWithAnotherLeaseThatWereUsedLongAgo() {
+        scene.client().hold("order:1", 100);
+        scene.run(500);
+        holder.hold("order:2", 12);
+        scene.run(15);
+        assertThat(scene.findings().evidence(LEASE_OVERRUN, "suggestedLeaseSeconds"))
+                .isEqualTo(18);
+    }
+
+    @Test
     void theAdviceIgnoresAReleaseThatAnOutageDelayed() {
         holder.hold("ledger", 2);
         scene.run(1);

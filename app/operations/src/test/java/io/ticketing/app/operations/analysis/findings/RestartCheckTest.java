@@ -37,6 +37,15 @@ class RestartCheckTest {
                 .isEmpty();
     }
 
+    @Test
+    void aLostLockIsNotJudgedByKeysWithAnotherLease() {
+        scene.usuallyHeld("order:1", 0.1).leasing(3_600).take("order:2");
+        scene.run(1);
+        scene.restart(8);
+        scene.run(10);
+        scene.findings().assertSeverity(RESTART, Severity.WARNING);
+    }
+
     @ParameterizedTest
     @CsvSource({"1,", "2, WARNING"})
     void twoTokensOfAnEarlierProcessShowAnUnobservedRestart(int locks, Severity expected) {

@@ -41,4 +41,21 @@ class ShortDeadlocksCheckTest {
         deadlock(24, 4);
         assertThat(scene.findings().assertWarnings(DEADLOCK).text(DEADLOCK)).startsWith("24 times");
     }
+
+    @Test
+    void theCountOfAnEndedFindingCoversAllOfItsTime() {
+        deadlock(60, 10);
+        scene.run(60);
+        assertThat(scene.findings().assertCalm().evidence(DEADLOCK, "deadlocks"))
+                .isEqualTo(60);
+    }
+
+    @Test
+    void theEvidenceHasTheReleasedNamesOfADeadlock() {
+        first.waiting(5);
+        deadlock(4, 8);
+        scene.findings()
+                .assertEvidence(
+                        DEADLOCK, "clients", "keys", "lastedSeconds", "blockedClients", "waiting", "lostSeconds");
+    }
 }

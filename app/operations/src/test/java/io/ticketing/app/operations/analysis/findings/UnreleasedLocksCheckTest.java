@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,5 +62,14 @@ class UnreleasedLocksCheckTest {
             worker.hold("emails", 0.1);
         });
         scene.findings().assertWarnings(LEASE_OVERRUN);
+    }
+
+    @Test
+    void declaringAJobQuietsIt() {
+        forget(5, 4);
+        scene.findings().assertWarnings(UNRELEASED_LOCKS);
+        scene.declare("emails", KeyUse.JOB);
+        forget(2, 4);
+        scene.findings().assertCalm();
     }
 }

@@ -59,6 +59,13 @@ class LeaseRulesTest {
         assertThat(suggestedSeconds()).isEqualTo(100);
     }
 
+    @Test
+    void aHoldThatIsDeclaredForOneOfTheKeysCounts() {
+        scene.declareHold("ledger:1", 20);
+        work(20, 0.1, 600);
+        assertThat(suggestedSeconds()).isEqualTo(100);
+    }
+
     @ParameterizedTest
     @CsvSource({"MUTEX, 15", "JOB, 15", "LEADER, 0", "MARKER, 0"})
     void keysThatAreMeantToStayKeepTheirLease(KeyUse use, int expected) {
