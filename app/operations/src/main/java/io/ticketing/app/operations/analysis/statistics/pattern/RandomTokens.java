@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
+import java.util.regex.Pattern;
+
 /**
  * Recognises random text in upper and lower case, such as base64 or a nanoid. Such a token may contain punctuation, so
  * it cannot be judged word by word.
@@ -13,11 +15,14 @@ final class RandomTokens {
     /** On average, 15 % of random text is in runs of small letters, and more than half of a name in camel case. */
     private static final double MAX_READABLE_SHARE = 0.3;
 
+    /** Matches names such as "ORDER", "pi" and "sendMailTo", which random text beside them would otherwise outweigh. */
+    private static final Pattern NAME = Pattern.compile("[A-Z]{3,}+|[A-Z]?[a-z]{2,}+(?:[A-Z][a-z]++)*+");
+
     private RandomTokens() {}
 
     /** Returns where the token that begins at {@code from} ends, or {@code from} if no token begins there. */
     static int end(String text, int from) {
-        if (text.length() - from < MIN_LENGTH || isPlainWord(text, from, IdSyntax.wordEnd(text, from))) {
+        if (text.length() - from < MIN_LENGTH || isName(text, from, IdSyntax.wordEnd(text, from))) {
             return from;
         }
         int end = from;
@@ -79,12 +84,11 @@ final class RandomTokens {
 
     private static int withoutTrailingWords(String text, int from, int end) {
         int start = IdSyntax.wordStart(text, end);
-        return start > from && isPlainWord(text, start, end) ? withoutTrailingWords(text, from, start - 1) : end;
+        return start > from && isName(text, start, end) ? withoutTrailingWords(text, from, start - 1) : end;
     }
 
-    private static boolean isPlainWord(String text, int from, int end) {
-        return end - from >= MIN_SYLLABLE_LENGTH
-                && readableShare(text, Character.isUpperCase(text.charAt(from)) ? from + 1 : from, end) == 1;
+    private static boolean isName(String text, int from, int end) {
+        return NAME.matcher(text).region(from, end).matches();
     }
 
     private static boolean isInAlphabet(char letter) {

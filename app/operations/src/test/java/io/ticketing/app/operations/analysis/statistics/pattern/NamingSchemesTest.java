@@ -38,6 +38,9 @@ class NamingSchemesTest {
             doc:<nanoid>                                     doc:*
             draft-<nanoid>-lock                              draft-*-lock
             stripe:cus_<base62>                              stripe:cus_*
+            charge:<pi,ch>_<base62><base62>                  charge:pi_* charge:ch_*
+            <ORDER,PAY>_LOCK_<base62>                        ORDER_LOCK_* PAY_LOCK_*
+            <OrderSyncJob,sendMailTo>/<uuid>                 OrderSyncJob/* sendMailTo/*
             event:<ulid>                                     event:*
             rate:<ipv6>:login                                rate:**:login
             peer:[<ipv6>]:<n>                                peer:[**]:*
