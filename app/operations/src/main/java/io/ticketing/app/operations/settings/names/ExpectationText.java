@@ -32,6 +32,10 @@ public final class ExpectationText {
 
     /** Reads a duration of at least a millisecond. A number without a unit counts seconds. */
     static Optional<Duration> hold(String text) {
+        // A German spreadsheet saves 1200 as "1.200".
+        if (text.matches("[1-9]\\d{0,2}\\.\\d{3}\\D*")) {
+            return Optional.empty();
+        }
         return DurationText.read(text, ChronoUnit.SECONDS)
                 .map(hold -> hold.truncatedTo(ChronoUnit.MILLIS))
                 .filter(Duration::isPositive);

@@ -22,7 +22,7 @@ final class Headings {
             "(?i)\\W*(notes?|comments?|remarks?|description|notiz(en)?|kommentare?|bemerkung(en)?|beschreibung)\\W*");
 
     private static final Pattern SAYS_PREFIX = Pattern.compile("(?iu)pr(e|ä|ae)fix");
-    private static final Pattern UNIT = Pattern.compile("\\((?:in )?(\\p{L}+)\\)");
+    private static final Pattern UNIT = Pattern.compile("\\(\\h*(?:in\\h)?(\\p{L}+)\\.?\\h*\\)");
 
     private final List<String> texts;
     private final Map<NameField, List<Integer>> columns = new EnumMap<>(NameField.class);

@@ -163,6 +163,10 @@ final class NameEntry {
             leaveOut(field, AppProblem.of("names.pattern", KeyText.escaped(pattern)));
         } else {
             rows.add(new NameRow("", "", service, pattern, expectation));
+            if (PatternText.hasPlaceholder(pattern)) {
+                remarks.add(
+                        new Remark(field, AppProblem.of("names.pattern.placeholder", KeyText.escaped(pattern)), false));
+            }
         }
     }
 

@@ -72,6 +72,10 @@ final class PrefixText {
                 : Optional.empty();
     }
 
+    static String unquote(String part) {
+        return QUOTED.matcher(part).replaceFirst("$1");
+    }
+
     private static String bare(String part) {
         return CellText.untilStable(part, text -> FINAL_WILDCARD
                 .matcher(QUOTED.matcher(CellText.clean(text)).replaceFirst("$1"))
@@ -85,13 +89,11 @@ final class PrefixText {
 
     /** Returns whether an item ends in a sign such as ":" or "*", which shows that it is not meant as a whole key. */
     static boolean isOpenEnded(String part) {
-        return QUOTED.matcher(part).replaceFirst("$1").matches(".*[:/|#=._*-]");
+        return unquote(part).matches(".*[:/|#=._*-]");
     }
 
     /** Returns the item as a pattern if it has a star before its end, as {@code user:*:profile} has. */
     static Optional<String> asPattern(String part) {
-        return INNER_STAR.matcher(bare(part)).find()
-                ? Optional.of(KeyText.ofField(QUOTED.matcher(part).replaceFirst("$1")))
-                : Optional.empty();
+        return INNER_STAR.matcher(bare(part)).find() ? Optional.of(KeyText.ofField(unquote(part))) : Optional.empty();
     }
 }

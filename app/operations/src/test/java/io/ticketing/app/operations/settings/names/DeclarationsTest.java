@@ -43,6 +43,8 @@ class DeclarationsTest {
             csv  | prefix,use~cron*,cron job | cronA | job | cro
             csv  | prefix,use~user:*:profile,mutex | user:7:profile | mutex | user:7:cart
             csv  | Muster;Verwendung;Längste Haltezeit~a;Job;1,5 Std | a | job 90 min | ab
+            csv  | Muster;Haltezeit (in Std.)~a;2 | a | 2 h | ab
+            csv  | pattern,use~`a:*`,job | a:1 | job | ab
             csv  | pattern,Max hold (min)~a,10 | a | 10 min | ab
             csv  | prefix,service,pattern,use~a:,shop,a:*:seen,marker | a:1:seen | marker | a:1
             yaml | - pattern: [a, b]~  longest_hold: 90 | b | 90 s | ab
@@ -65,6 +67,8 @@ class DeclarationsTest {
             leader,,leader, | apply to all keys that begin with it
             ,b,leeder, | is not a use
             ,b,,0 s | is not a duration
+            ,b,,1.200 | is not a duration
+            ,order:{orderId},job, | is matched literally
             ,,job,1 s | needs keys
             b:,b,job, | has no effect
             ,a,marker, | is declared both
@@ -116,7 +120,7 @@ class DeclarationsTest {
         List<NameRow> rows = new ArrayList<>(List.of(
                 new NameRow("a:", "::1", new Service("shop", "", "", ""), "", both),
                 new NameRow("cron", "", Service.NONE, "", both)));
-        Stream.of("*:x", "a,b;", "n/a", "-", "#a", "=1", "a\tb\\", "“a”", "\"a", "null", "use", "key")
+        Stream.of("*:x", "a,b;", "n/a", "-", "#a", "=1", "a\tb\\", "“a”", "\"a", "'a'", "null", "use", "key")
                 .forEach(pattern -> rows.add(NameRow.declaring(pattern, both)));
         NamesFile file = new NamesFile(folder.resolve(name));
         file.write(rows);
