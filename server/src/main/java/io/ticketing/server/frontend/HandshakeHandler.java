@@ -7,7 +7,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.concurrent.Future;
 import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.server.auth.Credential;
@@ -132,12 +131,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
                 && !ended.isSuccess()
                 && !(ended.cause() instanceof ClosedChannelException)
                 && !refused) {
-            note(
-                    context,
-                    ended.cause() instanceof SslHandshakeTimeoutException
-                            ? ConnectionRefusal.CONNECTION_REFUSAL_TIMEOUT
-                            : ConnectionRefusal.CONNECTION_REFUSAL_TLS,
-                    PeerErrorText.describe(ended.cause()));
+            note(context, ConnectionRefusal.CONNECTION_REFUSAL_TLS, PeerErrorText.describe(ended.cause()));
         }
         context.fireUserEventTriggered(event);
     }

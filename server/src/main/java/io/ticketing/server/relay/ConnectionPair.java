@@ -8,8 +8,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.ticketing.net.TcpDialer;
 import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.HostPort;
@@ -213,12 +213,7 @@ final class ConnectionPair {
                     && !isCut
                     && !hasClientEnded
                     && !hasServerEnded) {
-                context.reportRefusal(
-                        route,
-                        Ports.remoteOf(client),
-                        ended.cause() instanceof SslHandshakeTimeoutException
-                                ? ConnectionRefusal.CONNECTION_REFUSAL_TIMEOUT
-                                : ConnectionRefusal.CONNECTION_REFUSAL_TLS);
+                context.reportRefusal(route, Ports.remoteOf(client), ConnectionRefusal.CONNECTION_REFUSAL_TLS);
             }
             super.userEventTriggered(handler, event);
         }
@@ -243,7 +238,13 @@ final class ConnectionPair {
 
         @Override
         void inputEnded() {
-            clientEnded();
+            SslHandler tls = client.pipeline().get(SslHandler.class);
+            if (tls != null && !tls.handshakeFuture().isDone()) {
+                // The handshake can never finish, so the server's hello would keep the connection open.
+                var _ = client.close();
+            } else {
+                clientEnded();
+            }
         }
 
         @Override

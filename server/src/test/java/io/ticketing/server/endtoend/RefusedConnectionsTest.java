@@ -1,6 +1,7 @@
 package io.ticketing.server.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
@@ -9,6 +10,9 @@ import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.TlsFiles;
+import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.relay.Relay;
 import io.ticketing.server.relay.RelayListener;
 import io.ticketing.server.relay.RelayOptions;
@@ -16,17 +20,24 @@ import io.ticketing.server.relay.RelayRoute;
 import io.ticketing.server.relay.RelayedConnection;
 import io.ticketing.server.relay.RelayedReply;
 import io.ticketing.server.relay.RelayedRequest;
+import io.ticketing.server.tls.Pki;
 import io.ticketing.testing.TestPorts;
+import io.ticketing.tls.ClientTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -70,7 +81,12 @@ class RefusedConnectionsTest {
     }
 
     private HostPort relayTo(HostPort server) throws IOException {
-        return relay.open(RelayOptions.plain(List.of(new RelayRoute(0, server.withPort(0), server))), new Reports())
+        return relayTo(server, Optional.empty(), RelayOptions.DEFAULT_MAX_CONNECTIONS);
+    }
+
+    private HostPort relayTo(HostPort server, Optional<ServerTls> tls, int maxConnections) throws IOException {
+        List<RelayRoute> routes = List.of(new RelayRoute(0, server.withPort(0), server));
+        return relay.open(new RelayOptions(routes, tls, new ClientTls.Off(), maxConnections), new Reports())
                 .getFirst()
                 .listen();
     }
@@ -119,6 +135,51 @@ class RefusedConnectionsTest {
             try (RawSocket probe = new RawSocket(back.accept())) {
                 probe.expectClose();
             }
+        }
+    }
+
+    @Test
+    void bothReportTheirLimit() throws Exception {
+        try (TestServer server = TestServer.start(ServerFlags.NONE.with(ServerSettings.CONNECTIONS, "1"), Map.of())) {
+            HostPort relayed = relayTo(server.address(WireVersion.V0_4), Optional.empty(), 1);
+            try (RawSocket _ = RawSocket.connected04(relayed);
+                    RawSocket _ = RawSocket.open(relayed);
+                    RawSocket direct = server.beforeHandshake()) {
+                direct.expectClose();
+
+                assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo("127.0.0.1 CONNECTION_REFUSAL_LIMIT");
+                assertThat(refusalsOf(server)).containsExactly("1 127.0.0.1 CONNECTION_REFUSAL_LIMIT");
+            }
+        }
+    }
+
+    @Test
+    void bothReportAFailedTlsHandshakeButNoProbe(@TempDir Path directory) throws Exception {
+        Pki pki = new Pki(directory);
+        TlsFiles files = pki.write("node", pki.issue(Pki.ofLoopback()));
+        ServerFlags flags = ServerFlags.NONE
+                .with(ServerSettings.TLS_CERTIFICATE, files.certificate().toString())
+                .with(ServerSettings.TLS_KEY, files.key().toString());
+        try (TestServer server = TestServer.start(flags, Map.of());
+                TestServer plain = TestServer.start();
+                ServerTls tls = ServerTls.open(files)) {
+            for (HostPort address : List.of(
+                    server.address(WireVersion.V0_4), relayTo(plain.address(WireVersion.V0_4), Optional.of(tls), 10))) {
+                sendAndAwaitClose(address, "");
+                sendAndAwaitClose(address, "GET / HTTP/1.1\r\n");
+            }
+
+            await().untilAsserted(() -> assertThat(seen).containsExactly("127.0.0.1 CONNECTION_REFUSAL_TLS"));
+            assertThat(refusalsOf(server)).containsExactly("1 127.0.0.1 CONNECTION_REFUSAL_TLS");
+        }
+    }
+
+    private static void sendAndAwaitClose(HostPort address, String text) throws IOException {
+        try (Socket socket = new Socket(address.host(), address.port())) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+            var _ = socket.getInputStream().readAllBytes();
         }
     }
 }

@@ -10,6 +10,8 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.netty.util.concurrent.MockTicker;
 import io.netty.util.concurrent.Ticker;
+import io.ticketing.observer.proto.ConnectionRefusal;
+import io.ticketing.observer.proto.RefusedConnections;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
@@ -188,6 +190,9 @@ class TimeLimitsTest {
         assertThat(received(peer)).as("what a client would take for a refusal").isEmpty();
         assertThat(peer.isOpen()).isFalse();
         assertThat(counters.refusedCount()).isOne();
+        assertThat(counters.recentRefusals(0, 0))
+                .extracting(RefusedConnections::getReason)
+                .containsExactly(ConnectionRefusal.CONNECTION_REFUSAL_TIMEOUT);
     }
 
     private EmbeddedChannel connect(WireVersion wire) {
