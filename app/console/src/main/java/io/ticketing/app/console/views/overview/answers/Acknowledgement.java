@@ -12,11 +12,11 @@ import java.util.Map;
  */
 public record Acknowledgement(long atNanos, Severity severity, Map<String, Number> evidence, boolean hasLapsed) {
     /** The evidence that measures present harm. Totals such as the lost time grow even while nothing changes. */
-    private static final List<String> HARM = List.of("waiting", "blockedClients");
+    private static final List<String> HARM = List.of("waiting", "blockedClients", "holdSeconds", "waitSeconds");
 
     private static final String FAILURES = "failures";
 
-    /** A short queue doubles by chance, so it must also grow by this many. */
+    /** A small figure doubles by chance, so it must also grow by this much. */
     private static final int MIN_GROWTH = 3;
 
     Acknowledgement after(Finding finding) {

@@ -6,6 +6,7 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.pages.names.NamesViewModel;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.columns.UseFormatter;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -46,7 +47,8 @@ public final class ExpectedDialog {
     private final Label problem = Labels.note("expected-problem", "problem");
     private final Button save;
 
-    private ExpectedDialog(Window owner, Finding finding, Proposal proposal, NamesViewModel names) {
+    private ExpectedDialog(Window owner, Finding finding, List<PatternSummary> known, NamesViewModel names) {
+        Proposal proposal = Proposal.of(finding, known);
         this.finding = finding;
         this.names = names;
         this.server = names.target();
@@ -58,7 +60,7 @@ public final class ExpectedDialog {
         keys.setText(PatternText.escape(proposal.pattern().text()));
         dialog.setContent(
                 WIDTH,
-                new VBox(2, Labels.forControl(texts.text("keys"), keys, "hint"), keys),
+                new VBox(2, Labels.forControl(texts.text("keys"), keys, "hint"), keys, overlapNote(known)),
                 holdChoice(proposal),
                 useChoice(KeyUse.JOB, proposal),
                 useChoice(KeyUse.LEADER, proposal),
@@ -74,8 +76,30 @@ public final class ExpectedDialog {
 
     /** Opens the dialog. It proposes one of the {@code known} patterns if the finding is about a single key. */
     public static void show(Window owner, Finding finding, List<PatternSummary> known, NamesViewModel names) {
-        ExpectedDialog asking = new ExpectedDialog(owner, finding, Proposal.of(finding, known), names);
+        ExpectedDialog asking = new ExpectedDialog(owner, finding, known, names);
         asking.dialog.show((RadioButton) asking.choices.getSelectedToggle());
+    }
+
+    /** A wide pattern, such as the {@code *} of bare UUIDs, would also silence the warnings about unrelated keys. */
+    private Label overlapNote(List<PatternSummary> known) {
+        Label note = Labels.note("expected-overlap", "problem");
+        note.textProperty().bind(keys.textProperty().map(typed -> overlap(typed, known)));
+        note.managedProperty().bind(note.textProperty().isNotEmpty());
+        note.textProperty().addListener((_, _, _) -> dialog.growToFit());
+        return note;
+    }
+
+    private String overlap(String typed, List<PatternSummary> known) {
+        List<KeyPattern> chosen =
+                PatternText.read(typed).stream().map(KeyPattern::new).toList();
+        List<KeyPattern> others = known.stream()
+                .map(PatternSummary::pattern)
+                .filter(other -> !other.equals(PatternTracker.OTHERS) && !chosen.contains(other))
+                .filter(other -> chosen.stream().anyMatch(pattern -> pattern.matches(other.text())))
+                .toList();
+        return others.isEmpty()
+                ? ""
+                : texts.text("keys.overlap", others.size(), others.getFirst().shown());
     }
 
     private Node holdChoice(Proposal proposal) {

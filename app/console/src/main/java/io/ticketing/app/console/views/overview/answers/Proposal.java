@@ -29,21 +29,24 @@ record Proposal(KeyPattern pattern, Optional<KeyUse> use, Duration longestHold) 
             FindingKind.SLOWDOWN,
             FindingKind.UNRELEASED_LOCKS,
             FindingKind.DEGRADED,
-            FindingKind.HOT_KEY,
             FindingKind.STARVATION);
     private static final List<Integer> ROUND_SECONDS = List.of(1, 2, 5, 10, 30, 60, 120, 300, 600, 1_800);
+    private static final double MIN_LEADER_TERM_SECONDS = 10;
     private static final double SECONDS_PER_HOUR = 3_600;
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** Returns whether a declaration could explain the finding. */
     static boolean existsFor(Finding finding) {
-        return KINDS.contains(finding.kind())
+        return (KINDS.contains(finding.kind()) || mayBeLeader(finding))
                 && (!finding.keys().isEmpty() || ownPattern(finding).isPresent());
     }
 
     /** Returns the proposal for a finding for which one {@linkplain #existsFor exists}. */
     static Proposal of(Finding finding, List<PatternSummary> known) {
-        KeyPattern pattern = ownPattern(finding).orElseGet(() -> patternOf(finding, known));
+        // A leader is never reported as hanging, so the keys that merely share its pattern are left out.
+        KeyPattern pattern = mayBeLeader(finding) && finding.keys().size() == 1
+                ? new KeyPattern(finding.keys().getFirst().text())
+                : ownPattern(finding).orElseGet(() -> patternOf(finding, known));
         Optional<Double> heldSeconds = Stream.of("heldSeconds", "holdSeconds")
                 .flatMap(name -> Stream.ofNullable(finding.evidence().get(name)))
                 .map(Number::doubleValue)
@@ -77,7 +80,18 @@ record Proposal(KeyPattern pattern, Optional<KeyUse> use, Duration longestHold) 
                 .orElse(new KeyPattern(key.text()));
     }
 
+    /** A leader would outlast any longest hold. Leaders that take turns before many standbys look like a hot key. */
+    private static boolean mayBeLeader(Finding finding) {
+        return (finding.kind() == FindingKind.HANGING_HOLDER
+                        && !finding.evidence().containsKey("usualHoldSeconds"))
+                || (finding.kind() == FindingKind.HOT_KEY
+                        && finding.evidence().getOrDefault("holdSeconds", 0).doubleValue() >= MIN_LEADER_TERM_SECONDS);
+    }
+
     private static Optional<KeyUse> useOf(Finding finding) {
+        if (mayBeLeader(finding)) {
+            return Optional.of(KeyUse.LEADER);
+        }
         FindingKind kind = finding.kind();
         boolean isWaitedFor = finding.evidence().getOrDefault("waiting", 0).longValue() > 0;
         if (kind == FindingKind.LEAK || (kind == FindingKind.DEAD_HOLDER && !isWaitedFor)) {

@@ -37,6 +37,9 @@ class AcknowledgementsTest {
         "waiting, 1, 4, false",
         "blockedClients, 10, 19, true",
         "blockedClients, 10, 20, false",
+        "holdSeconds, 4, 7, true",
+        "holdSeconds, 4, 8, false",
+        "waitSeconds, 1, 4, false",
         "failures, 0, 1, false",
         "failures, 1, 500, true",
         "lostSeconds, 1, 500, true"

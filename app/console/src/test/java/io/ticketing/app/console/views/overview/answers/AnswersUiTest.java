@@ -81,6 +81,11 @@ class AnswersUiTest extends ConsoleTestBase {
         robot.type(KeyCode.SPACE);
     }
 
+    private boolean isHangReported() {
+        return console.window.insights().newest().diagnosis().active().stream()
+                .anyMatch(finding -> finding.subject().equals(SETTLE.text()));
+    }
+
     private Expectation analysed() {
         return console.window.insights().newest().query().declared().of(SETTLE);
     }
@@ -128,6 +133,10 @@ class AnswersUiTest extends ConsoleTestBase {
         inspect("expected-dialog-" + width, robot.lookup("#expected").query());
         TextInputControl keys = robot.lookup("#expected-keys").queryTextInputControl();
         assertThat(onFx(keys.textProperty()::getValueSafe)).isEqualTo(SETTLE.text());
+        assertThat(shown("#expected-overlap")).isEmpty();
+        robot.interact(() -> keys.setText("payment:s*"));
+        assertThat(shown("#expected-overlap")).contains(SETTLE.text());
+        inspect("expected-overlap-" + width, robot.lookup("#expected").query());
         robot.interact(() -> keys.setText("payment"));
         robot.type(KeyCode.ENTER);
         await().until(() -> shown("#expected-problem").contains("*"));
@@ -136,6 +145,7 @@ class AnswersUiTest extends ConsoleTestBase {
 
         await().until(this::analysed, Expectation.of(KeyUse.LEADER)::equals);
         await().until(() -> shown("#findings-expected").contains(SETTLE.text()));
+        await().until(() -> !isHangReported());
         inspect("expected-" + width, console.window);
         console.open("names");
         await().until(() -> shown(".names-table").contains("leader"));
@@ -144,5 +154,6 @@ class AnswersUiTest extends ConsoleTestBase {
 
         press(console.window, "#expected-undo");
         await().until(this::analysed, Expectation::isEmpty);
+        await().until(this::isHangReported);
     }
 }

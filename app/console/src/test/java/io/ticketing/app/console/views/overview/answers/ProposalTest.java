@@ -29,12 +29,14 @@ class ProposalTest {
         "keys, 1, PT1M"
     })
     void theHoldIsDoubledAndRoundedUp(String name, double seconds, Duration proposed) {
-        assertThat(Proposal.of(finding(FindingKind.HANGING_HOLDER, "order:*", Map.of(name, seconds)), List.of()))
+        assertThat(Proposal.of(
+                        finding(FindingKind.HANGING_HOLDER, "order:*", Map.of(name, seconds, "usualHoldSeconds", 0.01)),
+                        List.of()))
                 .isEqualTo(new Proposal(new KeyPattern("order:*"), Optional.empty(), proposed));
     }
 
     @ParameterizedTest
-    @CsvSource({"LEAK, 0, MARKER", "DEAD_HOLDER, 0, MARKER", "DEAD_HOLDER, 1,", "STARVATION, 0, JOB", "HOT_KEY, 9,"})
+    @CsvSource({"LEAK, 0, MARKER", "DEAD_HOLDER, 0, MARKER", "DEAD_HOLDER, 1,", "STARVATION, 0, JOB", "SLOWDOWN, 9,"})
     void aUseIsProposedOnlyIfItExplainsTheFinding(FindingKind kind, int waiting, KeyUse use) {
         assertThat(Proposal.of(finding(kind, "order:7", Map.of("waiting", waiting)), List.of())
                         .use())
@@ -53,5 +55,18 @@ class ProposalTest {
     void aDeadlockIsNeverExpected() {
         assertThat(Proposal.existsFor(finding(FindingKind.DEADLOCK, "order:7", Map.of())))
                 .isFalse();
+    }
+
+    @Test
+    void aLongHoldWithoutAUsualTimeIsProposedAsTheLeaderOfItsOneKey() {
+        assertThat(Proposal.of(finding(FindingKind.HANGING_HOLDER, "order:*", Map.of("heldSeconds", 60)), List.of()))
+                .isEqualTo(new Proposal(new KeyPattern("order:7"), Optional.of(KeyUse.LEADER), Duration.ofMinutes(2)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9.9, false", "10, true"})
+    void aHotKeyCanBeExpectedOnlyIfItsHoldersMayBeLeaders(double seconds, boolean exists) {
+        assertThat(Proposal.existsFor(finding(FindingKind.HOT_KEY, "order:7", Map.of("holdSeconds", seconds))))
+                .isEqualTo(exists);
     }
 }
