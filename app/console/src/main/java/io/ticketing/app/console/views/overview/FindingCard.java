@@ -107,7 +107,7 @@ final class FindingCard extends Card {
         finding = next;
         snapshot = now;
         text.show(finding, snapshot, this);
-        advice.showText(snapshot.advice(finding));
+        advice.showText(snapshot.formatter().advice(finding));
         showContacts();
         showButtons();
         showAnswers();

@@ -9,7 +9,6 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
-import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -19,7 +18,6 @@ import io.ticketing.app.operations.state.ConsoleState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -123,15 +121,5 @@ public record OverviewSnapshot(
         return isLastSeen(finding)
                 ? texts.text("when.seen", when, time(diagnosis.scope().toNanos()))
                 : when;
-    }
-
-    /**
-     * Returns the advice for a finding, or an empty string if the finding has ended and the advice would be to release
-     * a lock.
-     */
-    public String advice(Finding finding) {
-        boolean advisesRelease = Set.of(FindingKind.HANGING_HOLDER, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT)
-                .contains(finding.kind());
-        return !finding.isActive() && advisesRelease ? "" : formatter().advice(finding);
     }
 }

@@ -157,7 +157,7 @@ public final class FindingFormatter {
         long minuteNanos = TimeWindow.MINUTE.nanos();
         long stepNanos = isExact || level.observedNanos() < 10 * Check.SECOND
                 ? Check.SECOND
-                : level.observedNanos() < 4 * minuteNanos ? 10 * Check.SECOND : minuteNanos;
+                : level.observedNanos() < 2 * minuteNanos ? 10 * Check.SECOND : minuteNanos;
         String period = span(Math.round(level.observedNanos() / (double) stepNanos) * stepNanos);
         Function<Long, Object> count = number -> isExact || number < 100
                 ? number

@@ -156,7 +156,7 @@ final class IncidentPage {
             html.text("span", formatter.title(finding));
             html.text("small", formatter.severity(finding.severity()) + " · " + snapshot.when(finding));
         });
-        paragraphs(formatter.summary(finding), snapshot.advice(finding), snapshot.answer(finding));
+        paragraphs(formatter.summary(finding), formatter.advice(finding), snapshot.answer(finding));
         html.text("small", FindingContacts.line(finding, snapshot.lookup()));
         for (Service service : FindingContacts.services(finding, snapshot.lookup())) {
             html.within("p", () -> {
