@@ -14,6 +14,8 @@ public record Harm(Level level, long sinceNanos, Tally recent, Optional<Tally> u
     public enum Level {
         /** A large share of the requests fails. */
         FAILURES,
+        /** Tries that used to be granted are refused, so that less work gets done. */
+        REFUSALS,
         /** Many requests wait long. */
         LONG_WAITS,
         /** Requests wait longer than usual, which chance alone could cause. */
@@ -24,7 +26,7 @@ public record Harm(Level level, long sinceNanos, Tally recent, Optional<Tally> u
 
     /** Returns whether this harm deserves a warning even if no cause is known. */
     public boolean isLarge() {
-        return level == Level.FAILURES || level == Level.LONG_WAITS;
+        return level == Level.FAILURES || level == Level.REFUSALS || level == Level.LONG_WAITS;
     }
 
     /** Returns whether the time of this harm must be kept out of what is usual. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -69,8 +70,8 @@ public final class HarmDetector {
     }
 
     private Optional<Harm> failures(long fromNanos) {
-        double unusualShare = calm.map(
-                        usual -> Math.clamp(10 * usual.failureShare(), NEVER_HARMFUL_SHARE, ALWAYS_HARMFUL_SHARE))
+        double unusualShare = ledger.usualBefore(Math.min(fromNanos, nowNanos - Ledger.UNJUDGED_NANOS))
+                .map(usual -> Math.clamp(10 * usual.failureShare(), NEVER_HARMFUL_SHARE, ALWAYS_HARMFUL_SHARE))
                 .orElse(ALWAYS_HARMFUL_SHARE);
         List<Long> hurt = slotsWith(slot -> slot.failureShare() >= unusualShare / 2, fromNanos);
         if (!lasts(hurt) || hurt.getLast() - hurt.getFirst() < MIN_SLOTS * Ledger.SLOT_NANOS) {
@@ -78,7 +79,9 @@ public final class HarmDetector {
         }
         Tally recent = ledger.since(hurt.getFirst(), nowNanos);
         double limit = recent.failures() >= MANY_FAILURES ? unusualShare : ALWAYS_HARMFUL_SHARE;
-        return recent.failures() >= MIN_REQUESTS && recent.failureShare() >= limit
+        return recent.failures() >= MIN_REQUESTS
+                        && recent.failureShare() >= limit
+                        && !hasSubsided(Tally::failureShare, recent.failureShare(), hurt)
                 ? harm(Harm.Level.FAILURES, hurt, recent)
                 : Optional.empty();
     }
@@ -94,6 +97,7 @@ public final class HarmDetector {
         Tally recent = ledger.since(hurt.getFirst(), nowNanos);
         if (recent.get(Item.DELAYS) < MIN_REQUESTS
                 || recent.onAverage(Item.WAITED_NANOS) < 0.3
+                || hasSubsided(HarmDetector::waiters, recent.onAverage(Item.WAITED_NANOS), hurt)
                 || recent.meanWaitNanos() < WAIT_FACTOR * usual.get().meanWaitNanos()) {
             return Optional.empty();
         }
@@ -134,7 +138,7 @@ public final class HarmDetector {
         return hurt.getLast() - hurt.getFirst() >= PERIODS.getFirst()
                 && (hasOnlyShortPauses
                         || (recent.get(Item.DELAYS) >= MANY_DELAYS
-                                && 3 * hurt.size() * Ledger.SLOT_NANOS > recent.get(Item.OBSERVED_NANOS)));
+                                && 3L * hurt.size() * Ledger.SLOT_NANOS > recent.get(Item.OBSERVED_NANOS)));
     }
 
     private static double waiters(Tally slot) {
@@ -153,6 +157,11 @@ public final class HarmDetector {
         return hurt.size() >= MIN_SLOTS
                 && ledger.observedNanos(hurt.getLast(), nowNanos)
                         <= 3 * (hurt.getLast() - hurt.getFirst()) / (hurt.size() - 1);
+    }
+
+    /** A stray wait or failure must not prolong an incident that was far worse. */
+    private boolean hasSubsided(ToDoubleFunction<Tally> measure, double mean, List<Long> hurt) {
+        return !lasts(slotsWith(slot -> measure.applyAsDouble(slot) >= mean / 5, hurt.getFirst()));
     }
 
     private Optional<Harm> harm(Harm.Level level, List<Long> hurt, Tally recent) {

@@ -106,9 +106,10 @@ public final class Account implements LockListener {
         book(answer.keys(), client, ledger -> ledger.add(booked, 1, atNanos));
         inTheWay.ifPresent(hold -> {
             hold.demand().turnedAway(client, outcome, atNanos);
-            if (booked != Item.REFUSED_TRIES) {
+            if (booked != Item.REFUSED_TRIES || of(hold.pattern()).doRefusalsHurt()) {
                 obstacles.rootOf(hold).charge(SECOND);
-            } else if (outcome == Item.REFUSED_TRIES && hold.client().equals(client)) {
+            }
+            if (outcome == Item.REFUSED_TRIES && hold.client().equals(client)) {
                 hold.usage().noteRefusedHolder();
             }
         });
@@ -156,7 +157,7 @@ public final class Account implements LockListener {
             waitMicros.at(atNanos).add(0);
         }
         for (Key key : grant.keys()) {
-            patterns.of(key).usage().withLease(grant.leaseSeconds() * SECOND).granted(key, !hold.wasTried());
+            patterns.of(key).usage().withLease(grant.leaseSeconds() * SECOND).granted(key, !hold.wasTried(), atNanos);
             obstacles.granted(key, hold);
             if (!queueOf(key).isEmpty()) {
                 obstacles.at(key, atNanos).ifPresent(next -> settle(next, atNanos));
@@ -188,7 +189,7 @@ public final class Account implements LockListener {
 
     private void end(Key key, EndedSpan hold, LockSpan.SpanOutcome outcome) {
         long atNanos = hold.span().toNanos();
-        obstacles.knownAt(key).ifPresent(known -> settle(known, atNanos));
+        obstacles.knownAt(key).ifPresent(known -> settleWithChains(known, atNanos));
         Optional<ChargedHold> charged = obstacles.ended(key, hold.span().fencingToken());
         PatternAccount account = of(key);
         PatternUsage usage = account.activity().usage();
@@ -265,6 +266,15 @@ public final class Account implements LockListener {
             hold.demand().wanted(queue.size(), hold.settledNanos());
             obstacles.noteQueue(hold);
         }
+    }
+
+    /** The chains that end at a hold lose their root with it. Those further back in its queue are settled each second. */
+    private void settleWithChains(ChargedHold hold, long atNanos) {
+        settle(hold, atNanos);
+        queueOf(hold.key()).stream()
+                .limit(Demand.FEW)
+                .flatMap(wait -> obstacles.heldUpWith(wait.client()).stream())
+                .forEach(behind -> settle(behind, atNanos));
     }
 
     private void charge(ChargedHold hold, double waiters, long fromNanos, long toNanos) {

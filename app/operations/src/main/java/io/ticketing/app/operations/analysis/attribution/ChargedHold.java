@@ -28,6 +28,7 @@ public final class ChargedHold {
     private final Client client;
     private final long grantedNanos;
     private final long leaseNanos;
+    private final long earlierGrantsOfHolder;
     private final HoldTimes ownTimes;
     private final Demand demand = new Demand();
     private PatternActivity pattern;
@@ -37,6 +38,7 @@ public final class ChargedHold {
     private long chargeNanos;
     private boolean hasStandbys;
     private boolean isTerm;
+    private HoldCost costInOffice = HoldCost.NONE;
 
     ChargedHold(
             PatternTracker patterns, Key key, long fencingToken, Client client, long grantedNanos, long leaseNanos) {
@@ -46,6 +48,7 @@ public final class ChargedHold {
         this.client = client;
         this.grantedNanos = grantedNanos;
         this.leaseNanos = leaseNanos;
+        this.earlierGrantsOfHolder = client.current().grants();
         this.settledNanos = grantedNanos;
         this.pattern = patterns.of(key);
         this.declared = patterns.declared().of(key);
@@ -66,6 +69,9 @@ public final class ChargedHold {
         if (!hasStandbys && demand.isFromStandbys()) {
             hasStandbys = true;
             usage().noteStandbys();
+        }
+        if (!client().isDisconnected() && (isWaitingNormal() || (usage().mayBeLeader() && demand.isHarmless()))) {
+            costInOffice = cost(nowNanos);
         }
         if (!isTerm
                 && demand.isHarmless()
@@ -151,6 +157,11 @@ public final class ChargedHold {
         return demand;
     }
 
+    /** Returns whether the holder has gone on to get other locks. */
+    public boolean isHolderBusy() {
+        return client().grants() > earlierGrantsOfHolder + 1;
+    }
+
     public Key key() {
         return key;
     }
@@ -167,8 +178,19 @@ public final class ChargedHold {
         return grantedNanos;
     }
 
-    /** Returns the time that all requests together have spent in the key's queue during this hold. */
-    public long waitedNanos(long nowNanos) {
-        return demand.waitedNanos() + Math.round(waiters * Math.max(0, nowNanos - settledNanos));
+    /** Returns what this hold has cost others. For a leader that is gone, its time in office does not count. */
+    public HoldCost cost(long nowNanos) {
+        long waitedNanos = demand.waitedNanos() + Math.round(waiters * Math.max(0, nowNanos - settledNanos));
+        HoldCost all = new HoldCost(waitedNanos, demand.polledNanos(), demand.failures(), demand.refusedTries());
+        return hasLeftOffice() ? all.minus(costInOffice) : all;
+    }
+
+    /** Returns the instant from which {@link #cost} counts. */
+    public long costlySinceNanos() {
+        return hasLeftOffice() ? Math.max(grantedNanos, client().disconnectedNanos()) : grantedNanos;
+    }
+
+    private boolean hasLeftOffice() {
+        return client().isDisconnected() && !costInOffice.equals(HoldCost.NONE);
     }
 }

@@ -4,10 +4,10 @@ import io.ticketing.app.operations.analysis.account.Harm;
 import io.ticketing.app.operations.analysis.account.HarmDetector;
 import io.ticketing.app.operations.analysis.account.Item;
 import io.ticketing.app.operations.analysis.account.Ledger;
+import io.ticketing.app.operations.analysis.account.RefusedTries;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
@@ -36,6 +36,7 @@ public final class PatternAccount {
     private Optional<Harm> harm = Optional.empty();
     private Optional<PatternActivity> waitsFor = Optional.empty();
     private long lastExpiryNanos = Long.MIN_VALUE;
+    private boolean doRefusalsHurt;
     private long incidentSinceNanos;
     private long incidentNanos = Long.MIN_VALUE;
     private long explainedNanos = Long.MIN_VALUE;
@@ -63,6 +64,9 @@ public final class PatternAccount {
 
     void update(List<HoldRecord> nowRunning, long nowNanos) {
         running = nowRunning;
+        doRefusalsHurt = activity.usage().commonest().isTried()
+                && activity.declared().mayBeMutex()
+                && RefusedTries.areUnusual(ledger(), nowNanos);
         harm = harmSince(Long.MIN_VALUE, nowNanos);
         if (harm.filter(Harm::isIncident).isPresent()) {
             incidentSinceNanos = nowNanos <= incidentNanos + PAUSE_NANOS
@@ -73,7 +77,13 @@ public final class PatternAccount {
     }
 
     private Optional<Harm> harmSince(long nanos, long nowNanos) {
-        return HarmDetector.find(ledger(), nanos, declaredHoldNanos(), nowNanos);
+        return HarmDetector.find(ledger(), nanos, declaredHoldNanos(), nowNanos)
+                .or(() -> doRefusalsHurt ? RefusedTries.find(ledger(), nanos, nowNanos) : Optional.empty());
+    }
+
+    /** Returns whether these keys are taken without waiting by clients that count on getting them. */
+    boolean doRefusalsHurt() {
+        return doRefusalsHurt;
     }
 
     boolean isInIncident(long atNanos) {
@@ -139,7 +149,7 @@ public final class PatternAccount {
 
     /** Returns the longest hold that was declared to be normal, or 0. */
     public long declaredHoldNanos() {
-        return activity.declared().longestHold().map(Duration::toNanos).orElse(0L);
+        return activity.declared().longestHoldNanos();
     }
 
     /**

@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.attribution.ChargedHold;
 import io.ticketing.app.operations.analysis.attribution.Demand;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
-import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.observer.ObservedHolder;
@@ -12,6 +11,7 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
 
 /**
  * A hold that stands in the way of other requests, and on which the events and the key's state agree. Times are from
@@ -47,16 +47,9 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
         return now.isWithin(RECENT_NANOS, lastWantedNanos);
     }
 
-    /** Returns whether the holder may simply be at work. A rare long hold counts as long as it hurts nobody. */
+    /** Returns whether the holder may simply be at work. */
     boolean isWithinUsualTime() {
-        KeyProfile profile = profile();
-        if (profile.declared().longestHold().isPresent()) {
-            return heldNanos <= profile.declaredHoldNanos();
-        }
-        return profile.typicalHold()
-                .filter(usual ->
-                        !usual.isExceeded(2, heldNanos) || (usual.hasPrecedent(heldNanos) && demand().isHarmless()))
-                .isPresent();
+        return profile().isUsual(heldNanos, demand().isHarmless());
     }
 
     static List<Key> keysOf(Collection<BlockedGrant> grants) {
@@ -89,23 +82,33 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
         return isHolderGone() || (!mayLead() && (!deservesPatience || heldNanos >= PATIENCE_NANOS));
     }
 
-    private boolean mayLead() {
+    /** Returns whether those who waited have not asked again, so that a release would help nobody. */
+    boolean isGivenUp(CheckRound now) {
+        return demand().hasQueued() && !now.isWithin(Impact.RECENT_NANOS, lastWantedNanos);
+    }
+
+    /** Leaders that resigned quickly for a while make their key look like a job, so a busy holder may lead too. */
+    boolean mayLead() {
+        boolean isBusyAndPolled = hold.isHolderBusy() && demand().isFromStandbys() && !demand().hasQueued();
         KeyProfile profile = profile();
         return profile.is(KeyUse.LEADER)
                 || (profile.declared().isEmpty()
                         && !isCrowded()
-                        && (!profile.isHoldKnown() || hold.usage().hasStandbys()));
+                        && (!profile.isHoldKnown() || hold.usage().hasStandbys() || isBusyAndPolled));
     }
 
-    /** In a client with several threads, a wait belongs to a hold only if it began within the usual time of that hold. */
-    boolean isHeldUpBy(Wait ofItsClient) {
-        long afterNanos = ofItsClient.sinceNanos() - holder.grantedNanos();
+    /**
+     * Returns whether this hold goes on because of one of its client's waits, which began at these instants. In a client with
+     * several threads, a wait belongs to a hold only if it began within the usual time of that hold.
+     */
+    boolean isHeldUpBy(NavigableSet<Long> waitStarts) {
+        Long nextNanos = waitStarts.ceiling(holder.grantedNanos() - NESTED_NANOS);
         return !profile().isMeantToStay()
                 && (!client().isConcurrent()
                         || profile()
                                 .typicalHold()
-                                .filter(usual ->
-                                        afterNanos >= -NESTED_NANOS && !usual.isExceeded(2, afterNanos - NESTED_NANOS))
+                                .filter(usual -> nextNanos != null
+                                        && !usual.isExceeded(2, nextNanos - holder.grantedNanos() - NESTED_NANOS))
                                 .isPresent());
     }
 }

@@ -11,6 +11,7 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
+import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
@@ -25,8 +26,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -54,6 +57,7 @@ final class CheckRound {
     private final Map<Key, Symptom> causes = new HashMap<>();
     private final Map<PatternAccount, Symptom> patternCauses = new HashMap<>();
     private @Nullable Map<Client, List<BlockedGrant>> blocked;
+    private @Nullable Map<Client, NavigableSet<Long>> waitsForOthers;
 
     CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, long nanos) {
         this.observations = observations;
@@ -107,6 +111,8 @@ final class CheckRound {
         List<BlockedGrant> behind = symptom.isWarning() ? behind(roots) : List.of();
         reportCause(symptom.keys(BlockedGrant.keysOf(roots))
                 .keys(BlockedGrant.keysOf(behind))
+                .count("blockedClients", 0)
+                .count("waiting", 0)
                 .withImpact(Impact.of(roots, behind, this)));
     }
 
@@ -140,18 +146,45 @@ final class CheckRound {
         Set<Key> reached = new HashSet<>(BlockedGrant.keysOf(roots));
         Set<Client> visited = new HashSet<>();
         for (int next = 0; next < all.size(); next++) {
-            observations.tracker().queues().of(new Subject.OfKey(all.get(next).key())).stream()
-                    .collect(Collectors.groupingBy(Wait::client, LinkedHashMap::new, Collectors.toList()))
-                    .forEach((client, waits) -> {
+            startsByClient(observations
+                            .tracker()
+                            .queues()
+                            .of(new Subject.OfKey(all.get(next).key()))
+                            .stream())
+                    .forEach((client, starts) -> {
                         if (visited.add(client)) {
                             blockedBy(client).stream()
-                                    .filter(grant ->
-                                            waits.stream().anyMatch(grant::isHeldUpBy) && reached.add(grant.key()))
+                                    .filter(grant -> grant.isHeldUpBy(starts) && reached.add(grant.key()))
                                     .forEachOrdered(all::add);
                         }
                     });
         }
         return all.subList(roots.size(), all.size());
+    }
+
+    /** Returns whether a hold goes on because its holder waits for a key of another client. */
+    boolean isVictim(BlockedGrant grant) {
+        if (waitsForOthers == null) {
+            waitsForOthers = startsByClient(
+                    observations.tracker().queues().all().stream().filter(wait -> account()
+                            .chargedHoldOf(wait.queued().keys().getFirst())
+                            .filter(hold -> !hold.client().equals(wait.client()) && !hold.isWaitingNormal())
+                            .isPresent()));
+        }
+        NavigableSet<Long> starts = waitsForOthers.get(grant.client());
+        return starts != null && !grant.isHolderGone() && grant.isHeldUpBy(starts);
+    }
+
+    private static Map<Client, NavigableSet<Long>> startsByClient(Stream<Wait> waits) {
+        return waits.collect(Collectors.groupingBy(
+                Wait::client,
+                LinkedHashMap::new,
+                Collectors.mapping(Wait::sinceNanos, Collectors.toCollection(TreeSet::new))));
+    }
+
+    /** Returns what the table of names says about a key. */
+    Expectation declared(Key key) {
+        return observations.patterns().declared().of(key);
     }
 
     Account account() {
@@ -287,13 +320,18 @@ final class CheckRound {
         return observations.activity().read(observations.tracker().openWaits(), nanos);
     }
 
-    /** Returns a chart of the failures in these ledgers, or of the waiters if nothing has failed. */
+    /** Returns a chart of the failures in these ledgers, or else of the waiters, or else of the refused tries. */
     EvidenceChart harmChart(List<Ledger> ledgers) {
         Series failures = seriesOf(ledgers, slot -> slot.failures() * Check.SECOND);
-        return failures.highest() > 0
-                ? new EvidenceChart(EvidenceChart.Metric.REFUSALS, failures)
+        if (failures.highest() > 0) {
+            return new EvidenceChart(EvidenceChart.Metric.REFUSALS, failures);
+        }
+        Series waiters = seriesOf(ledgers, slot -> slot.get(Item.WAITED_NANOS));
+        return waiters.highest() > 0
+                ? new EvidenceChart(EvidenceChart.Metric.WAITERS, waiters)
                 : new EvidenceChart(
-                        EvidenceChart.Metric.WAITERS, seriesOf(ledgers, slot -> slot.get(Item.WAITED_NANOS)));
+                        EvidenceChart.Metric.REFUSALS,
+                        seriesOf(ledgers, slot -> slot.get(Item.REFUSED_TRIES) * Check.SECOND));
     }
 
     Series seriesOf(List<Ledger> ledgers, ToLongFunction<Tally> sum) {

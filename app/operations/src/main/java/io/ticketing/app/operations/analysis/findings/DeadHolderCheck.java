@@ -1,8 +1,10 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.attribution.ChargedHold;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.KeyUse;
@@ -106,6 +108,9 @@ final class DeadHolderCheck implements Check {
             return declared.get() == KeyUse.MARKER;
         }
         Usage usage = patterns.usageOf(key.key());
+        if (usage.pilesUp()) {
+            return true;
+        }
         return now.account()
                         .chargedHoldOf(key.key())
                         .filter(hold -> hold.demand().hasQueued())
@@ -126,13 +131,19 @@ final class DeadHolderCheck implements Check {
                 && !now.isWithin(MISSED_NANOS, grant.client().disconnectedNanos());
         boolean isOverdue =
                 grant.profile().isHoldKnown() && !grant.profile().isMeantToStay() && !grant.isWithinUsualTime();
-        return (isOverdue || (!cuts.wasCut(grant) && (isMissed || !mayBeAtWork(grant))))
+        return (isOverdue || (!cuts.wasCut(grant) && (isMissed || !mayBeAtWork(grant.state(), now))))
                 && (grant.isWantedNow(now) || now.isActive(kind(), grant.client()))
                 && (grant.demand().hasQueued() || grant.hold().usage().hasStandbys() || !mayBeMarker(grant.key(), now));
     }
 
-    private static boolean mayBeAtWork(BlockedGrant grant) {
-        return grant.isWithinUsualTime() && !grant.profile().is(KeyUse.LEADER);
+    private static boolean mayBeAtWork(ReportedKey key, CheckRound now) {
+        Optional<ChargedHold> charged = now.account().chargedHoldOf(key.key());
+        KeyProfile profile = charged.map(ChargedHold::profile)
+                .orElseGet(() -> now.observations().patterns().profileOf(key.key()));
+        return !profile.is(KeyUse.LEADER)
+                && profile.isUsual(
+                        now.nanos() - holder(key).grantedNanos(),
+                        charged.map(hold -> hold.demand().isHarmless()).orElse(true));
     }
 
     private void report(Client client, List<ReportedKey> held, KeysByClient.ClientKeys all, CheckRound now) {
@@ -181,14 +192,28 @@ final class DeadHolderCheck implements Check {
                             blocked.stream().anyMatch(grant -> grant.isWantedNow(now)) ? "dead.alive" : "dead.unwanted",
                             count)
                     .withAdvice(new NextStep.ShowKeys(), "dead.advice.none");
-        } else if (blocked.stream().allMatch(DeadHolderCheck::mayBeAtWork)) {
+        } else {
+            advise(
+                    symptom.seconds("heldSeconds", blocked.getFirst().heldNanos()),
+                    held,
+                    Set.copyOf(harmful),
+                    all.count(),
+                    now);
+        }
+        now.reportHolds(symptom, blocked);
+    }
+
+    private static void advise(Symptom symptom, List<ReportedKey> held, Set<Key> harmful, int allKeys, CheckRound now) {
+        List<ReportedKey> overdue =
+                held.stream().filter(key -> !mayBeAtWork(key, now)).toList();
+        List<ReportedKey> releasable =
+                overdue.stream().filter(key -> !mayBeMarker(key.key(), now)).toList();
+        if (overdue.stream().map(ReportedKey::key).noneMatch(harmful::contains)) {
             symptom.withAdvice(new NextStep.ShowKeys(), "dead.advice.ask");
-        } else if (harmful.stream().allMatch(key -> mayBeMarker(key, now))) {
+        } else if (releasable.stream().map(ReportedKey::key).noneMatch(harmful::contains)) {
             symptom.withAdvice(new NextStep.ShowKeys(), "dead.advice.marker");
         } else {
-            List<ReportedKey> releasable =
-                    held.stream().filter(key -> !mayBeMarker(key.key(), now)).toList();
-            NextStep.Release release = releaseOf(releasable, Set.copyOf(harmful), releasable.size() == all.count());
+            NextStep.Release release = releaseOf(releasable, harmful, releasable.size() == allKeys);
             symptom.withAdvice(
                     release,
                     adviceFor(release),
@@ -196,7 +221,6 @@ final class DeadHolderCheck implements Check {
                             ? release.keys().size()
                             : release.probable().size());
         }
-        now.reportHolds(symptom, blocked);
     }
 
     /**

@@ -197,7 +197,7 @@ final class DeadlockCheck implements Check {
     }
 
     private boolean hasLasted(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
-        if (!isCertain(cycle, members) && !members.stream().allMatch(grant -> fitsDeadlock(grant, members, now))) {
+        if (!isCertain(cycle, members) && (mayLeadShards(members) || !fitsDeadlock(members, now))) {
             return false;
         }
         Long reported = reportedNanos.get(Set.copyOf(cycle.keys()));
@@ -216,22 +216,32 @@ final class DeadlockCheck implements Check {
      * Threads also wait in a cycle behind releases that they forgot, and so do the standbys of two leaders. In a deadlock,
      * each holder has asked for the next key within its usual hold time, and other locks do get released.
      */
-    private static boolean fitsDeadlock(BlockedGrant grant, List<BlockedGrant> members, CheckRound now) {
+    private static boolean fitsDeadlock(List<BlockedGrant> members, CheckRound now) {
         long closedNanos = members.stream()
                 .mapToLong(each -> each.demand().firstNanos())
                 .max()
                 .orElseThrow();
-        return now.account()
-                                .of(grant.hold().pattern())
-                                .ledger()
-                                .since(now.nanos() - RECURRENCE_NANOS, now.nanos())
-                                .get(Item.EXPIRIES)
-                        == 0
-                && grant.profile()
-                        .typicalHold()
-                        .filter(usual ->
-                                usual.isExceeded(3, closedNanos - grant.holder().grantedNanos() - SECOND))
-                        .isEmpty();
+        return members.stream()
+                .allMatch(grant -> now.account()
+                                        .of(grant.hold().pattern())
+                                        .ledger()
+                                        .since(now.nanos() - RECURRENCE_NANOS, now.nanos())
+                                        .get(Item.EXPIRIES)
+                                == 0
+                        && grant.profile()
+                                .typicalHold()
+                                .filter(usual -> usual.isExceeded(
+                                        3, closedNanos - grant.holder().grantedNanos() - SECOND))
+                                .isEmpty());
+    }
+
+    /** Where shards are divided among the instances, each leads some and stands by for all the others. */
+    private static boolean mayLeadShards(List<BlockedGrant> members) {
+        return clientsOf(members).size() > 1
+                && members.stream()
+                        .allMatch(grant -> grant.mayLead()
+                                && grant.demand().isHarmless()
+                                && grant.client().openWaits() > 1);
     }
 
     private static boolean isCertain(Cycle cycle, List<BlockedGrant> members) {

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.account.Harm;
 import io.ticketing.app.operations.analysis.account.HarmDetector;
 import io.ticketing.app.operations.analysis.account.Item;
 import io.ticketing.app.operations.analysis.account.Ledger;
+import io.ticketing.app.operations.analysis.account.RefusedTries;
 import io.ticketing.app.operations.analysis.account.Tally;
 import io.ticketing.app.operations.analysis.attribution.Charges;
 import io.ticketing.app.operations.analysis.attribution.HoldRecord;
@@ -87,7 +88,7 @@ final class DegradedCheck implements Check {
                     || now.isActive(
                             FindingKind.LEASE_OVERRUN, account.activity().pattern())
                     || (isAtLimit && recent.get(Item.BUSY) > recent.get(Item.TIMEOUTS))
-                    || (recent.get(Item.WAITED_NANOS) > 0
+                    || (recent.get(Item.WAITED_NANOS) + recent.get(Item.REFUSED_TRIES) > 0
                             && account.chargesSince(now.nanos() - RECENT_NANOS)
                                             .shareOf(hold -> keys.contains(hold.key()))
                                     >= EXPLAINING_SHARE)) {
@@ -131,7 +132,7 @@ final class DegradedCheck implements Check {
             symptom.addSentence("degraded.holder", client.of().snapshot(), FindingMessage.percent(client.share()));
         } else if (hasKeys && key.share() >= OUTSTANDING_SHARE) {
             symptom.addSentence("degraded.key", key.of(), FindingMessage.percent(key.share()));
-        } else if (hasKeys && hasClients) {
+        } else if (hasKeys && hasClients && Math.max(key.share(), client.share()) < 0.5) {
             symptom.addSentence("degraded.spread");
         }
     }
@@ -145,6 +146,14 @@ final class DegradedCheck implements Check {
                             FindingMessage.percent(recent.failureShare()),
                             subject)
                     .rate("failureShare", recent.failureShare());
+        } else if (harm.level() == Harm.Level.REFUSALS) {
+            symptom.addSentence(
+                            "degraded.tries",
+                            FindingMessage.percent(RefusedTries.share(recent)),
+                            subject,
+                            FindingMessage.percent(
+                                    RefusedTries.share(harm.usual().orElseThrow())))
+                    .rate("failureShare", RefusedTries.share(recent));
         } else {
             symptom.addSentence("degraded.waits", subject, FindingMessage.span(recent.meanWaitNanos()))
                     .seconds("waitSeconds", recent.meanWaitNanos());

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +35,8 @@ final class Episode {
     private double worstIntensity;
     private Impact earlier = Impact.NONE;
     private Impact current = Impact.NONE;
+    private Optional<Expectation> judgedBy = Optional.empty();
+    private boolean isRedeclared;
     private Optional<EvidenceChart> lastChart = Optional.empty();
 
     /** What the check reported last, or null between occurrences and after the end. */
@@ -58,6 +61,13 @@ final class Episode {
         seenNanos = nowNanos;
     }
 
+    /** Notes whether the table of names has changed for this finding since it was last reported. */
+    void compareDeclaration(CheckRound now) {
+        Optional<Expectation> declared = firstKey().map(now::declared);
+        judgedBy = seenNanos == now.nanos() ? declared : judgedBy;
+        isRedeclared = !declared.equals(judgedBy);
+    }
+
     /** Returns whether a symptom is the same trouble again. */
     boolean isRepeatedBy(Symptom symptom) {
         return kind() == symptom.kind()
@@ -72,8 +82,10 @@ final class Episode {
         sinceNanos = Math.min(sinceNanos, before.sinceNanos);
         occurrences = before.occurrences + (isSameOccurrence ? 0 : 1);
         longestPauseNanos = Math.max(before.longestPauseNanos, seenNanos - before.seenNanos);
-        earlier = isSameOccurrence ? before.earlier : before.earlier.plus(before.current);
-        current = isSameOccurrence ? current.max(before.current) : current;
+        // The totals of an occurrence that reaches back into the previous one include that one.
+        boolean overlaps = isSameOccurrence || beganNanos < before.seenNanos;
+        earlier = overlaps ? before.earlier : before.earlier.plus(before.current);
+        current = overlaps ? current.max(before.current) : current;
         if (before.worstIntensity > worstIntensity) {
             worst = before.worst;
             worstIntensity = before.worstIntensity;
@@ -129,7 +141,9 @@ final class Episode {
     }
 
     Finding asEnded() {
-        FindingMessage advice = worst.advice().inThePast().orElseGet(() -> FindingMessage.of("ended.advice"));
+        FindingMessage advice = isRedeclared
+                ? FindingMessage.of("ended.redeclared")
+                : worst.advice().inThePast().orElseGet(() -> FindingMessage.of("ended.advice"));
         return tell(worst, earlier.plus(current), advice, lastChart, OptionalLong.of(seenNanos));
     }
 
@@ -195,6 +209,10 @@ final class Episode {
 
     long seenNanos() {
         return seenNanos;
+    }
+
+    boolean isRedeclared() {
+        return isRedeclared;
     }
 
     boolean hasRecurred() {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Turns the results of successive runs of the checks into {@linkplain Episode episodes}, so that one cause is one
@@ -66,6 +67,8 @@ final class EpisodeTracker {
     void update(CheckRound now, List<Check> checked) {
         leftOut = 0;
         updatedNanos = now.nanos();
+        Stream.concat(active.values().stream(), unresolved.stream())
+                .forEach(episode -> episode.compareDeclaration(now));
         Set<Identity> reported = now.symptoms().stream()
                 .map(symptom -> new Identity(symptom.kind(), symptom.identity()))
                 .collect(Collectors.toSet());
@@ -78,6 +81,7 @@ final class EpisodeTracker {
         now.symptoms().stream()
                 .sorted(Comparator.comparing(Symptom::severity))
                 .forEachOrdered(symptom -> record(symptom, reported));
+        active.values().forEach(episode -> episode.compareDeclaration(now));
         paused.keySet().removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
         unresolved = paused.keySet().stream()
                 .filter(episode -> isUnresolved(episode, now))
@@ -88,6 +92,7 @@ final class EpisodeTracker {
     private boolean isUnresolved(Episode episode, CheckRound now) {
         long pausedNanos = updatedNanos - episode.seenNanos();
         if (episode.severityOnceEnded() == Severity.NOTICE
+                || episode.isRedeclared()
                 || pausedNanos > RECURRENCE_NANOS
                 || episode.firstKey()
                         .filter(key ->
@@ -160,9 +165,12 @@ final class EpisodeTracker {
         if (cause.kind() == FindingKind.RESTART) {
             return earlier.kind() == FindingKind.UNREACHABLE && earlier.seenNanos() >= fromNanos;
         }
+        boolean isFirstSign = cause.kind().firstSigns().contains(earlier.kind()) && earlier.sinceNanos() >= fromNanos;
+        boolean isSameHold = earlier.kind() == FindingKind.HANGING_HOLDER
+                && earlier.severity() == Severity.NOTICE
+                && earlier.seenNanos() >= cause.sinceNanos();
         return cause.isWarning()
-                && cause.kind().firstSigns().contains(earlier.kind())
-                && earlier.sinceNanos() >= fromNanos
+                && (isFirstSign || isSameHold)
                 && earlier.firstKey().filter(cause::concerns).isPresent();
     }
 

@@ -24,6 +24,9 @@ final class HangingHolderCheck implements Check {
     /** Without a usual hold time, the time that others lose is the only evidence, so there must be more of it. */
     private static final long DEMAND_WITHOUT_USUAL_NANOS = 20 * SECOND;
 
+    /** An earlier hold that was as long may have been a hang too, so it excuses only this much waiting. */
+    private static final long EXCUSED_NANOS = 60 * SECOND;
+
     private static final long GROWTH_STEP_NANOS = 15 * SECOND;
 
     @Override
@@ -56,19 +59,7 @@ final class HangingHolderCheck implements Check {
     }
 
     private static boolean waitsForOthers(Client client, CheckRound now) {
-        return now.blockedBy(client).stream().anyMatch(grant -> isOverdue(grant) && isVictim(grant, now));
-    }
-
-    /** Returns whether a hold goes on because its holder waits for a key of another client. */
-    private static boolean isVictim(BlockedGrant grant, CheckRound now) {
-        Client client = grant.client();
-        return client.openWaits() > 0
-                && !grant.isHolderGone()
-                && now.observations().tracker().queues().of(new Subject.OfAddress(client.host())).stream()
-                        .filter(wait -> wait.client().equals(client) && grant.isHeldUpBy(wait))
-                        .flatMap(wait ->
-                                now.account().chargedHoldOf(wait.queued().keys().getFirst()).stream())
-                        .anyMatch(hold -> !hold.client().equals(client) && !hold.isWaitingNormal());
+        return now.blockedBy(client).stream().anyMatch(grant -> isOverdue(grant) && now.isVictim(grant));
     }
 
     static boolean isOverdue(BlockedGrant grant) {
@@ -81,6 +72,7 @@ final class HangingHolderCheck implements Check {
         }
         // Without a usual time, a full queue is the better explanation of busy replies.
         return !grant.hold().usage().isLeftToExpire()
+                && !(profile.declared().isEmpty() && grant.hold().usage().pilesUp())
                 && profile.typicalHold()
                         .map(usual -> usual.isExceeded(LONG_HOLD_FACTOR, grant.heldNanos()))
                         .orElse(grant.demand().failures() == grant.demand().timeouts());
@@ -89,7 +81,9 @@ final class HangingHolderCheck implements Check {
     /** A first long hold with a few patient waiters may be a leader or a migration. */
     private static boolean isHarmful(BlockedGrant grant, CheckRound now) {
         if (grant.profile().isHoldKnown()) {
-            return !grant.isWithinUsualTime();
+            return !grant.isWithinUsualTime()
+                    || (grant.state().waiters() > 0
+                            && !now.isWithin(EXCUSED_NANOS, grant.demand().firstNanos()));
         }
         return grant.profile()
                 .declared()
@@ -111,8 +105,9 @@ final class HangingHolderCheck implements Check {
     private static boolean isInDemand(List<BlockedGrant> grants, boolean stands, CheckRound now) {
         long demandNanos =
                 grants.stream().mapToLong(BlockedGrant::lastWantedNanos).max().orElseThrow() - wantedSinceNanos(grants);
-        return grants.getFirst().profile().isHoldKnown()
-                        || grants.getFirst().demand().timeouts() > Demand.FEW
+        boolean isClear = grants.getFirst().profile().isHoldKnown()
+                || grants.getFirst().demand().timeouts() > Demand.FEW;
+        return isClear
                 ? demandNanos >= MIN_DEMAND_NANOS
                         && (stands || grants.stream().anyMatch(grant -> grant.isWantedNow(now)))
                 : demandNanos >= DEMAND_WITHOUT_USUAL_NANOS;
@@ -150,18 +145,20 @@ final class HangingHolderCheck implements Check {
 
         if (first.isHolderGone()) {
             symptom.addSentence("hanging.closed", first.key());
-        } else if (isVictim(first, now)) {
+        } else if (now.isVictim(first)) {
             symptom.addSentence("hanging.waits");
         } else if (first.holder().presence() == ObservedHolder.Presence.NOT_SEEN) {
             symptom.addSentence("hanging.unseen");
         }
         List<BlockedGrant> releasable = grants.stream()
-                .filter(grant -> grant.isReleasable() && !isVictim(grant, now))
+                .filter(grant -> grant.isReleasable() && !grant.isGivenUp(now) && !now.isVictim(grant))
                 .toList();
         if (severity == Severity.NOTICE || !releasable.contains(first)) {
             symptom.withAdvice(
                     new NextStep.ShowTimeline(first.key()),
-                    severity == Severity.NOTICE ? "hanging.advice.unsure" : "hanging.advice.ask",
+                    severity == Severity.NOTICE
+                            ? "hanging.advice.unsure"
+                            : first.mayLead() ? "hanging.advice.leader" : "hanging.advice.ask",
                     FindingMessage.span(leaseLeftNanos));
         } else {
             NextStep.Release release = NextStep.Release.ofHolderOf(
@@ -179,7 +176,9 @@ final class HangingHolderCheck implements Check {
 
     private static void compareWithUsual(Symptom symptom, BlockedGrant grant) {
         KeyProfile profile = grant.profile();
-        profile.typicalHold().ifPresent(usual -> symptom.seconds("usualHoldSeconds", usual.medianNanos()));
+        profile.typicalHold()
+                .filter(_ -> profile.isHoldKnown())
+                .ifPresent(usual -> symptom.seconds("usualHoldSeconds", usual.medianNanos()));
         if (profile.declared().longestHold().isPresent()) {
             symptom.addSentence("hanging.declared", FindingMessage.span(profile.declaredHoldNanos()));
         } else if (profile.isHoldKnown()) {

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.account.Item;
 import io.ticketing.app.operations.analysis.account.Tally;
 import io.ticketing.app.operations.analysis.attribution.Demand;
+import io.ticketing.app.operations.analysis.attribution.HoldCost;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
@@ -28,7 +29,8 @@ record Impact(
         int clients, int indirect, int waiting, long waitedNanos, long polledNanos, long failures, long refusedTries) {
     static final Impact NONE = new Impact(0, 0, 0, 0, 0, 0, 0);
 
-    private static final long RECENT_NANOS = 90 * Check.SECOND;
+    /** A client that was turned away counts as blocked for this long. */
+    static final long RECENT_NANOS = 90 * Check.SECOND;
 
     /** Returns the totals of a period. */
     static Impact of(Tally sums) {
@@ -53,29 +55,29 @@ record Impact(
         for (BlockedGrant grant : grants) {
             Subject key = new Subject.OfKey(grant.key());
             Demand demand = grant.demand();
-            long grantedNanos = grant.holder().grantedNanos();
+            HoldCost cost = grant.hold().cost(now.nanos());
+            long sinceNanos = grant.hold().costlySinceNanos();
             long ages = 0;
             for (Wait wait : tracker.queues().of(key)) {
                 counted.add(wait.client());
                 hosts.add(wait.client().host());
-                ages += wait.waitedNanos(grantedNanos, now.nanos());
+                ages += wait.waitedNanos(sinceNanos, now.nanos());
             }
             for (WaiterGroup unseen : tracker.openWaits().unseen(key, now.nanos())) {
                 // A newer one is a known client, on which the events and the key's state do not agree yet.
                 clients +=
                         unseen.sinceNanos() <= tracker.coverage().unbrokenSinceNanos(now.nanos()) ? unseen.count() : 0;
-                ages += unseen.waitedNanos(grantedNanos, now.nanos());
+                ages += unseen.waitedNanos(sinceNanos, now.nanos());
             }
             // Without a series of owners, a client that asks again on its other connection looks like a new one.
-            demand.turnedAwaySince(grant.lastWantedNanos() - RECENT_NANOS)
+            demand.turnedAwaySince((demand.hasQueued() ? now.nanos() : grant.lastWantedNanos()) - RECENT_NANOS)
                     .filter(client -> hosts.add(client.host())
                             || OwnerSeries.isInSeries(client.snapshot().owner()))
                     .forEachOrdered(counted::add);
             waiting += grant.state().waiters();
             // The ages include outages, during which the clients were in no queue.
-            long waitedNanos = Math.max(ages, grant.hold().waitedNanos(now.nanos()));
-            sum = sum.plus(
-                    new Impact(0, 0, 0, waitedNanos, demand.polledNanos(), demand.failures(), demand.refusedTries()));
+            long waitedNanos = Math.max(ages, cost.waitedNanos());
+            sum = sum.plus(new Impact(0, 0, 0, waitedNanos, cost.polledNanos(), cost.failures(), cost.refusedTries()));
         }
         return sum.withMoment(clients + counted.size(), 0, waiting);
     }

@@ -3,6 +3,8 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.account.Item;
 import io.ticketing.app.operations.analysis.attribution.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ final class ShortDeadlocksCheck implements Check {
     private static final int MIN_GUESSES = 5;
 
     private final BrokenCycles broken;
+    private final RunningCounts counts = new RunningCounts(FindingKind.DEADLOCK);
 
     ShortDeadlocksCheck(BrokenCycles broken) {
         this.broken = broken;
@@ -66,19 +69,28 @@ final class ShortDeadlocksCheck implements Check {
                 .mapToLong(cycle -> cycle.untilNanos() - cycle.sinceNanos())
                 .max()
                 .orElseThrow();
-        long spanNanos = cycles.getLast().untilNanos() - sinceNanos;
+        RunningCounts.Count count = counts.add(
+                first.activity().pattern(), sinceNanos, cycles.stream().mapToLong(BrokenCycles.Cycle::untilNanos), now);
+        long spanNanos = count.lastNanos() - count.sinceNanos();
+        List<Wait> waits = keys.stream()
+                .flatMap(key -> now.observations().tracker().queues().of(new Subject.OfKey(key)).stream())
+                .toList();
         boolean isOwn = cycles.stream().allMatch(cycle -> cycle.keys().size() == 1);
         Symptom symptom = new Symptom(kind(), first.activity().pattern(), Severity.WARNING, sinceNanos)
                 .withSubject(keys.getFirst())
                 .keys(keys)
                 .clients(clients)
-                .withIntensity(cycles.size())
+                .withIntensity((double) count.total())
                 .addSentence(
                         isOwn ? "cycles.own" : isCertain ? "cycles" : "cycles.guess",
-                        cycles.size(),
+                        count.total(),
                         FindingMessage.span(spanNanos),
                         now.keysOrPatterns(keys))
-                .count("deadlocks", cycles.size())
+                .count("deadlocks", count.total())
+                .count(
+                        "blockedClients",
+                        waits.stream().map(Wait::client).distinct().count())
+                .count("waiting", waits.size())
                 .count("clients", clients.size())
                 .count("keys", keys.size())
                 .seconds("lastedSeconds", spanNanos)

@@ -105,6 +105,14 @@ final class SlowClientCheck implements Check {
                 .withAdvice(new NextStep.ShowTimeline(worst.charges().keys().getFirst()), "slow.advice", hosts)
                 .chart(() -> now.harmChart(
                         accounts.stream().map(PatternAccount::ledger).toList()));
+        if (cases.size() > 1) {
+            symptom.addSentence(
+                    "degraded.also",
+                    accounts.stream()
+                            .skip(1)
+                            .map(account -> account.activity().subject())
+                            .toList());
+        }
         Set<String> slowHosts = clients.stream().map(Client::host).collect(Collectors.toSet());
         now.reportPatterns(
                 symptom,

@@ -208,7 +208,7 @@ final class SlowdownCheck implements Check {
         }
         worst.account()
                 .harm()
-                .filter(harm -> harm.level() == Harm.Level.FAILURES)
+                .filter(harm -> harm.level() == Harm.Level.FAILURES || harm.level() == Harm.Level.REFUSALS)
                 .ifPresent(harm -> DegradedCheck.describe(symptom, harm, subjects.getFirst()));
         long longestNanos = cases.stream().mapToLong(Case::holdNanos).max().orElseThrow();
         now.reportPatterns(symptom, accounts, grant -> grant.heldNanos() <= CLEAR_FACTOR * longestNanos);

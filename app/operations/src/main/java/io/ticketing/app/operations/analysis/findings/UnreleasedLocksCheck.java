@@ -6,14 +6,19 @@ import io.ticketing.app.operations.analysis.attribution.HoldRecord;
 import io.ticketing.app.operations.analysis.attribution.PatternAccount;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.usage.Usage;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Finds patterns whose waiting is charged to holds that ended by their leases, again and again. */
 final class UnreleasedLocksCheck implements Check {
     private static final double MIN_SHARE = 0.5;
     private static final long MIN_CHARGE_NANOS = 5 * SECOND;
+
+    private final RunningCounts expiries = new RunningCounts(FindingKind.UNRELEASED_LOCKS);
+    private final RunningCounts crashes = new RunningCounts(FindingKind.UNRELEASED_LOCKS);
 
     @Override
     public FindingKind kind() {
@@ -28,7 +33,12 @@ final class UnreleasedLocksCheck implements Check {
             if (account.lastExpiryNanos() >= fromNanos
                     && !now.isActive(
                             FindingKind.LEASE_OVERRUN, account.activity().pattern())) {
-                examine(account, account.chargesSince(fromNanos).where(UnreleasedLocksCheck::hasExpired), now);
+                examine(
+                        account,
+                        account.chargesSince(fromNanos)
+                                .where(hold -> hasExpired(hold)
+                                        && now.declared(hold.key()).mayBeMutex()),
+                        now);
             }
         }
     }
@@ -70,17 +80,23 @@ final class UnreleasedLocksCheck implements Check {
 
     private Symptom describe(
             PatternAccount account, Charges expired, long sinceNanos, long leaseNanos, CheckRound now) {
-        int count = expired.holds().size();
-        long disconnects =
-                expired.holds().stream().filter(HoldRecord::wasDisconnected).count();
+        KeyPattern pattern = account.activity().pattern();
+        RunningCounts.Count all = expiries.add(pattern, sinceNanos, endsOf(expired), now);
+        long count = all.total();
+        long disconnects = crashes.add(pattern, sinceNanos, endsOf(expired.where(HoldRecord::wasDisconnected)), now)
+                .total();
         Object subject = now.subjectOf(expired.keys());
-        return new Symptom(kind(), account.activity().pattern(), Severity.WARNING, sinceNanos)
+        return new Symptom(kind(), pattern, Severity.WARNING, sinceNanos)
                 .withSubject(subject)
                 .keys(expired.keys())
                 .clients(expired.clients())
-                .withIntensity(count)
+                .withIntensity((double) count)
                 .addSentence(
-                        "unreleased", count, subject, FindingMessage.span(leaseNanos), FindingMessage.time(sinceNanos))
+                        "unreleased",
+                        count,
+                        subject,
+                        FindingMessage.span(leaseNanos),
+                        FindingMessage.time(all.sinceNanos()))
                 .addSentence(
                         disconnects == count
                                 ? "unreleased.crashes"
@@ -94,5 +110,9 @@ final class UnreleasedLocksCheck implements Check {
                         new NextStep.ShowTimeline(expired.keys().getFirst()),
                         2 * disconnects > count ? "unreleased.advice.crashes" : "unreleased.advice")
                 .chart(() -> now.harmChart(List.of(account.ledger())));
+    }
+
+    private static LongStream endsOf(Charges charges) {
+        return charges.holds().stream().mapToLong(HoldRecord::untilNanos);
     }
 }

@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.usage;
 
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -31,7 +30,7 @@ public record KeyProfile(Optional<KeyUse> inferred, Expectation declared, Option
 
     /** Returns the longest hold that was declared to be normal, or 0. */
     public long declaredHoldNanos() {
-        return declared.longestHold().map(Duration::toNanos).orElse(0L);
+        return declared.longestHoldNanos();
     }
 
     /** Returns whether enough is known to call a hold too long. A job runs seldom, so one of its runs must do. */
@@ -40,5 +39,15 @@ public record KeyProfile(Optional<KeyUse> inferred, Expectation declared, Option
                 || typicalHold
                         .filter(usual -> usual.isWellKnown() || is(KeyUse.JOB))
                         .isPresent();
+    }
+
+    /** Returns whether a hold is known to be of ordinary length. A rare long hold counts as long as it hurts nobody. */
+    public boolean isUsual(long heldNanos, boolean isHarmless) {
+        if (declared.longestHold().isPresent()) {
+            return heldNanos <= declaredHoldNanos();
+        }
+        return typicalHold
+                .filter(usual -> !usual.isExceeded(2, heldNanos) || (usual.hasPrecedent(heldNanos) && isHarmless))
+                .isPresent();
     }
 }

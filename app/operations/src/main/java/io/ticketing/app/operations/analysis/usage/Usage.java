@@ -7,6 +7,7 @@ import io.ticketing.protocol.Key;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * How the keys of one pattern that have about the same lease are taken and given up, and the {@link KeyUse} that
@@ -22,6 +23,8 @@ public final class Usage {
     private final Set<Key> someKeys = new HashSet<>();
     private final Terms terms = new Terms();
     private long grants;
+    private long secondsWithGrants;
+    private long lastGrantSecond = Long.MIN_VALUE;
     private long tries;
     private long releases;
     private long expiries;
@@ -34,7 +37,10 @@ public final class Usage {
     /** Once keys were released as a rule, missing releases are a fault and no sign of another use. */
     private boolean wasReleasedAsARule;
 
-    public void granted(Key key, boolean wasWillingToWait) {
+    public void granted(Key key, boolean wasWillingToWait, long atNanos) {
+        long second = TimeUnit.NANOSECONDS.toSeconds(atNanos);
+        secondsWithGrants += second == lastGrantSecond ? 0 : 1;
+        lastGrantSecond = second;
         grants++;
         tries += wasWillingToWait ? 0 : 1;
         if (someKeys.size() < MANY_KEYS) {
@@ -103,7 +109,7 @@ public final class Usage {
     }
 
     /** Returns whether the keys are nearly always taken without waiting. */
-    private boolean isTried() {
+    public boolean isTried() {
         return grants > 0 && 10 * tries >= 9 * grants;
     }
 
@@ -116,9 +122,17 @@ public final class Usage {
     public boolean mayBeMarker(Expectation declared) {
         return declared.use()
                 .map(use -> use == KeyUse.MARKER || (use == KeyUse.JOB && isSeldomReleased()))
-                .orElseGet(() -> (isTried() || (grants == 0 && !wasQueuedFor))
+                .orElseGet(() -> (isTried() || pilesUp() || (grants == 0 && !wasQueuedFor))
                         && isSeldomReleased()
                         && !use().equals(Optional.of(KeyUse.LEADER)));
+    }
+
+    /**
+     * Returns whether ever new keys are taken and left. With a wait, that is either a leak or markers from a library that
+     * always waits. In neither case is one holder at fault.
+     */
+    public boolean pilesUp() {
+        return isSeldomReleased() && someKeys.size() >= MANY_KEYS && secondsWithGrants >= RULE && !hasStandbys();
     }
 
     public void noteQueue() {
@@ -147,6 +161,7 @@ public final class Usage {
         holds.merge(other.holds);
         other.someKeys.stream().limit(MANY_KEYS - someKeys.size()).forEach(someKeys::add);
         grants += other.grants;
+        secondsWithGrants = Math.max(secondsWithGrants, other.secondsWithGrants);
         tries += other.tries;
         releases += other.releases;
         expiries += other.expiries;

@@ -35,4 +35,14 @@ public record Expectation(Optional<KeyUse> use, Optional<Duration> longestHold) 
         return new Expectation(
                 use.filter(_ -> other.use.isEmpty()), longestHold.filter(_ -> other.longestHold.isEmpty()));
     }
+
+    /** Returns whether no other use than that of a mutex was declared. */
+    public boolean mayBeMutex() {
+        return use.orElse(KeyUse.MUTEX) == KeyUse.MUTEX;
+    }
+
+    /** Returns the longest normal hold in nanoseconds, or 0 if none was declared. */
+    public long longestHoldNanos() {
+        return longestHold.map(Duration::toNanos).orElse(0L);
+    }
 }

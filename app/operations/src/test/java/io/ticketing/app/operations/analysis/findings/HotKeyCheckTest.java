@@ -66,14 +66,4 @@ class HotKeyCheckTest {
                 .assertEvidence(
                         HOT_KEY, "keys", "waiting", "blockedClients", "waitSeconds", "holdSeconds", "lostSeconds");
     }
-
-    @Test
-    void declaringTwiceTheHoldQuietsIt() {
-        rush(6, 0.4);
-        scene.run(30);
-        scene.findings().assertWarnings(HOT_KEY);
-        scene.declareHold("stock", 1);
-        scene.run(90);
-        scene.findings().assertCalm();
-    }
 }

@@ -97,9 +97,11 @@ record Proposal(KeyPattern pattern, Optional<KeyUse> use, Duration longestHold) 
         if (kind == FindingKind.LEAK || (kind == FindingKind.DEAD_HOLDER && !isWaitedFor)) {
             return Optional.of(KeyUse.MARKER);
         }
-        return kind == FindingKind.STARVATION || kind == FindingKind.UNRELEASED_LOCKS
-                ? Optional.of(KeyUse.JOB)
-                : Optional.empty();
+        // Failures are harm however long the holds may be. Only a job's clients expect to be turned away.
+        boolean turnsAway = kind == FindingKind.STARVATION
+                || kind == FindingKind.UNRELEASED_LOCKS
+                || finding.evidence().containsKey("failureShare");
+        return turnsAway ? Optional.of(KeyUse.JOB) : Optional.empty();
     }
 
     private static Duration roundedUp(double seconds) {

@@ -1,0 +1,90 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import static io.ticketing.app.operations.analysis.findings.FindingKind.DEAD_HOLDER;
+import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
+import static io.ticketing.app.operations.analysis.findings.FindingKind.SLOWDOWN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Some applications use their keys in a way that resembles another use. */
+class LookAlikesTest {
+    private final Scene scene = new Scene();
+    private final List<Actor> clients = scene.clients(3);
+
+    @Test
+    void markersThatAreTakenWithAWaitAreNeverOffered() {
+        scene.times(40, 0.5, id -> clients.get(id % 3).waiting(1).take("hook:" + id));
+        clients.getFirst().crash();
+        scene.times(20, 2, _ -> clients.getLast().take("hook:0"));
+        scene.findings().assertOffers().assertSeverity(DEAD_HOLDER, null).assertSeverity(HANGING_HOLDER, null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPolledHoldAfterShortOnesIsOfferedOnlyIfItsHolderIsIdle(boolean isBusy) {
+        Actor holder = clients.getFirst().trying();
+        scene.times(10, 2, _ -> holder.hold("boss", 1));
+        holder.take("boss");
+        clients.getLast().trying().repeat("boss", 1, 2);
+        if (isBusy) {
+            holder.repeat("task", 0.1, 1);
+        }
+        scene.run(60);
+        scene.findings().assertWarnings(HANGING_HOLDER).assertOffersIf(!isBusy, "boss");
+    }
+
+    @Test
+    void leadersOfShardsThatStandByForEachOtherAreNoDeadlock() {
+        scene.times(6, 0.1, shard -> clients.get(shard % 3).take("shard:" + shard));
+        scene.times(12, 0.1, id -> clients.get((id + 1 + id / 6) % 3).take("shard:" + id % 6));
+        scene.run(60);
+        scene.findings().assertCalm();
+    }
+
+    @Test
+    void aDeadLeaderIsChargedOnlySinceItsDeath() {
+        clients.getFirst().take("boss");
+        scene.run(1);
+        scene.queue(2, "boss");
+        scene.run(200);
+        clients.getFirst().crash();
+        scene.run(20);
+        assertThat(scene.findings().evidence(DEAD_HOLDER, "lostSeconds")).isBetween(38.0, 44.0);
+        assertThat(scene.findings().endedKinds()).isEmpty();
+    }
+
+    @Test
+    void triesThatUsedToSucceedAreHarmedBySlowHolds() {
+        tryWallets(60, 0.1);
+        tryWallets(45, 4);
+        assertThat(scene.findings().assertWarnings(SLOWDOWN).text(SLOWDOWN)).contains("are refused instead of 0 %");
+        tryWallets(60, 0.1);
+        scene.findings().assertCalm();
+    }
+
+    @Test
+    void theRefusalsOfADeclaredJobAreNoHarm() {
+        scene.declare("wallet:*", KeyUse.JOB);
+        tryWallets(60, 0.1);
+        tryWallets(45, 4);
+        scene.findings().assertCalm();
+    }
+
+    @Test
+    void aSecondSchedulerBringsRefusalsButNoHarm() {
+        tryWallets(60, 0.1);
+        scene.times(240, 0.25, id -> clients.forEach(client -> client.hold("wallet:" + id % 10, 0.1)));
+        scene.findings().assertCalm();
+    }
+
+    private void tryWallets(int seconds, double holdSeconds) {
+        scene.times(4 * seconds, 0.25, id -> clients.get(id % 3).trying().hold("wallet:" + id % 10, holdSeconds));
+    }
+}
