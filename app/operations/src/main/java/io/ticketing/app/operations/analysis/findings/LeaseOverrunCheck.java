@@ -130,10 +130,10 @@ final class LeaseOverrunCheck implements Check {
             String advice,
             CheckRound now) {
         // Other keys of the pattern may have other leases and other work.
-        int suggested = summary.shortestLease() == summary.longestLease()
-                ? summary.suggestedLeaseSeconds()
-                : LeaseRules.secondsFor(Math.max(
-                        leaseNanos, activity.usage().withLease(leaseNanos).longestWorkNanos()));
+        long workNanos =
+                Math.max(activity.usage().withLease(leaseNanos).longestWorkNanos(), activity.longestDeclaredNanos());
+        int forWork = LeaseRules.secondsFor(workNanos);
+        int suggested = forWork * SECOND > leaseNanos ? forWork : LeaseRules.secondsFor(leaseNanos);
         return symptom.withSubject(activity.subject())
                 .allKeysOf(activity.pattern())
                 .count("releases", summary.releases())

@@ -3,8 +3,9 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
+import io.ticketing.app.operations.analysis.usage.PatternUsage;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
+import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.observer.ObservedEvent;
@@ -14,15 +15,14 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,9 +45,6 @@ final class RestartCheck implements Check {
      * less than this fraction.
      */
     private static final double RECENT_TOKEN_SHARE = 1e-4;
-
-    /** Clients release this token as a keep-alive for their connection. */
-    private static final long KEEP_ALIVE_TOKEN = -1;
 
     private final Observations observations;
     private final SequencedMap<Key, Forgotten> atRisk = new LinkedHashMap<>();
@@ -104,18 +101,14 @@ final class RestartCheck implements Check {
                 .forEach(Collection::clear);
         forgotten = untracked;
         long heardNanos = observations.tracker().coverage().lastContactNanos(atNanos);
-        Map<PatternActivity, Optional<TypicalHold>> usualHolds = new HashMap<>();
+
         for (ReportedKey state : lost) {
             ObservedHolder holder = state.holder();
             if (holder != null && !state.isExpiredAt(atNanos)) {
                 forgotten++;
                 // If the hold was of normal length when the server went down, and is far longer than normal by now,
                 // assume that the holder has finished.
-                boolean isDone = usualHolds
-                        .computeIfAbsent(observations.patterns().of(state.key()), activity -> activity.usage()
-                                .profile(activity.declared())
-                                .typicalHold()
-                                .filter(_ -> !activity.usage().commonest().isSeldomReleased()))
+                boolean isDone = usualHoldOf(state.key(), holder)
                         .filter(usual -> heardNanos - holder.grantedNanos() <= 3 * usual.p90Nanos() + SECOND
                                 && usual.isExceeded(3, atNanos - holder.grantedNanos()))
                         .isPresent();
@@ -130,6 +123,19 @@ final class RestartCheck implements Check {
         }
         keys.addAll(atRisk.keySet().stream().sorted().toList());
         atRisk.values().forEach(each -> holders.add(each.client()));
+    }
+
+    private Optional<TypicalHold> usualHoldOf(Key key, ObservedHolder holder) {
+        PatternUsage ofPattern = observations.patterns().of(key).usage();
+        Usage usage = ofPattern.withLease(TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()));
+        return usage.isSeldomReleased()
+                ? Optional.empty()
+                : ofPattern
+                        .profile(
+                                usage,
+                                ofPattern.knownTimesOf(key),
+                                observations.patterns().declared().of(key))
+                        .typicalHold();
     }
 
     /**
@@ -177,7 +183,7 @@ final class RestartCheck implements Check {
             }
         } else if (event.kind() == ObservedEvent.Kind.NOT_CURRENT
                 && restartNanos == Long.MIN_VALUE
-                && token != KEEP_ALIVE_TOKEN
+                && !event.isKeepAlive()
                 && token != 0
                 && (token < firstToken || token > lastToken)
                 && unknownTokens.size() < KeysByClient.MAX_LISTED) {

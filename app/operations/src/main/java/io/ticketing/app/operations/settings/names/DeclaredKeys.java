@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the table of names tells the analysis about keys. Instances are immutable, and equal if they declare the same. */
@@ -80,6 +81,17 @@ public final class DeclaredKeys {
             found = found.or(rule.expectation());
         }
         return found;
+    }
+
+    /** Returns what is declared for the keys, prefixes and patterns that this pattern matches. */
+    public Stream<Expectation> within(KeyPattern pattern) {
+        return Stream.concat(
+                byPrefix.entrySet().stream()
+                        .filter(row -> pattern.matches(row.getKey()))
+                        .map(Map.Entry::getValue),
+                byPattern.entrySet().stream()
+                        .filter(row -> pattern.matches(row.getKey().text()))
+                        .map(Map.Entry::getValue));
     }
 
     private List<Rule> rulesOf(Key key) {

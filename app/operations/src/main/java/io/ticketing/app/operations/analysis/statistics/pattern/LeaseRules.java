@@ -7,8 +7,9 @@ import io.ticketing.app.operations.analysis.usage.KeyProfile;
  *
  * @param longestKnownNanos the longest hold that was seen or is running, however it ended
  * @param longestWorkNanos the longest time until a holder's release that no outage has delayed
+ * @param longestDeclaredNanos the longest hold that is declared to be normal for any of the keys, or 0
  */
-public record LeaseRules(KeyProfile profile, long longestKnownNanos, long longestWorkNanos) {
+public record LeaseRules(KeyProfile profile, long longestKnownNanos, long longestWorkNanos, long longestDeclaredNanos) {
     /** No shorter lease is suggested, because it must outlast a pause or a failover that has not been seen yet. */
     static final int MIN_SECONDS = 15;
 
@@ -22,7 +23,7 @@ public record LeaseRules(KeyProfile profile, long longestKnownNanos, long longes
     }
 
     private double longestSeconds() {
-        return Math.max(longestKnownNanos, profile.declaredHoldNanos()) / SECOND;
+        return Math.max(longestKnownNanos, longestDeclaredNanos) / SECOND;
     }
 
     boolean isNeedlesslyLong(long leaseNanos) {
@@ -34,7 +35,7 @@ public record LeaseRules(KeyProfile profile, long longestKnownNanos, long longes
         return switch (fit) {
             // A hold that outlasted every lease without a release was prolonged by an outage.
             case TOO_SHORT, TIGHT ->
-                Math.max(secondsFor(Math.max(longestWorkNanos, profile.declaredHoldNanos())), (int)
+                Math.max(secondsFor(Math.max(longestWorkNanos, longestDeclaredNanos)), (int)
                         Math.ceil(Math.min(longestKnownNanos, longestLeaseNanos) / SECOND));
             case NEEDLESSLY_LONG -> Math.clamp(Math.round(5 * longestSeconds()), MIN_SECONDS, MAX_SECONDS);
             case UNKNOWN, FITS, LEFT_TO_EXPIRE -> 0;

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
+import static io.ticketing.app.operations.analysis.account.Ledger.SLOT_NANOS;
+
 import io.ticketing.app.operations.analysis.account.Ledger;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.series.Coverage;
@@ -12,6 +14,7 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -25,8 +28,6 @@ import java.util.stream.Stream;
  * local monotonic clock. This class is not thread-safe.
  */
 public final class PatternActivity {
-    /** The time between two values in the series from {@link #held(long)} and {@link #longestHolds}. */
-    public static final long SLOT_NANOS = 5_000_000_000L;
 
     private static final long SECOND = 1_000_000_000L;
     private static final int SLOTS = 72;
@@ -41,6 +42,7 @@ public final class PatternActivity {
     private final Ledger ledger;
     private final PatternUsage usage;
     private Expectation declared = Expectation.NONE;
+    private long longestDeclaredNanos;
     private long longestEndedNanos;
     private long oldestGrantNanos = Long.MAX_VALUE;
     private boolean hasOtherKeys;
@@ -232,6 +234,16 @@ public final class PatternActivity {
     void declare(DeclaredKeys keys) {
         // A star is a legal character, so the pattern's text stands for a key that no narrower row matches.
         declared = Key.problemOf(pattern.text()).isEmpty() ? keys.of(Key.of(pattern.text())) : Expectation.NONE;
+        longestDeclaredNanos = Stream.concat(Stream.of(declared), keys.within(pattern))
+                .flatMap(expected -> expected.longestHold().stream())
+                .mapToLong(Duration::toNanos)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the longest hold that is declared to be normal for any of the keys, or 0. */
+    public long longestDeclaredNanos() {
+        return longestDeclaredNanos;
     }
 
     /** Returns the key if the pattern has had only one, and otherwise the pattern. */
@@ -265,7 +277,11 @@ public final class PatternActivity {
                         held,
                         (int) clientsSince(beginNanos).count(),
                         seconds,
-                        new LeaseRules(usage.profile(declared), longestKnownNanos, usage.longestWorkNanos()),
+                        new LeaseRules(
+                                usage.profile(declared),
+                                longestKnownNanos,
+                                usage.longestWorkNanos(),
+                                longestDeclaredNanos),
                         ledger.balance(window.beginNanos(nowNanos), nowNanos));
     }
 
