@@ -113,6 +113,10 @@ final class ServiceOutages {
             coverage.removeOutage(silence.fromNanos(), silence.toNanos());
             silence = null;
         }
+        if (event.isKeepAlive()) {
+            // All keep-alives have the same token, so a reply could be paired with another client's request.
+            return;
+        }
         if (event.kind() == ObservedEvent.Kind.RELEASE_REQUESTED) {
             openReleases.put(event.fencingToken(), event);
         } else if (event.kind() == ObservedEvent.Kind.RELEASED || event.kind() == ObservedEvent.Kind.NOT_CURRENT) {

@@ -10,6 +10,7 @@ import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.wire.KeepAliveProbe;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,5 +161,18 @@ class OverrunsAcrossOutagesTest {
         takeOver(30);
         release();
         assertThat(nodes.findings()).hasSize(findings);
+    }
+
+    @Test
+    void keepAlivesOfTwoClientsShowNoPause() {
+        nodes = new ReportingNodes(1, true);
+        grant(27);
+        nodes.script.from("10.0.3.2:4000").releaseRequested(0, KeepAliveProbe.TOKEN, KeepAliveProbe.KEY.text());
+        nodes.run(5);
+        nodes.script.from("10.0.3.3:4000").notCurrent(0, KeepAliveProbe.TOKEN, KeepAliveProbe.KEY.text());
+        nodes.script.from("10.0.3.1:4000");
+        takeOver(30);
+        release();
+        assertThat(nodes.findings()).singleElement().asString().contains("lease-overrun");
     }
 }
