@@ -58,8 +58,8 @@ public enum Figure {
             case REQUESTS -> known(tally.requests());
             case FAILURES -> known(tally.failures());
             case REFUSED_CONNECTIONS -> known(tally.get(Item.REFUSED_CONNECTIONS));
-            case MEAN_HOLD -> known(tally.meanHoldNanos()).filter(_ -> tally.get(Item.RELEASES) > 0);
-            case MEAN_WAIT -> known(tally.meanWaitNanos()).filter(_ -> tally.get(Item.GRANTS) + tally.failures() > 0);
+            case MEAN_HOLD -> known(tally.meanHoldNanos()).filter(_ -> tally.has(Item.RELEASES));
+            case MEAN_WAIT -> known(tally.meanWaitNanos()).filter(_ -> tally.has(Item.GRANTS) || tally.failures() > 0);
             case WAITED -> known(tally.get(Item.WAITED_NANOS));
             case CAUSED -> known(tally.get(Item.CAUSED_NANOS));
             case EXPIRIES -> known(tally.get(Item.EXPIRIES));

@@ -36,6 +36,7 @@ public final class Ledger {
             new SlidingWindow<>(TimeWindow.HOUR.nanos(), TimeWindow.SLOTS, Tally::new);
     private final Tally olderCalm = new Tally();
     private long detailedFromNanos = Long.MAX_VALUE;
+    private long firstSlotNanos = Long.MAX_VALUE;
     private long lastSlotNanos = Long.MIN_VALUE;
     private Tally lastSlot = new Tally();
     private long lastHurtNanos = Long.MIN_VALUE;
@@ -68,6 +69,7 @@ public final class Ledger {
     private Tally slotAt(long nanos) {
         long slotNanos = slotOf(nanos);
         if (slotNanos != lastSlotNanos) {
+            firstSlotNanos = Math.min(firstSlotNanos, slotNanos);
             detailedFromNanos = Math.min(detailedFromNanos, slotNanos);
             condenseBefore(slotNanos - DETAILED_NANOS);
             lastSlotNanos = slotNanos;
@@ -117,6 +119,10 @@ public final class Ledger {
         }
     }
 
+    boolean isIncident(long slotNanos) {
+        return incidentSlots.contains(slotNanos);
+    }
+
     /** Returns the sums from the slot that contains {@code fromNanos} until now. At most an hour is kept. */
     public Tally since(long fromNanos, long nowNanos) {
         Tally sum = new Tally();
@@ -143,9 +149,10 @@ public final class Ledger {
         return usual.requests() >= MIN_USUAL_REQUESTS ? Optional.of(usual) : Optional.empty();
     }
 
-    /** Returns the sums since this instant, beside their usual values. */
+    /** Returns the sums since this instant, beside their usual values. The time before the first entry counts for neither. */
     public Balance balance(long fromNanos, long nowNanos) {
         Tally recent = since(fromNanos, nowNanos);
+        recent.add(Item.OBSERVED_NANOS, (double) -observedNanos(slotOf(fromNanos), Math.min(firstSlotNanos, nowNanos)));
         Optional<Tally> usual =
                 usualBefore(nowNanos - UNJUDGED_NANOS).filter(calm -> calm.get(Item.OBSERVED_NANOS) >= SLOT_NANOS);
         usual.ifPresent(calm -> calm.scale(recent.get(Item.OBSERVED_NANOS) / (double) calm.get(Item.OBSERVED_NANOS)));
@@ -162,6 +169,7 @@ public final class Ledger {
         other.slots.forEach((slotNanos, slot) -> slotAt(slotNanos).add(slot));
         other.older.forEach(nowNanos, (slot, slotNanos) -> older.at(slotNanos).add(slot));
         incidentSlots.addAll(other.incidentSlots);
+        firstSlotNanos = Math.min(firstSlotNanos, other.firstSlotNanos);
         long sharedNanos = Math.min(olderCalm.get(Item.OBSERVED_NANOS), other.olderCalm.get(Item.OBSERVED_NANOS));
         olderCalm.add(other.olderCalm);
         olderCalm.add(Item.OBSERVED_NANOS, (double) -sharedNanos);

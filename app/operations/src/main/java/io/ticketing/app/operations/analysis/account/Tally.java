@@ -40,7 +40,20 @@ public final class Tally {
     }
 
     public long get(Item item) {
-        return Math.round(sums[indexOf(item)]);
+        return Math.round(exact(item));
+    }
+
+    /** Returns whether anything was booked. A usual count may be a fraction that {@link #get} rounds to 0. */
+    public boolean has(Item item) {
+        return exact(item) > 0;
+    }
+
+    private double exact(Item item) {
+        return sums[indexOf(item)];
+    }
+
+    private long mean(Item nanos, double count) {
+        return Math.round(exact(nanos) / (count > 0 ? count : 1));
     }
 
     /** Returns how many acquires were answered. */
@@ -62,12 +75,12 @@ public final class Tally {
     }
 
     public long meanWaitNanos() {
-        return get(Item.WAITED_NANOS) / Math.max(1, grantsAndFailures());
+        return mean(Item.WAITED_NANOS, exact(Item.GRANTS) + exact(Item.TIMEOUTS) + exact(Item.BUSY));
     }
 
     /** Returns the mean duration of the holds that were released, or 0 if there were none. */
     public long meanHoldNanos() {
-        return get(Item.HELD_NANOS) / Math.max(1, get(Item.RELEASES));
+        return mean(Item.HELD_NANOS, exact(Item.RELEASES));
     }
 
     /** Divides a sum of durations by the observed time. For the time waited, that gives the mean number of waiters. */

@@ -2,6 +2,8 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -21,8 +23,9 @@ public record TrafficChange(boolean hasStopped, long sinceNanos, double usualPer
     /** Returns the change that began about 25 seconds ago, if there was one. */
     public static Optional<TrafficChange> find(Ledger ledger, long nowNanos) {
         long sinceNanos = Ledger.slotOf(nowNanos - LASTING_NANOS);
-        var before =
-                ledger.slotsSince(nowNanos - TimeWindow.FIVE_MINUTES.nanos()).headMap(sinceNanos);
+        var before = new TreeMap<>(
+                ledger.slotsSince(nowNanos - TimeWindow.FIVE_MINUTES.nanos()).headMap(sinceNanos));
+        before.values().removeIf(TrafficChange::isSilent);
         if (before.isEmpty() || ledger.observedNanos(sinceNanos, nowNanos) < LASTING_NANOS) {
             return Optional.empty();
         }
@@ -38,7 +41,20 @@ public record TrafficChange(boolean hasStopped, long sinceNanos, double usualPer
         return Stream.of(true, false)
                 .map(hasStopped -> new TrafficChange(hasStopped, sinceNanos, usualPerSecond))
                 .filter(change -> change.lasts(ledger, nowNanos))
+                .filter(change -> change.hasStopped() || !change.isRecovery(ledger, before.keySet(), nowNanos))
                 .findFirst();
+    }
+
+    /** An incident holds requests back, so a rise after one must also be a rise over the calm time before it. */
+    private boolean isRecovery(Ledger ledger, Set<Long> slotsBefore, long nowNanos) {
+        return slotsBefore.stream().anyMatch(ledger::isIncident)
+                && ledger.usualBefore(sinceNanos)
+                        .filter(calm -> isMultipleOf(calm.perSecond(calm.requests()), ledger, nowNanos))
+                        .isEmpty();
+    }
+
+    private static boolean isSilent(Tally sums) {
+        return sums.requests() == 0 && !sums.has(Item.WAITED_NANOS);
     }
 
     private static double perSecond(long ofSlot) {
@@ -47,10 +63,12 @@ public record TrafficChange(boolean hasStopped, long sinceNanos, double usualPer
 
     /** Returns whether the traffic still differs from what it was before this change. */
     public boolean lasts(Ledger ledger, long nowNanos) {
-        if (hasStopped) {
-            Tally recent = recent(ledger, nowNanos);
-            return usualPerSecond >= MIN_PER_SECOND && recent.requests() == 0 && recent.get(Item.WAITED_NANOS) == 0;
-        }
+        return hasStopped
+                ? usualPerSecond >= MIN_PER_SECOND && isSilent(recent(ledger, nowNanos))
+                : isMultipleOf(usualPerSecond, ledger, nowNanos);
+    }
+
+    private static boolean isMultipleOf(double usualPerSecond, Ledger ledger, long nowNanos) {
         long multiplied = ledger.slotsSince(nowNanos - LASTING_NANOS).values().stream()
                 .filter(slot -> perSecond(slot.requests()) >= FACTOR * Math.max(MIN_PER_SECOND, usualPerSecond))
                 .count();

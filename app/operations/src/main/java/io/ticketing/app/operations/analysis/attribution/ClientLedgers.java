@@ -55,7 +55,7 @@ public final class ClientLedgers {
 
     /** Returns the accounts of the hosts that were active in this window, in no particular order. */
     public List<ClientBalance> balances(TimeWindow window, long nowNanos) {
-        return all().entrySet().stream()
+        return byHost.entrySet().stream()
                 .map(each -> new ClientBalance(
                         each.getKey(), each.getValue().balance(window.beginNanos(nowNanos), nowNanos)))
                 .filter(client -> Stream.of(Item.values())

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.account.Ledger;
 import io.ticketing.app.operations.analysis.account.Tally;
 import io.ticketing.app.operations.analysis.account.TrafficChange;
 import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,9 +36,23 @@ final class TrafficChangeCheck implements Check {
             searchedNanos = now.nanos();
             accounts.forEach(account -> TrafficChange.find(account.ledger(), now.nanos())
                     .ifPresent(change -> changes.putIfAbsent(account, change)));
+            keepOutOfTheUsual(now);
         }
         report(true, now);
         report(false, now);
+    }
+
+    private void keepOutOfTheUsual(CheckRound now) {
+        Map<String, Long> sinceByHost = new LinkedHashMap<>();
+        changes.forEach((account, change) -> {
+            account.ledger().markIncident(change.sinceNanos(), now.nanos());
+            // The clients of traffic that has stopped were last seen before the change.
+            account.activity()
+                    .clientsSince(change.sinceNanos() - TimeWindow.MINUTE.nanos())
+                    .forEach(client -> sinceByHost.merge(client.host(), change.sinceNanos(), Math::min));
+        });
+        sinceByHost.forEach(
+                (host, sinceNanos) -> now.account().clients().of(host).markIncident(sinceNanos, now.nanos()));
     }
 
     private void report(boolean hasStopped, CheckRound now) {

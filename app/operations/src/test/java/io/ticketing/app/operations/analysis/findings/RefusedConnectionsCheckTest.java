@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.account.Item;
 import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.RefusedConnections;
@@ -91,5 +92,15 @@ class RefusedConnectionsCheckTest {
             }
         }
         assertThat(nodes.findings()).singleElement().asString().startsWith("warning " + kind);
+    }
+
+    @Test
+    void anOlderServersCountIsInTheAccountByClient() {
+        nodes.run(5);
+        count(7, 2);
+        assertThat(nodes.assess().clients()).singleElement().satisfies(client -> {
+            assertThat(client.host()).isEmpty();
+            assertThat(client.balance().recent().get(Item.REFUSED_CONNECTIONS)).isEqualTo(7);
+        });
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -75,6 +76,11 @@ final class ReportingNodes {
                 send(0, new Signal.Snapshot(List.of(), 0, script.now));
             }
         }
+    }
+
+    Assessment assess() {
+        var _ = diagnosis();
+        return analysis.assess(script.now);
     }
 
     Diagnosis diagnosis() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,5 +54,36 @@ class TrafficChangeCheckTest {
         scene.run(5);
         assertThat(scene.findings().assertSeverity(TRAFFIC_CHANGE, null).endedKinds())
                 .containsExactly(UNREACHABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "12"})
+    void changedTrafficDoesNotBecomeTheUsual(int perSecond) {
+        send(60, 2);
+        if (perSecond == 0) {
+            scene.run(120);
+        } else {
+            send(120, perSecond);
+        }
+        assertThat(List.of(
+                        scene.pattern("order:*").balance(),
+                        scene.assess().clients().getFirst().balance()))
+                .map(balance -> balance.usual().orElseThrow())
+                .allSatisfy(
+                        usual -> assertThat(usual.perSecond(usual.requests())).isBetween(1.8, 2.2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0.3,", "30, 0.3,", "30, 0.03, NOTICE"})
+    void aRecoveryIsNoChangeUnlessItMultipliesTheCalmTraffic(int calmSeconds, double pause, Severity expected) {
+        List<Actor> workers = scene.clients(3);
+        workers.forEach(worker -> worker.waiting(4).repeat("ledger", 0.001, 0.3));
+        scene.run(calmSeconds);
+        client.hold("ledger", 90);
+        scene.run(90);
+        workers.forEach(Actor::stop);
+        workers.forEach(worker -> worker.repeat("ledger", 0.001, pause));
+        scene.run(40);
+        scene.findings().assertSeverity(TRAFFIC_CHANGE, expected);
     }
 }
