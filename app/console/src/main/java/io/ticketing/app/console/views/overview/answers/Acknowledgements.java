@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,11 +65,12 @@ public final class Acknowledgements {
             List<Finding> before = new ArrayList<>(active);
             List<Finding> after = new ArrayList<>(findings);
             for (BiPredicate<Finding, Finding> likeness : likenesses()) {
-                after.removeIf(is -> {
+                for (Iterator<Finding> unpaired = after.iterator(); unpaired.hasNext(); ) {
+                    Finding is = unpaired.next();
                     Optional<Finding> was = claim(before, each -> each.kind() == is.kind() && likeness.test(each, is));
                     was.flatMap(this::of).ifPresent(known -> next.put(Id.of(is), known.after(is)));
-                    return was.isPresent();
-                });
+                    was.ifPresent(_ -> unpaired.remove());
+                }
             }
         }
         return new Acknowledgements(findings, next);

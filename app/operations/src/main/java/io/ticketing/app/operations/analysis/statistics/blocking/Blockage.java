@@ -8,8 +8,6 @@ import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.RateCounter;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.platform.BoundedMap;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -51,8 +49,6 @@ public final class Blockage {
     private GrantWaits grantWaits = new GrantWaits(Long.MIN_VALUE);
     private Turnover turnover = new Turnover(0, 0, 0);
     private long freeSinceNanos = Long.MAX_VALUE;
-    private long lastBusyNanos = Long.MIN_VALUE;
-    private long lastToken;
     private final Set<Client> winners = new HashSet<>();
     private final Map<Object, FailedAttempts> failed = new BoundedMap<>(MAX_CLIENTS, false);
     private @Nullable RateCounter refusals;
@@ -76,7 +72,6 @@ public final class Blockage {
      */
     private static final class GrantWaits {
         final long grantedNanos;
-        long firstWantedNanos = Long.MAX_VALUE;
         long firstNanos = Long.MAX_VALUE;
         long unbrokenSinceNanos = Long.MAX_VALUE;
         long lastNanos = Long.MIN_VALUE;
@@ -106,7 +101,6 @@ public final class Blockage {
         }
         episodeSinceNanos = Math.min(episodeSinceNanos, fromNanos);
         lastWantedNanos = Math.max(lastWantedNanos, toNanos);
-        grantWaits.firstWantedNanos = Math.min(grantWaits.firstWantedNanos, fromNanos);
     }
 
     private boolean isPause(long fromNanos, long toNanos) {
@@ -133,9 +127,6 @@ public final class Blockage {
 
     void failed(Client client, ReportedEvent answer) {
         long atNanos = answer.atNanos();
-        if (answer.kind() == ObservedEvent.Kind.BUSY) {
-            lastBusyNanos = atNanos;
-        }
         if (refusals == null) {
             refusals = new RateCounter();
         }
@@ -154,7 +145,6 @@ public final class Blockage {
     void granted(Hold hold) {
         long atNanos = hold.grant().atNanos();
         grantWaits = new GrantWaits(atNanos);
-        lastToken = hold.grant().fencingToken();
         turnover = new Turnover(
                 turnover.grants() + 1,
                 turnover.handovers() + (hold.grant().row() == MatrixRow.A4 ? 1 : 0),
@@ -183,15 +173,6 @@ public final class Blockage {
         return key;
     }
 
-    /**
-     * Returns whether events show that the key was granted again after this holder got it. The key's reported state can
-     * lag behind the events, and the waits that are tracked here then belong to the next holder.
-     */
-    public boolean hasGrantAfter(ObservedHolder holder) {
-        return Long.compareUnsigned(lastToken, holder.fencingToken()) > 0
-                && grantWaits.grantedNanos > holder.grantedNanos();
-    }
-
     /** Returns when the current episode began. */
     public long episodeSinceNanos() {
         return episodeSinceNanos;
@@ -218,19 +199,6 @@ public final class Blockage {
     /** Returns when a request was last queued or refused, or a wait last ended. */
     public long lastWantedNanos() {
         return lastWantedNanos;
-    }
-
-    /**
-     * Returns when a request first waited or was refused during the current grant, or {@link Long#MAX_VALUE} if none
-     * has.
-     */
-    public long firstWantedNanos() {
-        return grantWaits.firstWantedNanos;
-    }
-
-    /** Returns when a request last got a B (busy) reply, or {@link Long#MIN_VALUE} if none did. */
-    public long lastBusyNanos() {
-        return lastBusyNanos;
     }
 
     /**
