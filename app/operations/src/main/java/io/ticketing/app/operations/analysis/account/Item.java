@@ -3,6 +3,8 @@ package io.ticketing.app.operations.analysis.account;
 /** A quantity that the account sums up. */
 public enum Item {
     GRANTS,
+    /** Those of the grants that ended a wait which is normal for the key's use. They are booked only for the whole server. */
+    STANDBY_GRANTS,
     /** Time-outs of requests that were willing to wait. */
     TIMEOUTS,
     BUSY,

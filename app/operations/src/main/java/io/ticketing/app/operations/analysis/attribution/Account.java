@@ -62,6 +62,10 @@ public final class Account implements LockListener {
     private final Obstacles obstacles;
     private final ClientLedgers clients;
     private final Ledger server;
+
+    /** Refusals can be reported long afterwards, which would distort the calm time of the server's ledger. */
+    private final Ledger refusals;
+
     private final SlidingWindow<Samples> waitMicros =
             new SlidingWindow<>(TimeWindow.FIVE_MINUTES.nanos(), TimeWindow.SLOTS, Samples::new);
     private final Map<PatternActivity, PatternAccount> byPattern = new LinkedHashMap<>();
@@ -78,6 +82,7 @@ public final class Account implements LockListener {
         this.obstacles = new Obstacles(tracker, patterns, limits);
         this.clients = new ClientLedgers(tracker.coverage());
         this.server = new Ledger(tracker.coverage());
+        this.refusals = new Ledger(tracker.coverage());
     }
 
     @Override
@@ -134,7 +139,9 @@ public final class Account implements LockListener {
                 }
             });
         }
-        if (span.outcome() == LockSpan.SpanOutcome.GRANTED) {
+        if (span.outcome() == LockSpan.SpanOutcome.GRANTED && isWaitingNormal(wait.request())) {
+            server.add(Item.STANDBY_GRANTS, 1, atNanos);
+        } else if (span.outcome() == LockSpan.SpanOutcome.GRANTED) {
             waitMicros.at(atNanos).add(wait.lastedNanos() / NANOS_PER_MICRO);
         } else if (span.outcome() == LockSpan.SpanOutcome.TIMED_OUT && wait.end() != null) {
             turnAway(wait.end(), wait.client(), Item.TIMEOUTS);
@@ -234,6 +241,7 @@ public final class Account implements LockListener {
     /** Books connections that were refused. The host is empty if the server did not name it. */
     public void refusedConnections(String host, long count, long atNanos) {
         clients.of(host).add(Item.REFUSED_CONNECTIONS, count, atNanos);
+        refusals.add(Item.REFUSED_CONNECTIONS, count, atNanos);
     }
 
     /** Books a request once for its client and the server, and once for each pattern among its keys. */
@@ -419,6 +427,9 @@ public final class Account implements LockListener {
                 all.get(Item.GRANTS),
                 all.failures(),
                 all.get(Item.REFUSED_TRIES),
-                waits.percentile(99) * NANOS_PER_MICRO);
+                all.get(Item.STANDBY_GRANTS),
+                waits.percentile(99) * NANOS_PER_MICRO,
+                refusals.since(waitMicros.beginNanos(nowNanos), nowNanos).get(Item.REFUSED_CONNECTIONS),
+                tracker.openWaits().countOlderThan(SECOND, nowNanos));
     }
 }

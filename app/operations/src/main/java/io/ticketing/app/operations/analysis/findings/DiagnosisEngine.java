@@ -66,8 +66,9 @@ public final class DiagnosisEngine {
         nodes.update(state.nodes(), nowNanos);
         DiagnosisScope.ObservationState sight = observationState(state, nowNanos);
         if (nowNanos >= dueNanos || sight != scope.observationState() || isLoadingHistory != scope.isLoadingHistory()) {
+            examine(state, sight == DiagnosisScope.ObservationState.LIVE, nowNanos);
+            // The scope includes the refused connections that the checks have just booked.
             scope = scope(sight, state, isLoadingHistory, nowNanos);
-            examine(state, nowNanos);
         }
     }
 
@@ -76,8 +77,7 @@ public final class DiagnosisEngine {
         dueNanos = Long.MIN_VALUE;
     }
 
-    private void examine(ConsoleState state, long nowNanos) {
-        boolean seesKeys = scope.observationState() == DiagnosisScope.ObservationState.LIVE;
+    private void examine(ConsoleState state, boolean seesKeys, long nowNanos) {
         if (seesKeys) {
             observations.patterns().update(nowNanos);
             observations.account().update(nowNanos);

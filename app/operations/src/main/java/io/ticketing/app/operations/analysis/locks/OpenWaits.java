@@ -26,6 +26,18 @@ public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
         return all;
     }
 
+    /** Returns how many requests have been waiting for at least this long. */
+    public long countOlderThan(long ageNanos, long nowNanos) {
+        long seen = queues.all().stream()
+                .filter(wait -> nowNanos - wait.sinceNanos() >= ageNanos)
+                .count();
+        return seen
+                + unseen(nowNanos).stream()
+                        .filter(group -> nowNanos - group.sinceNanos() >= ageNanos)
+                        .mapToLong(WaiterGroup::count)
+                        .sum();
+    }
+
     public List<WaiterGroup> of(Subject subject, long nowNanos) {
         List<WaiterGroup> all = new ArrayList<>(unseen(subject, nowNanos));
         for (Wait wait : queues.of(subject)) {
