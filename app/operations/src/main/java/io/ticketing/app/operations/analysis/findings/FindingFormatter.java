@@ -47,6 +47,9 @@ public final class FindingFormatter {
 
     /** Returns a heading of one to three words, such as "Hot key". */
     public String title(Finding finding) {
+        if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(LeakCheck.MARKERS))) {
+            return texts.text("title.markers");
+        }
         String name = "title." + finding.kind().id();
         return texts.text(
                 finding.severity() == Severity.NOTICE && texts.has(name + ".notice") ? name + ".notice" : name);
@@ -69,7 +72,13 @@ public final class FindingFormatter {
 
     /** Returns what the operator should do about the problem, in whole sentences. */
     public String advice(Finding finding) {
-        return formatSentence(finding.advice());
+        List<Object> arguments = new ArrayList<>(finding.advice().arguments());
+        if (finding.nextStep() instanceof NextStep.Release release) {
+            // A recording or a report has no button that shows the keys, so the advice can name them as its last
+            // argument.
+            arguments.add(release.keys().stream().map(state -> state.key()).toList());
+        }
+        return formatSentence(new FindingMessage(finding.advice().name(), arguments));
     }
 
     /** Returns "since 15:35:08", or "15:35:08 to 15:41:00" for a finding that has ended. */
@@ -162,23 +171,29 @@ public final class FindingFormatter {
         Function<Long, Object> count = number -> isExact || number < 100
                 ? number
                 : texts.text("about", new BigDecimal(number).round(precision).longValue());
-        if (level.grants() + level.failures() + level.refusedTries() == 0) {
-            return List.of(texts.text("served.idle", period));
-        }
+        boolean isIdle = level.grants() + level.failures() == 0;
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.text(
-                level.failures() == 0 ? "served.all" : "served.some",
+                isIdle ? "served.idle" : level.failures() == 0 ? "served.all" : "served.some",
                 period,
                 count.apply(level.grants()),
                 count.apply(level.failures())));
-        if (level.grants() > 0) {
+        if (level.grants() > level.standbyGrants()) {
             long millis = new BigDecimal(TimeUnit.NANOSECONDS.toMillis(level.waitP99Nanos()) + 1)
                     .round(new MathContext(isExact ? 2 : 1, RoundingMode.UP))
                     .longValue();
-            sentences.add(texts.text("served.waits", span(TimeUnit.MILLISECONDS.toNanos(millis))));
+            sentences.add(texts.text(
+                    level.standbyGrants() > 0 ? "served.waits.standbys" : "served.waits",
+                    span(TimeUnit.MILLISECONDS.toNanos(millis))));
         }
         if (level.refusedTries() > 0) {
             sentences.add(texts.text("served.tries", count.apply(level.refusedTries())));
+        }
+        if (level.refusedConnections() > 0) {
+            sentences.add(texts.text("served.connections", count.apply(level.refusedConnections())));
+        }
+        if (level.waiting() > 0) {
+            sentences.add(texts.text("served.waiting", count.apply(level.waiting())));
         }
         return sentences;
     }

@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
  * causes a rise in only one or two steps.
  */
 final class LeakCheck implements Check {
+    /** The sentence that says that the keys are meant to stay. A finding that has it is not titled as a leak. */
+    static final String MARKERS = "leak.markers";
+
     private static final int STEPS = 5;
     private static final List<Integer> SLOTS_PER_STEP = List.of(2, 12);
     private static final int MIN_KEYS = 15;
@@ -112,7 +115,9 @@ final class LeakCheck implements Check {
         // The first of the examined intervals may have begun before the leak did, so compute the rate from the others.
         int measured = first + slotsOfAStep;
         double keys = (values.get(last) - values.get(measured)) * STEPS / (STEPS - 1);
-        return Optional.of(new Growth(keys, (last - first) * held.slotNanos(), held.nanosAt(begin + 1)));
+        long sinceNanos = Math.max(
+                held.nanosAt(begin + 1), now.observations().tracker().coverage().fromNanos(now.nanos()));
+        return Optional.of(new Growth(keys, (last - first) * held.slotNanos(), sinceNanos));
     }
 
     private void report(PatternActivity activity, PatternSummary summary, Growth growth, CheckRound now) {
@@ -141,7 +146,7 @@ final class LeakCheck implements Check {
                         Math.max(1, Math.round(isSlow ? 60 * perSecond : perSecond)),
                         held)
                 .addSentence(
-                        summary.releases() == 0 ? "leak.none" : "leak.some",
+                        isMarker ? MARKERS : summary.releases() == 0 ? "leak.none" : "leak.some",
                         summary.releases(),
                         summary.grants(),
                         FindingMessage.time(activity.beginNanos(TimeWindow.FIVE_MINUTES, now.nanos())))

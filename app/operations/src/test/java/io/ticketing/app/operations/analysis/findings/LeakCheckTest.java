@@ -1,10 +1,12 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import static io.ticketing.app.operations.analysis.findings.FindingKind.LEAK;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.settings.names.NameTable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,5 +73,19 @@ class LeakCheckTest {
         scene.declare("session:*", KeyUse.MARKER);
         leak(client, 15, 1);
         scene.findings().assertCalm();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, Too many markers", "0, 60, Too many markers", "5, 0, Leak"})
+    void theTitleFitsTheUseAndTheDateIsWithinTheObservation(int wait, int quiet, String title) {
+        scene = Scene.withLimits(500, 100);
+        scene.runUnobserved(2);
+        leak(scene.client().waiting(wait), 70, 1);
+        scene.run(quiet);
+        Finding finding = scene.findings().only(LEAK);
+        assertThat(new FindingFormatter(NameTable.EMPTY, scene.assess().at()).title(finding))
+                .isEqualTo(title);
+        assertThat(finding.sinceNanos())
+                .isEqualTo(scene.assess().diagnosis().scope().fromNanos());
     }
 }
