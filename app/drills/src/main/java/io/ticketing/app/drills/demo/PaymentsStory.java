@@ -100,9 +100,10 @@ public final class PaymentsStory implements AutoCloseable {
         Worker dying = new Worker();
         // Acquire twice. Otherwise the diagnosis would mistake this crash for "ticketing acquire", which takes one key
         // and disconnects on purpose.
-        dying.hold(REFUNDS);
+        dying.acquire(REFUNDS, WAIT_SECONDS).join();
         dying.releaseAll().join();
-        dying.hold(REFUNDS);
+        // A key that is only tried and then left could be a marker, which no finding offers to release.
+        dying.acquire(REFUNDS, WAIT_SECONDS).join();
         dying.client.close();
         for (int i = 0; i < 3; i++) {
             new Worker().waitFor(REFUNDS);

@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.Harm;
 import io.ticketing.app.operations.analysis.account.Ledger;
+import io.ticketing.app.operations.analysis.attribution.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.settings.names.KeyUse;
@@ -112,13 +114,17 @@ final class EpisodeTracker {
         boolean isStillQueued = now.observations().tracker().queues().of(new Subject.OfKey(key)).stream()
                 .limit(1)
                 .anyMatch(first -> first.sinceNanos() < episode.seenNanos());
+        PatternAccount account = now.account().of(key);
+        boolean hasFailedSince = account.ledger()
+                        .since(episode.seenNanos() + Ledger.SLOT_NANOS, now.nanos())
+                        .failures()
+                > 0;
         return (isStillQueued && now.observations().patterns().profileOf(key).is(KeyUse.MUTEX))
-                || now.account()
-                        .of(key)
-                        .harm()
-                        .filter(harm -> harm.isLarge()
-                                && (episode.hasRecurred()
-                                        || harm.sinceNanos() < episode.beganNanos() - 2 * Ledger.SLOT_NANOS))
+                || account.harm()
+                        .filter(Harm::isLarge)
+                        .filter(harm -> hasFailedSince
+                                || episode.hasRecurred()
+                                || harm.sinceNanos() < episode.beganNanos() - 2 * Ledger.SLOT_NANOS)
                         .isPresent();
     }
 
