@@ -32,6 +32,8 @@ public final class EventScript {
 
     public WireVersion wire = WireVersion.V0_3;
 
+    public int leaseSeconds = 30;
+
     public EventScript(long now) {
         this.now = now;
     }
@@ -141,7 +143,7 @@ public final class EventScript {
                 asked ? connectionOf(who) : 0,
                 asked ? nextAddress.orElse(addresses.apply(connectionOf(who))) : "",
                 kind == Kind.ACQUIRE_REQUESTED ? 0 : WAIT_SECONDS,
-                30,
+                leaseSeconds,
                 waitedMillis,
                 heldMillis,
                 kind == Kind.QUEUED ? 1 : 0,

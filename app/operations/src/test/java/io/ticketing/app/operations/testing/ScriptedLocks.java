@@ -17,7 +17,8 @@ import java.util.Objects;
 /** Simulates holders and queues for a test, and reports them both as events and as key states. */
 public final class ScriptedLocks {
     private static final long MILLI = 1_000_000L;
-    private static final long LEASE_MILLIS = 600_000;
+    private static final int LEASE_SECONDS = 600;
+    private static final long LEASE_MILLIS = LEASE_SECONDS * 1_000L;
 
     public final EventScript script;
     private final Map<String, ObservedHolder> holders = new HashMap<>();
@@ -26,6 +27,7 @@ public final class ScriptedLocks {
 
     public ScriptedLocks(long nowNanos) {
         script = new EventScript(nowNanos);
+        script.leaseSeconds = LEASE_SECONDS;
     }
 
     public ScriptedLocks after(long seconds) {
