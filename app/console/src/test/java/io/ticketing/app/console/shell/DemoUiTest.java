@@ -53,9 +53,10 @@ class DemoUiTest extends ConsoleTestBase {
     void anEndedFindingOfTheSimulatedHourLeadsBackToItsMoment() throws Exception {
         open(Settings.Theme.LIGHT, 1_280, 800);
         console.open("patterns");
-        await().untilAsserted(() ->
-                assertThat(onFx(() -> ShownTexts.of(console.window))).contains("cart:*", "user:*:profile"));
+        await().untilAsserted(() -> assertThat(textsOf("#patterns-table")).contains("cart:*"));
         Screenshots.take("demo-patterns", console.window);
+        robot.clickOn("#patterns-filter").write("user");
+        await().untilAsserted(() -> assertThat(textsOf("#patterns-table")).contains("user:*:profile"));
         console.open("overview");
 
         robot.interact(() -> ((Button) console.window.lookup("#findings-ended #finding-back")).fire());
