@@ -244,8 +244,9 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
                 .isCloseTo(ages.getFirst() + ages.getLast(), within(3.8));
     }
 
+    /** A first long hold with two patient waiters is only a notice, and an outage must not turn it into a warning. */
     private static double lostSeconds(RunningCommand diagnose, WaitingClients truth) {
-        JsonNode evidence = assertThat(diagnose.assertExitCode(12).out().lines())
+        JsonNode evidence = assertThat(diagnose.assertExitCode(0).out().lines())
                 .filteredOn(line -> line.contains("hanging-holder") && line.contains(truth.key))
                 .map(line -> json(line).get("evidence"))
                 .singleElement()

@@ -86,7 +86,8 @@ record ShownWaits(ConsoleFixture console) {
                     .containsExactlyInAnyOrderElementsOf(waiters);
         });
         in("timeline", () -> assertThat(waiterCountsInTimeline()).endsWith(2).allMatch(count -> count <= 2));
-        in("patterns", () -> assertThat(rows("patterns-table", "PATTERN", truth))
+        showLeases();
+        in("patterns", () -> assertThat(rows("leases-table", "PATTERN", truth))
                 .singleElement()
                 .satisfies(
                         row -> assertThat(row).containsEntry("CLIENTS", String.valueOf(truth.clientsAfterOutage()))));
@@ -105,8 +106,7 @@ record ShownWaits(ConsoleFixture console) {
 
     /** Patterns counts a wait when it has ended. */
     void assertEndedWait(WaitingClients truth, double waitedSeconds) {
-        console.open("patterns");
-        new UiRobot().interact(() -> ((ToggleButton) console.window.lookup("#patterns-leases")).setSelected(true));
+        showLeases();
         in("patterns", () -> assertThat(rows("leases-table", "PATTERN", truth))
                 .singleElement()
                 .satisfies(
@@ -130,6 +130,11 @@ record ShownWaits(ConsoleFixture console) {
         assertThat(texts("#" + table + " .table-cell"))
                 .filteredOn(text -> text.contains("may have waited before"))
                 .hasSizeGreaterThanOrEqualTo(count);
+    }
+
+    private void showLeases() {
+        console.open("patterns");
+        new UiRobot().interact(() -> ((ToggleButton) console.window.lookup("#patterns-leases")).setSelected(true));
     }
 
     private void showTimeline(WaitingClients truth) {
