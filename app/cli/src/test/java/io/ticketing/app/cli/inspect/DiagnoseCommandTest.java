@@ -96,7 +96,7 @@ class DiagnoseCommandTest {
                 .startsWith("CRITICAL  Lease overrun")
                 .contains(
                         "A lease of 48 s instead of 30 s would have been long enough",
-                        "covers the 3 h since",
+                        "covers the 3 h",
                         "10 min 05 s of that");
     }
 

@@ -77,7 +77,8 @@ final class DeadHolderCheck implements Check {
                 .filter(key -> !isMeantToOutlastHolder(key, now))
                 .sorted(Comparator.comparing(ReportedKey::key))
                 .toList();
-        if (keys.isEmpty() || isCommand(client, keys)) {
+        if (keys.isEmpty()
+                || (isCommand(client, keys) && !isLeader(keys.getFirst().key(), now))) {
             if (now.observations().client().countedNanos() > client.disconnectedNanos()) {
                 suspects.remove(client);
             }
@@ -99,6 +100,11 @@ final class DeadHolderCheck implements Check {
                 && keys.stream().allMatch(key -> holder(key).fencingToken() == first.fencingToken())
                 && (!client.wasDisconnectSeen()
                         || client.disconnectedNanos() - first.grantedNanos() < COMMAND_EXITS_NANOS);
+    }
+
+    /** A leader that dies right after its election looks like a command, but its predecessors stayed connected. */
+    private static boolean isLeader(Key key, CheckRound now) {
+        return now.observations().patterns().usageOf(key).use().equals(Optional.of(KeyUse.LEADER));
     }
 
     private static boolean isMeantToOutlastHolder(ReportedKey key, CheckRound now) {

@@ -24,6 +24,9 @@ final class Episode {
     /** From this occurrence on, a finding lasts through its pauses. */
     private static final int HABIT = 3;
 
+    /** Trouble that has returned and made requests fail must stay away for this long to count as ended. */
+    private static final long DISTRUST_NANOS = 30 * Check.SECOND;
+
     private final Object identity;
     private long number;
     private long sinceNanos;
@@ -119,7 +122,10 @@ final class Episode {
 
     /** Returns for how long after its last occurrence this finding still counts as active. */
     long expectedBackNanos() {
-        return occurrences < HABIT ? 0 : Math.min(EpisodeTracker.RECURRENCE_NANOS, longestPauseNanos * 3 / 2);
+        long leastNanos = hasRecurred() && earlier.plus(current).failures() > 0 ? DISTRUST_NANOS : 0;
+        return occurrences < HABIT
+                ? leastNanos
+                : Math.clamp(longestPauseNanos * 3 / 2, leastNanos, EpisodeTracker.RECURRENCE_NANOS);
     }
 
     Finding asActive() {

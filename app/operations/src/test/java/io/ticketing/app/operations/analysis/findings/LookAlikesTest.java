@@ -61,6 +61,17 @@ class LookAlikesTest {
     }
 
     @Test
+    void aLeaderThatDiesRightAfterItsElectionIsNoCommand() {
+        clients.getFirst().leasing(100).hold("boss", 90);
+        scene.run(2);
+        scene.times(2, 1, id -> clients.get(id + 1).leasing(100).take("boss"));
+        scene.run(87);
+        clients.get(1).crash();
+        scene.run(20);
+        scene.findings().assertWarnings(DEAD_HOLDER);
+    }
+
+    @Test
     void triesThatUsedToSucceedAreHarmedBySlowHolds() {
         tryWallets(60, 0.1);
         tryWallets(45, 4);
