@@ -50,7 +50,8 @@ public final class PaymentsServer implements AutoCloseable {
             // The server samples its keys for its stored history in real time. Wait here so that a sample contains the
             // whole incident, however fast this loop runs. The crash at second 20 needs a sample of its own, or its
             // holder would seem to hang until the next one.
-            if (second == 20 || (second > 32 && second < 36)) {
+            // So do the first seconds, which show the usual hold: a few skipped seconds would look like an outage.
+            if (second < 5 || second == 20 || (second > 32 && second < 36)) {
                 history.awaitWrittenAfter(skipped::incrementAndGet);
             } else {
                 skipped.incrementAndGet();

@@ -128,6 +128,8 @@ class AnswersUiTest extends ConsoleTestBase {
     void anExpectedFindingIsDeclaredListedAndUndone(
             Settings.Theme theme, Settings.Language language, int width, int height) throws IOException {
         open(theme, width, height);
+        // Without the usual hold from the history, the dialog would propose another answer.
+        await().untilAsserted(() -> assertThat(shown("#findings-standing")).contains("The usual hold time is"));
         switchLanguage(language);
         press(hangingCard(), "#finding-expected");
         inspect("expected-dialog-" + width, robot.lookup("#expected").query());
