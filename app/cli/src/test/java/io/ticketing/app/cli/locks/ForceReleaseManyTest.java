@@ -154,6 +154,7 @@ class ForceReleaseManyTest {
         try (TicketingClient second = client()) {
             acquire(second, "shard:3", (1L << 32) + 3);
         }
+        var _ = alive.acquire(new AcquireRequest(KeySet.of(Key.of("shard:0")), 600, 600, (2L << 32) + 1));
 
         await().untilAsserted(() -> {
             run("diagnose");

@@ -197,7 +197,7 @@ public final class Account implements LockListener {
     private void end(Key key, EndedSpan hold, LockSpan.SpanOutcome outcome) {
         long atNanos = hold.span().toNanos();
         obstacles.knownAt(key).ifPresent(known -> settleWithChains(known, atNanos));
-        Optional<ChargedHold> charged = obstacles.ended(key, hold.span().fencingToken());
+        Optional<ChargedHold> charged = obstacles.ended(key, hold);
         PatternAccount account = of(key);
         PatternUsage usage = account.activity().usage();
         account.add(charged.map(known -> known.record(outcome, atNanos))

@@ -38,6 +38,7 @@ public final class ChargedHold {
     private long chargeNanos;
     private boolean hasStandbys;
     private boolean isTerm;
+    private boolean isDeadlocked;
     private HoldCost costInOffice = HoldCost.NONE;
 
     ChargedHold(
@@ -94,8 +95,14 @@ public final class ChargedHold {
         }
     }
 
+    /** Records that this hold is part of a deadlock, so that it is no term however long it lasts. */
+    public void noteDeadlock() {
+        isDeadlocked = true;
+    }
+
     private boolean looksLikeTerm(long minNanos, long nowNanos) {
-        return demand.isFromStandbys()
+        return !isDeadlocked
+                && demand.isFromStandbys()
                 && leaseNanos >= MIN_LEADER_LEASE_NANOS
                 && nowNanos - grantedNanos >= minNanos
                 && !client().isDisconnected();

@@ -58,11 +58,15 @@ final class Obstacles {
     }
 
     /** Ends a hold, and returns it if it has stood in anybody's way. */
-    Optional<ChargedHold> ended(Key key, long fencingToken) {
+    Optional<ChargedHold> ended(Key key, EndedSpan span) {
+        long fencingToken = span.span().fencingToken();
         granted.computeIfPresent(key, (_, hold) -> hold.grant().fencingToken() == fencingToken ? null : hold);
         Optional<ChargedHold> ended = knownAt(key).filter(hold -> hold.fencingToken() == fencingToken);
         ended.ifPresent(hold -> {
-            endedTokens.add(fencingToken);
+            // Without an event the end is a guess, and the keys' states may prove it wrong.
+            if (span.end() != null) {
+                endedTokens.add(fencingToken);
+            }
             forget(hold);
         });
         return ended;

@@ -256,6 +256,7 @@ final class DeadlockCheck implements Check {
     }
 
     private void report(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
+        members.forEach(grant -> grant.hold().noteDeadlock());
         reportedNanos.put(Set.copyOf(cycle.keys()), now.nanos());
         List<Client> clients = clientsOf(members);
         // Suggest releasing the newest grant, because its holder loses the least work.

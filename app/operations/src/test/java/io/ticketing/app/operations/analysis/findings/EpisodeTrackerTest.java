@@ -46,7 +46,7 @@ class EpisodeTrackerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 5,", "3, 70, WARNING", "3, 80,"})
+    @CsvSource({"2, 5, WARNING", "2, 35,", "3, 70, WARNING", "3, 80,"})
     void fromItsThirdTimeAFindingLastsWhileItIsExpectedBack(int times, int quiet, Severity expected) {
         scene.times(times - 1, 40, _ -> hang());
         hang();

@@ -72,6 +72,14 @@ class LookAlikesTest {
     }
 
     @Test
+    void aDeadlockThatLastsForMostOfItsLeaseIsNoTerm() {
+        clients.getFirst().leasing(60).nest("left", "right");
+        clients.getLast().leasing(60).nest("right", "left");
+        scene.run(57);
+        scene.findings().assertWarnings(FindingKind.DEADLOCK);
+    }
+
+    @Test
     void triesThatUsedToSucceedAreHarmedBySlowHolds() {
         tryWallets(60, 0.1);
         tryWallets(45, 4);
