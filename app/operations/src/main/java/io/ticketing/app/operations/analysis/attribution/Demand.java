@@ -15,6 +15,7 @@ public final class Demand {
     private static final int MAX_CLIENTS = 200;
     private static final int STEADY_ATTEMPTS = 3;
     private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(7);
+    private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Map<Client, Attempts> turnedAway = new BoundedMap<>(MAX_CLIENTS, false);
     private long firstNanos = Long.MAX_VALUE;
@@ -60,6 +61,11 @@ public final class Demand {
     /** Returns whether no request has failed and only a few have waited. */
     public boolean isHarmless() {
         return failures() == 0 && peakWaiters <= FEW;
+    }
+
+    /** Returns whether requests have waited for about a minute each, which a check for a duplicate would not do. */
+    public boolean isStuck() {
+        return hasQueued() && waitedNanos / (peakWaiters + timeouts) >= STUCK_NANOS;
     }
 
     /** Returns whether a request has queued, as opposed to trying without waiting. */

@@ -115,7 +115,10 @@ final class DeadHolderCheck implements Check {
         }
         Usage usage = patterns.usageOf(key.key());
         if (usage.pilesUp()) {
-            return true;
+            return now.account()
+                    .chargedHoldOf(key.key())
+                    .filter(hold -> hold.demand().isStuck())
+                    .isEmpty();
         }
         return now.account()
                         .chargedHoldOf(key.key())

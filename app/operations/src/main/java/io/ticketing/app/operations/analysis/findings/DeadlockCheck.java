@@ -141,9 +141,7 @@ final class DeadlockCheck implements Check {
         List<BlockedGrant> own = new ArrayList<>();
         List<Wait> waits = new ArrayList<>();
         for (BlockedGrant grant : now.blockedBy(client)) {
-            List<Wait> itself = now.observations().tracker().queues().of(new Subject.OfKey(grant.key())).stream()
-                    .filter(wait -> wait.client().equals(client))
-                    .toList();
+            List<Wait> itself = waitsOfHolder(grant, now);
             if (!itself.isEmpty()) {
                 own.add(grant);
                 waits.addAll(itself);
@@ -197,7 +195,8 @@ final class DeadlockCheck implements Check {
     }
 
     private boolean hasLasted(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
-        if (!isCertain(cycle, members) && (mayLeadShards(members) || !fitsDeadlock(members, now))) {
+        if (!isCertain(cycle, members)
+                && (mayLeadShards(members, now) || mayBeDuplicates(members) || !fitsDeadlock(members, now))) {
             return false;
         }
         Long reported = reportedNanos.get(Set.copyOf(cycle.keys()));
@@ -209,7 +208,11 @@ final class DeadlockCheck implements Check {
         if (isCertain(cycle, members)) {
             return lastedNanos >= CERTAIN_CYCLE_NANOS;
         }
-        return lastedNanos >= UNCERTAIN_CYCLE_NANOS && members.stream().noneMatch(BlockedGrant::isWithinUsualTime);
+        // A cycle that has just broken, for example by a crash, may continue a finding but not start one.
+        boolean stands = cycle.seenNanos() == now.nanos() || now.isActive(kind(), Set.copyOf(cycle.keys()));
+        return stands
+                && lastedNanos >= UNCERTAIN_CYCLE_NANOS
+                && members.stream().noneMatch(BlockedGrant::isWithinUsualTime);
     }
 
     /**
@@ -236,12 +239,27 @@ final class DeadlockCheck implements Check {
     }
 
     /** Where shards are divided among the instances, each leads some and stands by for all the others. */
-    private static boolean mayLeadShards(List<BlockedGrant> members) {
+    private static boolean mayLeadShards(List<BlockedGrant> members, CheckRound now) {
         return clientsOf(members).size() > 1
                 && members.stream()
                         .allMatch(grant -> grant.mayLead()
                                 && grant.demand().isHarmless()
-                                && grant.client().openWaits() > 1);
+                                && grant.client().openWaits() > 1
+                                && waitsOfHolder(grant, now).isEmpty());
+    }
+
+    /** Consumers that get each other's messages again wait for each other's markers. */
+    private static boolean mayBeDuplicates(List<BlockedGrant> members) {
+        return members.stream()
+                .allMatch(grant -> grant.profile().declared().isEmpty()
+                        && grant.hold().usage().leavesNewKeys()
+                        && !grant.demand().isStuck());
+    }
+
+    private static List<Wait> waitsOfHolder(BlockedGrant grant, CheckRound now) {
+        return now.observations().tracker().queues().of(new Subject.OfKey(grant.key())).stream()
+                .filter(wait -> wait.client().equals(grant.client()))
+                .toList();
     }
 
     private static boolean isCertain(Cycle cycle, List<BlockedGrant> members) {

@@ -70,9 +70,12 @@ final class HangingHolderCheck implements Check {
         if (profile.declared().longestHold().isPresent()) {
             return !grant.isWithinUsualTime();
         }
+        boolean mayBeLeftOnPurpose = profile.declared().isEmpty()
+                && grant.hold().usage().pilesUp()
+                && !grant.demand().isStuck();
         // Without a usual time, a full queue is the better explanation of busy replies.
         return !grant.hold().usage().isLeftToExpire()
-                && !(profile.declared().isEmpty() && grant.hold().usage().pilesUp())
+                && !mayBeLeftOnPurpose
                 && profile.typicalHold()
                         .map(usual -> usual.isExceeded(LONG_HOLD_FACTOR, grant.heldNanos()))
                         .orElse(grant.demand().failures() == grant.demand().timeouts());

@@ -122,17 +122,22 @@ public final class Usage {
     public boolean mayBeMarker(Expectation declared) {
         return declared.use()
                 .map(use -> use == KeyUse.MARKER || (use == KeyUse.JOB && isSeldomReleased()))
-                .orElseGet(() -> (isTried() || pilesUp() || (grants == 0 && !wasQueuedFor))
+                .orElseGet(() -> (isTried() || leavesNewKeys() || (grants == 0 && !wasQueuedFor))
                         && isSeldomReleased()
                         && !use().equals(Optional.of(KeyUse.LEADER)));
     }
 
     /**
      * Returns whether ever new keys are taken and left. With a wait, that is either a leak or markers from a library that
-     * always waits. In neither case is one holder at fault.
+     * always waits. A batch that is still at work looks the same.
      */
+    public boolean leavesNewKeys() {
+        return isSeldomReleased() && someKeys.size() >= MANY_KEYS && secondsWithGrants >= RULE;
+    }
+
+    /** Returns whether new keys are left and few of them are waited for, which rules out the leaders of shards. */
     public boolean pilesUp() {
-        return isSeldomReleased() && someKeys.size() >= MANY_KEYS && secondsWithGrants >= RULE && !hasStandbys();
+        return leavesNewKeys() && !hasStandbys();
     }
 
     public void noteQueue() {

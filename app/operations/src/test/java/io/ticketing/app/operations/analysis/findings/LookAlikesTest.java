@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import static io.ticketing.app.operations.analysis.findings.FindingKind.DEADLOCK;
 import static io.ticketing.app.operations.analysis.findings.FindingKind.DEAD_HOLDER;
 import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
 import static io.ticketing.app.operations.analysis.findings.FindingKind.SLOWDOWN;
@@ -26,6 +27,35 @@ class LookAlikesTest {
         scene.findings().assertOffers().assertSeverity(DEAD_HOLDER, null).assertSeverity(HANGING_HOLDER, null);
     }
 
+    @Test
+    void redeliveriesThatWaitForMarkersAreNoDeadlockAndBringNoOffer() {
+        scene.times(60, 0.5, id -> clients.get(id % 3).waiting(10).take("hook:" + id));
+        scene.times(40, 1, id -> clients.get(id % 2).take("hook:" + id));
+        clients.getLast().crash();
+        scene.run(5);
+        assertThat(scene.findings()
+                        .assertOffers()
+                        .assertSeverity(DEADLOCK, null)
+                        .endedKinds())
+                .doesNotContain(DEADLOCK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBatchThatLooksLikeMarkersIsReportedAfterAMinuteOfWaiting(boolean hasCrashed) {
+        scene.times(40, 0.5, id -> clients.getFirst().take("row:" + id));
+        if (hasCrashed) {
+            clients.getFirst().crash();
+        }
+        scene.queue(hasCrashed ? 2 : 30, "row:0");
+        scene.run(57);
+        scene.findings().assertCalm();
+        scene.run(6);
+        scene.findings()
+                .assertWarnings(hasCrashed ? DEAD_HOLDER : HANGING_HOLDER)
+                .assertOffers();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aPolledHoldAfterShortOnesIsOfferedOnlyIfItsHolderIsIdle(boolean isBusy) {
@@ -46,6 +76,27 @@ class LookAlikesTest {
         scene.times(12, 0.1, id -> clients.get((id + 1 + id / 6) % 3).take("shard:" + id % 6));
         scene.run(60);
         scene.findings().assertCalm();
+    }
+
+    @Test
+    void theDeathOfALeaderOfShardsIsNoDeadlock() {
+        scene.times(4, 0.1, shard -> clients.get(shard % 2).take("shard:" + shard));
+        scene.times(4, 0.1, shard -> clients.get((shard + 1) % 2).take("shard:" + shard));
+        scene.run(100);
+        clients.getFirst().crash();
+        scene.run(20);
+        assertThat(scene.findings().assertWarnings(DEAD_HOLDER).endedKinds()).doesNotContain(DEADLOCK);
+    }
+
+    @Test
+    void threadsThatQueueBehindTheirOwnDeadlockAreNoStandbys() {
+        scene.run(1);
+        scene.times(2, 2, _ -> {
+            clients.getFirst().nest("left", "right");
+            clients.getLast().nest("right", "left");
+        });
+        scene.run(30);
+        scene.findings().assertWarnings(DEADLOCK);
     }
 
     @Test
