@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -77,8 +78,10 @@ public final class PatternAccount {
     }
 
     private Optional<Harm> harmSince(long nanos, long nowNanos) {
-        return HarmDetector.find(ledger(), nanos, declaredHoldNanos(), nowNanos)
-                .or(() -> doRefusalsHurt ? RefusedTries.find(ledger(), nanos, nowNanos) : Optional.empty());
+        Optional<Harm> refusals = doRefusalsHurt ? RefusedTries.find(ledger(), nanos, nowNanos) : Optional.empty();
+        return Stream.concat(
+                        HarmDetector.find(ledger(), nanos, declaredHoldNanos(), nowNanos).stream(), refusals.stream())
+                .min(Comparator.comparing(Harm::level));
     }
 
     /** Returns whether these keys are taken without waiting by clients that count on getting them. */

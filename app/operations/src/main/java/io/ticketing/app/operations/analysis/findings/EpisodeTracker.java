@@ -113,7 +113,7 @@ final class EpisodeTracker {
     private static boolean doesHarmGoOn(Episode episode, Key key, CheckRound now) {
         boolean isStillQueued = now.observations().tracker().queues().of(new Subject.OfKey(key)).stream()
                 .limit(1)
-                .anyMatch(first -> first.sinceNanos() < episode.seenNanos());
+                .anyMatch(first -> first.sinceNanos() < Math.max(episode.seenNanos(), now.nanos() - Check.SECOND));
         PatternAccount account = now.account().of(key);
         boolean hasFailedSince = account.ledger()
                         .since(episode.seenNanos() + Ledger.SLOT_NANOS, now.nanos())

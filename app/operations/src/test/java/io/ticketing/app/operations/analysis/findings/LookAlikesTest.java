@@ -131,6 +131,13 @@ class LookAlikesTest {
     }
 
     @Test
+    void rareTriesAreHarmedBySlowHoldsToo() {
+        scene.times(100, 2, id -> clients.get(id % 3).trying().hold("wallet:" + id % 4, 0.1));
+        scene.times(100, 2, id -> clients.get(id % 3).hold("wallet:" + id % 4, 20));
+        scene.findings().assertWarnings(SLOWDOWN);
+    }
+
+    @Test
     void triesThatUsedToSucceedAreHarmedBySlowHolds() {
         tryWallets(60, 0.1);
         tryWallets(45, 4);
