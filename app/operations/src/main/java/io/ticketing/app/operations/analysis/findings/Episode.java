@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -24,8 +25,8 @@ final class Episode {
     /** From this occurrence on, a finding lasts through its pauses. */
     private static final int HABIT = 3;
 
-    /** Trouble that has returned and made requests fail must stay away for this long to count as ended. */
-    private static final long DISTRUST_NANOS = 30 * Check.SECOND;
+    /** Trouble that has returned must stay away for this long to count as ended. */
+    private static final long DISTRUST_NANOS = 45 * Check.SECOND;
 
     private final Object identity;
     private long number;
@@ -40,6 +41,7 @@ final class Episode {
     private Impact current = Impact.NONE;
     private Optional<Expectation> judgedBy = Optional.empty();
     private boolean isRedeclared;
+    private boolean followsOtherTrouble;
     private Optional<EvidenceChart> lastChart = Optional.empty();
 
     /** What the check reported last, or null between occurrences and after the end. */
@@ -95,6 +97,22 @@ final class Episode {
         }
     }
 
+    /** Notes whether a host of this warning has had another one before, perhaps of another kind or on another key. */
+    void compareWith(Episode before) {
+        followsOtherTrouble |= before.kind().explainsHarm()
+                && before.severity() != Severity.NOTICE
+                && seenNanos - before.seenNanos <= 2 * DISTRUST_NANOS
+                && !Collections.disjoint(hosts(), before.hosts());
+    }
+
+    private List<String> hosts() {
+        return worst.clients().stream().map(ClientSnapshot::host).toList();
+    }
+
+    private boolean hasReturned() {
+        return kind().explainsHarm() && (hasRecurred() || followsOtherTrouble);
+    }
+
     /** Ends the present occurrence, and lets go of its locks and of most of its keys, which would waste memory. */
     void pause() {
         lastChart = Objects.requireNonNull(latest).buildChart().map(EvidenceChart::withoutLastSlot);
@@ -122,7 +140,7 @@ final class Episode {
 
     /** Returns for how long after its last occurrence this finding still counts as active. */
     long expectedBackNanos() {
-        long leastNanos = hasRecurred() && earlier.plus(current).failures() > 0 ? DISTRUST_NANOS : 0;
+        long leastNanos = hasReturned() ? DISTRUST_NANOS : 0;
         return occurrences < HABIT
                 ? leastNanos
                 : Math.clamp(longestPauseNanos * 3 / 2, leastNanos, EpisodeTracker.RECURRENCE_NANOS);
@@ -133,7 +151,7 @@ final class Episode {
             return tell(
                     worst,
                     earlier.plus(current),
-                    FindingMessage.of(hasRecurred() ? "recurring.advice" : "aftermath.advice"),
+                    FindingMessage.of(hasRecurred() || hasReturned() ? "recurring.advice" : "aftermath.advice"),
                     lastChart,
                     OptionalLong.empty());
         }

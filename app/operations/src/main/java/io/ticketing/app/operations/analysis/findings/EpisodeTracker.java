@@ -150,6 +150,7 @@ final class EpisodeTracker {
         }
         active.put(identity, episode);
         takeRepeatedBy(symptom).ifPresent(episode::succeed);
+        paused.keySet().forEach(episode::compareWith);
         active.entrySet().removeIf(each -> !reported.contains(each.getKey()) && supersedes(symptom, each.getValue()));
         paused.keySet().removeIf(earlier -> supersedes(symptom, earlier));
     }

@@ -46,8 +46,8 @@ class EpisodeTrackerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 5, WARNING", "2, 35,", "3, 70, WARNING", "3, 80,"})
-    void fromItsThirdTimeAFindingLastsWhileItIsExpectedBack(int times, int quiet, Severity expected) {
+    @CsvSource({"2, 40, WARNING", "2, 50,", "3, 70, WARNING", "3, 80,"})
+    void aFindingThatHasReturnedLastsWhileItIsExpectedBack(int times, int quiet, Severity expected) {
         scene.times(times - 1, 40, _ -> hang());
         hang();
         scene.run(quiet);
