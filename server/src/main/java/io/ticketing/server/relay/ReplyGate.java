@@ -1,6 +1,7 @@
 package io.ticketing.server.relay;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Decides whether and when a client gets a reply. Drills use a gate to inject faults; {@code ticketing relay} has none.
@@ -13,6 +14,21 @@ public interface ReplyGate {
     Verdict CUT = new Cut();
 
     Verdict decide(RelayedConnection connection, RelayedReply reply);
+
+    /**
+     * Decides whether the relay answers an acquire itself. If it does, neither the server nor the listener learns of the
+     * request, and {@link #decide} is not asked about the answer.
+     */
+    default Optional<Refusal> screen(RelayedConnection connection, RelayedRequest.Acquire acquire) {
+        return Optional.empty();
+    }
+
+    /**
+     * The relay's own answer to an acquire. The connection's other replies do not wait for it.
+     *
+     * @param outcome {@code TIMED_OUT} or {@code BUSY}
+     */
+    record Refusal(RelayedReply.Outcome outcome, Duration delay) {}
 
     /** What happens to one reply. */
     sealed interface Verdict {}

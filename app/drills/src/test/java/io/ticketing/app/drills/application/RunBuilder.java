@@ -8,6 +8,7 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.LostGrant;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Takeover;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
+import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.NodeChoice;
 import io.ticketing.app.drills.plans.PlannedFault;
@@ -127,8 +128,15 @@ final class RunBuilder {
 
     ApplicationRun build() {
         List<Client> all = new ArrayList<>();
-        clients.forEach((id, lists) -> all.add(
-                new Client(id, "python3", OptionalLong.of(4_000L + id), true, lists.waits, lists.holds, lists.lost)));
+        clients.forEach((id, lists) -> all.add(new Client(
+                id,
+                "python3",
+                OptionalLong.of(4_000L + id),
+                true,
+                lists.waits,
+                lists.holds,
+                lists.lost,
+                ClientExperience.NONE)));
         long acquires = all.stream().mapToLong(client -> client.waits().size()).sum();
         return new ApplicationRun(
                 new ApplicationRun.Setup("built-in", FaultPlan.of(3, WireVersion.V0_3, List.of()), 7, "1.2.3"),

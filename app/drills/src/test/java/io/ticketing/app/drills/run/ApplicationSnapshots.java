@@ -3,6 +3,7 @@ package io.ticketing.app.drills.run;
 import io.ticketing.app.drills.faults.ClickedFault;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
+import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.FaultOrder;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
@@ -23,7 +24,14 @@ public final class ApplicationSnapshots {
         ClientActivity.Wait wait = new ClientActivity.Wait(
                 List.of(Key.of("account:1")), 0, OptionalLong.of(0), ClientActivity.WaitOutcome.TIMED_OUT);
         return new ClientActivity.Client(
-                id, "python3", OptionalLong.of(4_000L + id), connected, List.of(wait), List.of(), List.of());
+                id,
+                "python3",
+                OptionalLong.of(4_000L + id),
+                connected,
+                List.of(wait),
+                List.of(),
+                List.of(),
+                ClientExperience.NONE);
     }
 
     public static InjectedFault fault(int id, ClientFault fault, int client, InjectedFault.State state) {

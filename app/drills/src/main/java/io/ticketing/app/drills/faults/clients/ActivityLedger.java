@@ -131,7 +131,8 @@ final class ActivityLedger {
                     !directory.connectionsOf(client.id()).isEmpty(),
                     waits,
                     holds,
-                    lostGrants);
+                    lostGrants,
+                    ClientExperience.NONE);
         }
     }
 }

@@ -40,7 +40,8 @@ public record ClientActivity(
             boolean connected,
             List<Wait> waits,
             List<Hold> holds,
-            List<LostGrant> lostGrants) {
+            List<LostGrant> lostGrants,
+            ClientExperience experience) {
         public Client {
             waits = List.copyOf(waits);
             holds = List.copyOf(holds);

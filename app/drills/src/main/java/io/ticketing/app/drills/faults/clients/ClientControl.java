@@ -22,4 +22,7 @@ public interface ClientControl {
 
     /** Returns the longest lease that a client has asked for; zero before the first acquire. */
     Duration longestLease();
+
+    /** Returns what has happened so far. It copies the whole record, so call it at most a few times a second. */
+    ClientActivity activity();
 }

@@ -11,7 +11,11 @@ public enum ClientFault {
     /** A grant is held back for so long that its lease ends while the client works. */
     END_LEASE("end-lease"),
     /** The client's process is paused with SIGSTOP while it holds a lock, by default until after the lease. */
-    PAUSE("pause-client");
+    PAUSE("pause-client"),
+    /** For a while, the relay answers acquires with T instead of passing them on. */
+    TIME_OUT("time-out"),
+    /** For a while, the relay answers acquires with B instead of passing them on. */
+    BUSY("busy");
 
     private final String label;
 
@@ -26,7 +30,7 @@ public enum ClientFault {
 
     /** Returns whether the user can say how long the fault lasts. */
     public boolean hasDuration() {
-        return this == DELAY_REPLY || this == PAUSE;
+        return this == DELAY_REPLY || this == PAUSE || this == TIME_OUT || this == BUSY;
     }
 
     /** Returns whether an event of this kind can start the fault. */
@@ -34,6 +38,7 @@ public enum ClientFault {
         return switch (this) {
             case LOSE_REPLY, DELAY_REPLY -> kind != ClientEvent.Kind.ACQUIRE;
             case CUT_CONNECTION -> true;
+            case TIME_OUT, BUSY -> kind == ClientEvent.Kind.ACQUIRE;
             case END_LEASE, PAUSE -> kind == ClientEvent.Kind.GRANT;
         };
     }

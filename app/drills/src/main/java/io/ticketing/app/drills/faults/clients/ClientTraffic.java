@@ -196,7 +196,8 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
                 .forEach(hold -> hold.goneNanos = OptionalLong.of(atNanos));
     }
 
-    synchronized ClientActivity activity() {
+    @Override
+    public synchronized ClientActivity activity() {
         long nowNanos = machine.nanos();
         return ledger.snapshot(directory, desk.all(nowNanos), nowNanos);
     }

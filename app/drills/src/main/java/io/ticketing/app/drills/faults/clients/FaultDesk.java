@@ -138,6 +138,7 @@ final class FaultDesk {
     private Verdict hitGrant(ArmedFault fault, Span.Holding hold, long waitEndNanos) {
         return switch (fault.order.fault()) {
             case LOSE_REPLY, DELAY_REPLY, CUT_CONNECTION -> hitReply(fault, hold.connection);
+            case TIME_OUT, BUSY -> ReplyGate.PASS;
             case END_LEASE -> holdBack(fault, hold, waitEndNanos);
             case PAUSE -> {
                 aimPause(fault, hold, FaultTiming.midWork(typicalWork(hold), lease(hold)));
