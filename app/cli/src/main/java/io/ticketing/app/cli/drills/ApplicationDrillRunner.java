@@ -111,7 +111,8 @@ final class ApplicationDrillRunner {
                     .map(reason -> "was not exercised. " + reason)
                     .orElse("is over.");
             command.errors()
-                    .line("[" + finished + "/" + plan.faults().size() + "] "
+                    .line("[" + finished
+                            + (plan.isThorough() ? "" : "/" + plan.faults().size()) + "] "
                             + fault.planned().label() + " " + outcome);
         }
 

@@ -95,6 +95,7 @@ final class ApplicationOption extends CommandPart {
                 local.wireOr(read.wire()),
                 read.electionTimeout(),
                 read.seed(),
+                read.isThorough(),
                 read.faults());
         return new ApplicationDrill.Request(
                 planFile == null ? "built-in" : planFile.toString(),

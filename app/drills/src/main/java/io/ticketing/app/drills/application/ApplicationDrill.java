@@ -13,6 +13,7 @@ import io.ticketing.app.drills.plans.PlanClock;
 import io.ticketing.app.drills.plans.PlanPlayer;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.app.drills.plans.PlayedPlan;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
@@ -123,10 +124,13 @@ public final class ApplicationDrill {
         long startNanos = System.nanoTime();
         try (UserProgram application = start(variables)) {
             clients.allowPausing(application.handle());
-            List<PlayedFault> played = new PlanPlayer(
+            PlayedPlan played = new PlanPlayer(
                             request.plan(),
                             request.seed(),
-                            NodeControl.of(faults, () -> roles.leaderAt(System.nanoTime())),
+                            NodeControl.of(
+                                    faults,
+                                    () -> roles.leaderAt(System.nanoTime()),
+                                    () -> roles.runningAt(System.nanoTime())),
                             clients.control(),
                             PlanClock.SYSTEM,
                             application::isRunning,
@@ -143,7 +147,8 @@ public final class ApplicationDrill {
                     startedAt,
                     startNanos,
                     System.nanoTime(),
-                    played,
+                    played.faults(),
+                    played.rollCalls(),
                     roles.spans(),
                     clients.activity(),
                     history.check(),

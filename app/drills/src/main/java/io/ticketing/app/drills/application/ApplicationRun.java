@@ -1,14 +1,17 @@
 package io.ticketing.app.drills.application;
 
 import io.ticketing.app.drills.faults.clients.ClientActivity;
+import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.app.drills.plans.RollCall;
 import io.ticketing.app.drills.results.DrillVerdict;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * What happened in one drill for an application. Instants in nanoseconds are values of {@link System#nanoTime}.
@@ -26,6 +29,7 @@ public record ApplicationRun(
         long startNanos,
         long endNanos,
         List<PlayedFault> faults,
+        List<RollCall> rollCalls,
         List<RoleSpan> roles,
         ClientActivity activity,
         Verdict historyCheck,
@@ -33,6 +37,7 @@ public record ApplicationRun(
         Optional<CommandResult> check) {
     public ApplicationRun {
         faults = List.copyOf(faults);
+        rollCalls = List.copyOf(rollCalls);
         roles = List.copyOf(roles);
     }
 
@@ -53,7 +58,7 @@ public record ApplicationRun(
         };
     }
 
-    /** Returns the verdict on the application, which is the check's if there is a check. */
+    /** Returns the verdict on the application, which passes only if its data is right and all its workers came back. */
     public ApplicationVerdict applicationVerdict() {
         if (activity.acquires() == 0) {
             return ApplicationVerdict.NOT_EXERCISED;
@@ -67,7 +72,15 @@ public record ApplicationRun(
         if (activity.grants() == 0 || (!faults.isEmpty() && faults.stream().noneMatch(PlayedFault::exercised))) {
             return ApplicationVerdict.NOT_EXERCISED;
         }
-        if (command.hasFailed() || hasEndedEarly() || hasStalled()) {
+        if (hasEndedWithoutLeader() && !command.hasFailed()) {
+            return ApplicationVerdict.UNCHECKED;
+        }
+        if (command.hasFailed()
+                || hasEndedEarly()
+                || hasStalled()
+                || !mistakes().isEmpty()
+                || new Survival(this).isCutShort()
+                || hasMissedItsKeys()) {
             return ApplicationVerdict.INCOMPLETE;
         }
         if (check.isPresent()) {
@@ -90,12 +103,41 @@ public record ApplicationRun(
     private boolean hasNoGrantAfter(long nanos) {
         return activity.clients().stream()
                 .flatMap(client -> client.holds().stream())
-                .noneMatch(hold -> hold.grantedNanos() > nanos);
+                .noneMatch(hold -> hold.receivedNanos() > nanos);
     }
 
-    private boolean hasEndedEarly() {
+    boolean hasEndedEarly() {
         return command.ending() == CommandResult.Ending.EXITED
-                && !faults.stream().allMatch(PlayedFault::exercised);
+                && (!faults.stream().allMatch(PlayedFault::exercised) || new Survival(this).isCutShort());
+    }
+
+    boolean hasEndedWithoutLeader() {
+        return lastRollCall().filter(call -> !call.hadLeader()).isPresent();
+    }
+
+    /** Returns whether a fault waited in vain for keys that the plan names, which is usually a slip in the plan. */
+    boolean hasMissedItsKeys() {
+        return faults.stream()
+                .anyMatch(fault -> !fault.exercised()
+                        && fault.planned().event().flatMap(ClientEvent::keys).isPresent());
+    }
+
+    Optional<RollCall> lastRollCall() {
+        return rollCalls.reversed().stream().findFirst();
+    }
+
+    /** Returns for how much of a period one of these nodes led. */
+    long ledNanos(IntPredicate nodes, long fromNanos, long toNanos) {
+        long sum = roles.stream()
+                .filter(span -> span.role() == RoleSpan.NodeRole.LEADER && nodes.test(span.node()))
+                .mapToLong(
+                        span -> Math.max(0, Math.min(toNanos, span.toNanos()) - Math.max(fromNanos, span.fromNanos())))
+                .sum();
+        return Math.min(sum, toNanos - fromNanos);
+    }
+
+    List<Mistake> mistakes() {
+        return new MistakeSearch(this).all();
     }
 
     /** Returns the worse of the two verdicts, which decides the exit code. A risk alone does not fail a run. */

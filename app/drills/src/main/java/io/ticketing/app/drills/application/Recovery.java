@@ -1,7 +1,6 @@
 package io.ticketing.app.drills.application;
 
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
-import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
 import io.ticketing.app.drills.plans.PlayedFault;
 import java.util.ArrayList;
@@ -9,9 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /**
  * How long a client took to recover from a fault: its longest time without a grant that overlaps the fault, counted
@@ -19,8 +16,9 @@ import java.util.stream.IntStream;
  *
  * @param isComplete whether a grant ended that time; otherwise the client stopped waiting, or the run ended
  * @param includesLaterFault whether another fault began before that time ended
+ * @param leaderlessNanos the part of that time in which no node reported that it led
  */
-record Recovery(Client client, long nanos, boolean isComplete, boolean includesLaterFault) {
+record Recovery(Client client, long nanos, boolean isComplete, boolean includesLaterFault, long leaderlessNanos) {
     /** A handover or a cut is over at once, but its effect can begin a little later. */
     private static final long MIN_FAULT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -44,7 +42,7 @@ record Recovery(Client client, long nanos, boolean isComplete, boolean includesL
         }
         List<Gap> gaps = new ArrayList<>();
         long fromNanos = Math.max(client.waits().getFirst().startNanos(), startNanos);
-        for (long granted : grantTimes(client)) {
+        for (long granted : client.grantTimes()) {
             if (granted > fromNanos && fromNanos <= endNanos) {
                 gaps.add(new Gap(fromNanos, granted, true));
             }
@@ -60,7 +58,12 @@ record Recovery(Client client, long nanos, boolean isComplete, boolean includesL
         long nextNanos = nextFaultAfter(startNanos, run);
         return gaps.stream()
                 .max(Comparator.comparingLong(gap -> Math.min(gap.toNanos, nextNanos) - gap.fromNanos))
-                .map(gap -> new Recovery(client, gap.toNanos - gap.fromNanos, gap.isComplete, gap.toNanos > nextNanos));
+                .map(gap -> new Recovery(
+                        client,
+                        gap.toNanos - gap.fromNanos,
+                        gap.isComplete,
+                        gap.toNanos > nextNanos,
+                        gap.toNanos - gap.fromNanos - run.ledNanos(_ -> true, gap.fromNanos, gap.toNanos)));
     }
 
     /** Returns false if the client never asked for a lock, or its grants of that time may have been dropped. */
@@ -83,19 +86,5 @@ record Recovery(Client client, long nanos, boolean isComplete, boolean includesL
                 .mapToLong(wait -> wait.endNanos().orElse(endOfRunNanos))
                 .max()
                 .orElse(Long.MIN_VALUE);
-    }
-
-    /** Returns the median time between the client's grants, with which its recoveries can be compared. */
-    static OptionalLong usualGapNanos(Client client) {
-        long[] times = grantTimes(client);
-        long[] gaps = IntStream.range(1, times.length)
-                .mapToLong(index -> times[index] - times[index - 1])
-                .sorted()
-                .toArray();
-        return gaps.length == 0 ? OptionalLong.empty() : OptionalLong.of(gaps[(gaps.length - 1) / 2]);
-    }
-
-    private static long[] grantTimes(Client client) {
-        return client.holds().stream().mapToLong(Hold::grantedNanos).sorted().toArray();
     }
 }

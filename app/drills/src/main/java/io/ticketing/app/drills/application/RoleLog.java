@@ -34,6 +34,13 @@ public final class RoleLog implements LeaderWatch.Listener {
         return leader.stream().filter(node -> stillLeads(node, nowNanos)).findFirst();
     }
 
+    /** Returns how many nodes report that they lead or follow. */
+    public synchronized int runningAt(long nowNanos) {
+        return (int) current.values().stream()
+                .filter(last -> last.role() != NodeRole.CANDIDATE && nowNanos - last.toNanos() <= MAX_GAP_NANOS)
+                .count();
+    }
+
     private boolean stillLeads(int node, long nowNanos) {
         RoleSpan last = current.get(node);
         return last != null && last.role() == NodeRole.LEADER && nowNanos - last.toNanos() <= MAX_GAP_NANOS;

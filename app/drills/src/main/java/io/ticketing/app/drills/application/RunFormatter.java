@@ -33,8 +33,10 @@ record RunFormatter(ApplicationRun run) {
             + " first release as work. A lease is counted from the moment when the grant reached the relay, and ends"
             + " slightly earlier on the node. A client's recovery is its longest time without a grant that overlaps"
             + " the fault. It includes the client's own work and its usual wait behind other clients. Times are"
-            + " counted from the start of the application.";
+            + " counted from the start of the application. The drill waits for each worker to be served again, and counts"
+            + " only the time in which the cluster has a leader against it.";
 
+    private static final int MAX_NAMED = 10;
     private static final Pattern UNPRINTABLE = Pattern.compile("\\e\\[[\\d;?]*\\p{Alpha}|[\\p{C}&&[^\\n\\t]]");
 
     /** Returns the names and values that say what was tested. */
@@ -94,68 +96,28 @@ record RunFormatter(ApplicationRun run) {
     }
 
     String applicationReason() {
-        String advice = " Pass --check COMMAND to test the application's data.";
-        String reason =
-                switch (run.applicationVerdict()) {
-                    case PASSED, FAILED, UNCHECKED ->
-                        run.check()
-                                .map(check -> "The check " + ending(check) + "." + crash() + overrunSummary())
-                                .orElseGet(() -> crash().strip() + overrunSummary());
-                    case AT_RISK -> overrunSummary().strip() + advice;
-                    case NO_RISK_SEEN -> "No client worked past its lease." + advice;
-                    case INCOMPLETE -> whyIncomplete() + overrunSummary();
-                    case NOT_EXERCISED -> whyNotExercised() + crash();
-                };
-        long missed = run.faults().stream().filter(fault -> !fault.exercised()).count();
-        return missed == 0 || missed == run.faults().size()
-                ? reason
-                : reason + " Not exercised: " + missed + " of " + run.faults().size() + " faults.";
+        return new VerdictReason(run).text();
     }
 
-    private String crash() {
-        return run.command().hasFailed() || run.command().ending() == CommandResult.Ending.NOT_STARTED
-                ? " The application " + ending(run.command()) + "."
-                : "";
+    List<String> mistakes() {
+        return run.mistakes().stream().map(Mistake::sentence).toList();
     }
 
-    private String overrunSummary() {
-        List<Overrun> overruns = run.overruns();
-        if (overruns.isEmpty()) {
-            return "";
-        }
-        long overlaps = overruns.stream()
-                .filter(overrun -> overrun.takeover().isPresent())
-                .count();
-        String start = " A client worked past its lease " + times(overruns.size());
-        if (overlaps == 0) {
-            return start + ".";
-        }
-        return start + (overlaps == overruns.size() ? "" : ", " + times(overlaps)) + " while the key had a new holder.";
-    }
-
-    private String whyIncomplete() {
-        if (run.hasStalled()) {
-            return "No client got a lock after the last fault that hit, so the application may hang."
-                    + " It must keep taking locks until the drill stops it.";
-        }
-        return run.command().hasFailed()
-                ? "The check found nothing wrong, but the application " + ending(run.command()) + "."
-                : "The application ended before all faults had hit it. Let it run until the drill stops it.";
-    }
-
-    private String whyNotExercised() {
-        if (run.activity().clients().isEmpty()) {
-            return "No client connected. The application must use the addresses in TICKETING_SERVERS." + wireAdvice();
-        }
-        if (run.activity().grants() == 0) {
-            return "No client got a lock." + (run.activity().acquires() == 0 ? wireAdvice() : "");
-        }
-        return "No fault hit anything. The application must keep taking locks until the drill stops it.";
-    }
-
-    private String wireAdvice() {
-        return " The cluster spoke wire " + run.setup().plan().wire().label()
-                + "; pass --wire if your client needs the other one.";
+    /** Returns a sentence for each hardship that has happened, with the clients that it reached. */
+    List<String> hardships() {
+        return new Survival(run)
+                .met().stream()
+                        .map(hardship -> {
+                            List<String> ids = run.activity().whoMet(hardship).stream()
+                                    .map(client -> Integer.toString(client.id()))
+                                    .toList();
+                            return (ids.size() > MAX_NAMED
+                                            ? ids.size() + " clients"
+                                            : (ids.size() == 1 ? "Client " : "Clients ")
+                                                    + VerdictReason.listed(ids, "and"))
+                                    + " had " + VerdictReason.name(hardship) + ".";
+                        })
+                        .toList();
     }
 
     static String ending(CommandResult result) {
@@ -171,7 +133,10 @@ record RunFormatter(ApplicationRun run) {
         if (fault.slot().isPresent()) {
             return NodeState.nameOf(fault.slot().getAsInt());
         }
-        return fault.client().isPresent() ? "client " + fault.client().getAsInt() : "";
+        if (fault.client().isPresent()) {
+            return "client " + fault.client().getAsInt();
+        }
+        return fault.startNanos().isPresent() ? "clients" : "";
     }
 
     /** Returns when the fault began and was undone, or empty text if it was never injected. */
@@ -198,9 +163,12 @@ record RunFormatter(ApplicationRun run) {
     private static String slowest(Recovery recovery) {
         String client = "client " + recovery.client().id();
         String later = recovery.includesLaterFault() ? ", including a later fault" : "";
+        String leaderless = recovery.leaderlessNanos() > 0
+                ? ", " + seconds(recovery.leaderlessNanos()) + " of it without a known leader"
+                : "";
         return recovery.isComplete()
-                ? "slowest recovery " + seconds(recovery.nanos()) + " (" + client + later + ")"
-                : client + " got no further grant in " + seconds(recovery.nanos());
+                ? "slowest recovery " + seconds(recovery.nanos()) + " (" + client + leaderless + later + ")"
+                : client + " got no further grant in " + seconds(recovery.nanos()) + leaderless;
     }
 
     static String recovery(Recovery recovery) {
@@ -221,8 +189,11 @@ record RunFormatter(ApplicationRun run) {
         String start = name(overrun.client()) + " got " + keys(hold.keys()) + " with token "
                 + Long.toUnsignedString(hold.token()) + " at " + at(hold.receivedNanos()) + ". Its lease ended at "
                 + at(hold.leaseEndNanos());
+        // The lease ends slightly earlier on the node than the relay can tell.
+        long lateNanos = overrun.untilNanos() - hold.leaseEndNanos();
         String release = overrun.isReleased()
-                ? ", and it sent the release " + seconds(overrun.untilNanos() - hold.leaseEndNanos()) + " later. "
+                ? ", and it sent the release "
+                        + (lateNanos > 0 ? seconds(lateNanos) + " later. " : "at about that time. ")
                 : ", and no release reached the relay. ";
         return start + release + overrun.takeover().map(this::sentence).orElse("Nobody else got the key in that time.");
     }
@@ -278,15 +249,11 @@ record RunFormatter(ApplicationRun run) {
         return UNPRINTABLE.matcher(text).replaceAll("").stripTrailing();
     }
 
-    private static String keys(List<Key> keys) {
+    static String keys(List<Key> keys) {
         return keys.stream().map(KeyText::escaped).collect(Collectors.joining(" + "));
     }
 
-    private static String times(long count) {
-        return count == 1 ? "once" : count(count, "time");
-    }
-
-    private static String count(long count, String noun) {
+    static String count(long count, String noun) {
         return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 }

@@ -58,8 +58,10 @@ public final class RunHtml {
             formatter.setup().forEach(this::setupRow);
             setupRow("started", run.startedAt().truncatedTo(ChronoUnit.SECONDS).toString());
         });
+        section("Mistakes of the application", formatter.mistakes());
         overview();
         violations();
+        section("What the clients experienced", formatter.hardships());
         run.check().ifPresent(this::check);
         overruns();
         lostGrants();
@@ -173,6 +175,13 @@ public final class RunHtml {
         list(lost);
     }
 
+    private void section(String title, List<String> sentences) {
+        if (!sentences.isEmpty()) {
+            html.text("h2", title);
+            list(sentences);
+        }
+    }
+
     private void list(List<String> sentences) {
         if (!sentences.isEmpty()) {
             html.within("ul", () -> RunFormatter.first(MAX_LISTED, sentences).forEach(each -> html.text("li", each)));
@@ -223,7 +232,7 @@ public final class RunHtml {
     }
 
     private void recoveryRow(Client client, List<List<Recovery>> columns) {
-        OptionalLong usual = Recovery.usualGapNanos(client);
+        OptionalLong usual = client.usualGapNanos();
         html.within("tr", () -> {
             html.text("td class=short", RunFormatter.name(client));
             html.text("td class=\"short note\"", usual.isPresent() ? RunFormatter.seconds(usual.getAsLong()) : "–");

@@ -3,9 +3,11 @@ package io.ticketing.app.drills.application;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.LostGrant;
+import io.ticketing.app.drills.faults.clients.Hardship;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.history.Violation;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
@@ -14,6 +16,7 @@ import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -42,9 +45,7 @@ public final class RunJson {
     private ObjectNode document() {
         document.put("verdict", label(run.verdict()));
         service(document.putObject("service"));
-        document.putObject("application")
-                .put("verdict", label(run.applicationVerdict()))
-                .put("reason", formatter.applicationReason());
+        application(document.putObject("application"));
         setup();
         command(run.command(), document.putObject("command"));
         run.check()
@@ -61,6 +62,31 @@ public final class RunJson {
                 .put("fromMillis", at(span.fromNanos()))
                 .put("toMillis", at(span.toNanos())));
         return document.put("method", RunFormatter.METHOD);
+    }
+
+    private void application(ObjectNode json) {
+        json.put("verdict", label(run.applicationVerdict())).put("reason", formatter.applicationReason());
+        ArrayNode mistakes = json.putArray("mistakes");
+        run.mistakes().forEach(mistake -> mistakes.addObject()
+                .put("kind", label(mistake.kind()))
+                .put("client", orNull(mistake.client()))
+                .put(
+                        "after",
+                        mistake.after().map(fault -> fault.planned().label()).orElse(null))
+                .put("sentence", mistake.sentence()));
+        Survival survival = new Survival(run);
+        ArrayNode hardships = json.putArray("hardships");
+        for (Hardship hardship : survival.met()) {
+            ArrayNode clients =
+                    hardships.addObject().put("hardship", label(hardship)).putArray("clients");
+            run.activity().whoMet(hardship).forEach(client -> clients.add(client.id()));
+        }
+        survival.lostNodes().forEach(json.putArray("lostNodes")::add);
+        Stream.concat(
+                        survival.spared().stream().map(RunJson::label),
+                        survival.otherNodes().stream().map(node -> "loss-of-" + NodeState.nameOf(node)))
+                .forEachOrdered(json.putArray("untested")::add);
+        survival.suspects().stream().map(RunJson::label).forEachOrdered(json.putArray("suspects")::add);
     }
 
     private void service(ObjectNode service) {
@@ -121,6 +147,7 @@ public final class RunJson {
                     .addObject()
                     .put("client", recovery.client().id())
                     .put("millis", TimeUnit.NANOSECONDS.toMillis(recovery.nanos()))
+                    .put("leaderlessMillis", TimeUnit.NANOSECONDS.toMillis(recovery.leaderlessNanos()))
                     .put("recovered", recovery.isComplete())
                     .put("includesLaterFault", recovery.includesLaterFault());
         }
@@ -144,7 +171,7 @@ public final class RunJson {
         ArrayNode lostGrants = document.putArray("lostGrants");
         ArrayNode clients = document.putArray("clients");
         for (Client client : run.activity().clients()) {
-            OptionalLong gap = Recovery.usualGapNanos(client);
+            OptionalLong gap = client.usualGapNanos();
             clients.addObject()
                     .put("id", client.id())
                     .put("program", client.program())

@@ -7,6 +7,7 @@ import io.ticketing.app.drills.reports.JunitSuite.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the report on an application's drill as JUnit XML, with a test case for the service, one for the application
@@ -55,8 +56,10 @@ public final class RunJunit {
                 status,
                 formatter.applicationTitle() + ": " + formatter.applicationReason(),
                 RunFormatter.printable(run.check().orElse(run.command()).output()) + "\n"
-                        + listed(
-                                run.overruns().stream().map(formatter::sentence).toList()),
+                        + listed(Stream.concat(
+                                        formatter.mistakes().stream(),
+                                        run.overruns().stream().map(formatter::sentence))
+                                .toList()),
                 String.join("\n", RunText.of(run)));
     }
 

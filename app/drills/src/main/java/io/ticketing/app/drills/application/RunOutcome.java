@@ -22,7 +22,7 @@ public enum RunOutcome {
         if (run.command().hasFailed()) {
             return CRASHED;
         }
-        if (run.applicationVerdict() == ApplicationVerdict.INCOMPLETE && !run.hasStalled()) {
+        if (run.applicationVerdict() == ApplicationVerdict.INCOMPLETE && run.hasEndedEarly()) {
             return ENDED_EARLY;
         }
         return run.verdict() == DrillVerdict.UNCHECKED ? UNCHECKED : SOUND;

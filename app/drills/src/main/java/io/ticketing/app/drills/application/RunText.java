@@ -29,6 +29,7 @@ public final class RunText {
     private List<String> write() {
         formatter.setup().forEach(this::named);
         section("Faults", faults());
+        section("What the clients experienced", formatter.hardships());
         findings(
                 "Work past a lease",
                 run.overruns().stream().map(formatter::sentence).toList());
@@ -36,6 +37,7 @@ public final class RunText {
         findings(
                 "Violations by the service",
                 run.violations().stream().map(RunFormatter::withEvidence).toList());
+        findings("Mistakes of the application", formatter.mistakes());
         run.check().ifPresent(this::check);
         lines.add("");
         named("service", formatter.serviceTitle().toUpperCase(Locale.ROOT) + ". " + formatter.serviceReason());

@@ -74,4 +74,9 @@ public enum Fault {
     public String description(Locale language) {
         return Texts.forPackageOf(Fault.class).in(language).text("fault." + label);
     }
+
+    /** Returns whether the node's process does not run during the fault. */
+    public boolean halts() {
+        return this == SIGKILL || this == SIGTERM || this == PAUSE;
+    }
 }

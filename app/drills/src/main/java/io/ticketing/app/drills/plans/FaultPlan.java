@@ -12,12 +12,15 @@ import java.util.OptionalLong;
  * @param nodes the size of the cluster, 3 or 5
  * @param electionTimeout the nodes' election timeout, if it is not the default
  * @param seed the seed of the random choices; without one, each run picks its own
+ * @param isThorough whether the plan waits for the workers after each fault, and goes on after its last fault until
+ *     the application has met each hardship and the loss of each node
  */
 public record FaultPlan(
         int nodes,
         WireVersion wire,
         Optional<ElectionTimeout> electionTimeout,
         OptionalLong seed,
+        boolean isThorough,
         List<PlannedFault> faults) {
     public FaultPlan {
         faults = List.copyOf(faults);
@@ -28,7 +31,7 @@ public record FaultPlan(
 
     /** Returns a plan with the default election timeout and no seed. */
     public static FaultPlan of(int nodes, WireVersion wire, List<PlannedFault> faults) {
-        return new FaultPlan(nodes, wire, Optional.empty(), OptionalLong.empty(), faults);
+        return new FaultPlan(nodes, wire, Optional.empty(), OptionalLong.empty(), false, faults);
     }
 
     /** Returns the arguments that each node needs for this plan. */

@@ -126,7 +126,12 @@ final class FaultReader {
                 if (planned.event()
                         .filter(event -> !onClient.fault().canStartOn(event.kind()))
                         .isPresent()) {
-                    refuse("on", AppProblem.of("plan.event", label));
+                    refuse(
+                            "on",
+                            AppProblem.of(
+                                    "plan.event",
+                                    label,
+                                    onClient.fault().canStartOn(ClientEvent.Kind.GRANT) ? "grant" : "acquire"));
                 }
             }
         }

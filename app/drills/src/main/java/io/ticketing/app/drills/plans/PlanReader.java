@@ -24,7 +24,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** Parses a plan's YAML file strictly, and reports each problem with its line. See {@code docs/fault-plans.md}. */
 public final class PlanReader {
-    private static final List<String> NAMES = List.of("nodes", "wire", "election-timeout", "seed", "faults");
+    private static final List<String> NAMES =
+            List.of("nodes", "wire", "election-timeout", "seed", "thorough", "faults");
     private static final String BUILT_IN = "built-in.yaml";
     private static final int MAX_BYTES = 256 * 1_024;
     private static final int MAX_FAULTS = 500;
@@ -89,6 +90,7 @@ public final class PlanReader {
                 fields.word("wire", List.of("0.3", "0.4")).equals("0.3") ? WireVersion.V0_3 : WireVersion.V0_4,
                 fields.parsed("election-timeout", AppProblem.of("plan.is.election"), PlanReader::electionTimeout),
                 fields.number("seed", Long.MIN_VALUE, Long.MAX_VALUE),
+                List.of("true", "yes").contains(fields.word("thorough", List.of("false", "true", "no", "yes"))),
                 faults(fields, nodes)));
     }
 

@@ -17,6 +17,9 @@ public final class PlanWriter {
                 .ifPresent(range ->
                         lines.add("election-timeout: " + range.minMillis() + "ms.." + range.maxMillis() + "ms"));
         plan.seed().ifPresent(seed -> lines.add("seed: " + seed));
+        if (plan.isThorough()) {
+            lines.add("thorough: true");
+        }
         lines.add(plan.faults().isEmpty() ? "faults: []" : "faults:");
         plan.faults().forEach(fault -> lines.add("  - " + String.join("\n    ", fields(fault))));
         return String.join("\n", lines) + "\n";

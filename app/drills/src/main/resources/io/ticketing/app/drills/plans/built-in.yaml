@@ -1,26 +1,22 @@
-# The faults that break most applications. The comments say what each one finds.
+# The comments say what each fault finds.
+thorough: true   # Afterwards, lose a reply, repeat what has missed, and kill each node.
 faults:
   # A holder that stalls past its lease, and then writes what it computed before.
   - fault: pause-client
-    on: fourth grant
+    after: 3s
+    on: second grant
   # A holder that trusts a grant which arrived late.
   - fault: end-lease
-    on: third grant
+  # A client that works without the lock, gives up, or keeps its other locks.
+  - fault: time-out
+  - fault: busy
   # A client that fails if its release gets no reply.
   - fault: cut-connection
-    on: third release
-  # A client that does not survive a grant that it never saw, or a failover.
-  - fault: lose-reply
-    on: second grant
-  - fault: sigkill
-    node: leader
-    after: 0.5s..1.5s
-    for: 2s
+    on: release
   # A second stall, so that one lucky moment does not let a wrong application pass.
   - fault: pause-client
-    on: third grant
-  # A client that stays with a leader which no longer answers.
+  # A client that does not survive a leader which stops answering.
   - fault: pause
     node: leader
-    after: 0.5s..1.5s
+    after: 0s..1s
     for: 3s

@@ -144,6 +144,7 @@ final class RunBuilder {
                 0,
                 nanos(20),
                 faults,
+                List.of(),
                 List.of(new RoleSpan(0, RoleSpan.NodeRole.LEADER, 0, nanos(10))),
                 new ClientActivity(all, List.of(), acquires, token, 0),
                 history,

@@ -33,12 +33,18 @@ class PlanPlayerTest {
             FaultPlan plan = PlanReaderTest.valid("faults: [{" + String.join("}, {", faults) + "}]");
             return new PlanPlayer(
                             plan, seed, this, traffic.control(), this, () -> nanos() < lifetime.toNanos(), _ -> {})
-                    .play();
+                    .play()
+                    .faults();
         }
 
         @Override
         public OptionalInt leader() {
             return leader;
+        }
+
+        @Override
+        public int running() {
+            return 3;
         }
 
         @Override

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@link KeyShape}), if it varies among many similar keys (see {@link PatternCatalog}), or if it follows a prefix in the
  * table of names. This class is not thread-safe.
  */
-final class PatternDetector {
+public final class PatternDetector {
     private final PatternCatalog catalog = new PatternCatalog();
     private List<String> prefixes = List.of();
     private int prefixChanges;
@@ -39,12 +39,12 @@ final class PatternDetector {
     }
 
     /** Returns the key's pattern, which the key always matches. */
-    KeyPattern of(Key key) {
+    public KeyPattern of(Key key) {
         return detect(key).pattern();
     }
 
     /** Learns from a grant whether the key names a recurring job, or one of many things that clients wait for. */
-    void granted(Key key, boolean wasWillingToWait, long atNanos) {
+    public void granted(Key key, boolean wasWillingToWait, long atNanos) {
         catalog.granted(detect(key).known(), wasWillingToWait, atNanos);
     }
 

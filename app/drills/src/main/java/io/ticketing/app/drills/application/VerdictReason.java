@@ -1,0 +1,170 @@
+package io.ticketing.app.drills.application;
+
+import io.ticketing.app.drills.faults.clients.Hardship;
+import io.ticketing.app.operations.state.NodeState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Explains the verdict on the application in English. */
+record VerdictReason(ApplicationRun run) {
+    private static final String ADD_A_CHECK = " Pass --check COMMAND to test the application's data.";
+
+    String text() {
+        String reason =
+                switch (run.applicationVerdict()) {
+                    case PASSED -> check() + survival();
+                    case FAILED -> check() + crash() + overrunSummary() + suspects() + firstMistake();
+                    case UNCHECKED ->
+                        check()
+                                + crash()
+                                + (run.hasEndedWithoutLeader()
+                                        ? " The cluster had no leader at the end, so the drill could not see whether the workers come back."
+                                                + " Repeat the drill, if possible on a less busy machine."
+                                        : overrunSummary());
+                    case AT_RISK -> overrunSummary() + survival() + ADD_A_CHECK;
+                    case NO_RISK_SEEN -> "No client worked past its lease." + survival() + ADD_A_CHECK;
+                    case INCOMPLETE -> whyIncomplete();
+                    case NOT_EXERCISED -> (run.mistakes().isEmpty() ? whyNotExercised() : firstMistake()) + crash();
+                };
+        long missed = run.faults().stream().filter(fault -> !fault.exercised()).count();
+        return reason.strip()
+                + (missed == 0 || missed == run.faults().size()
+                        ? ""
+                        : " Not exercised: " + missed + " of " + run.faults().size() + " faults.");
+    }
+
+    private String check() {
+        return run.check()
+                .map(check -> "The check " + RunFormatter.ending(check) + ".")
+                .orElse("");
+    }
+
+    private String survival() {
+        Survival survival = new Survival(run);
+        List<String> met = names(survival.met(), survival.lostNodes(), "and");
+        return (met.isEmpty() ? "" : " The application survived " + listed(met, "and") + ".") + untested();
+    }
+
+    private String untested() {
+        Survival survival = new Survival(run);
+        List<String> spared = names(survival.spared(), survival.otherNodes(), "or");
+        return (spared.isEmpty() ? "" : " The run does not show that it survives " + listed(spared, "or") + ".")
+                + (survival.spared().contains(Hardship.TAKEN_OVER)
+                                && run.setup().plan().isThorough()
+                        ? " To test its fencing, let several processes compete for a key with a short lease."
+                        : "");
+    }
+
+    private static List<String> names(List<Hardship> hardships, List<Integer> nodes, String conjunction) {
+        List<String> names =
+                new ArrayList<>(hardships.stream().map(VerdictReason::name).toList());
+        if (!nodes.isEmpty()) {
+            names.add("the loss of "
+                    + listed(nodes.stream().map(NodeState::nameOf).toList(), conjunction));
+        }
+        return names;
+    }
+
+    static String name(Hardship hardship) {
+        return switch (hardship) {
+            case TIMED_OUT -> "an acquire that timed out";
+            case BUSY -> "a busy reply";
+            case BROKEN_CONNECTION -> "a broken connection";
+            case LEASE_ENDED -> "a lease that ended during the work";
+            case TAKEN_OVER -> "a second holder during the work";
+            case RELEASE_REFUSED -> "a refused release";
+            case LOST_REPLY -> "a lost reply";
+        };
+    }
+
+    static String listed(List<String> parts, String conjunction) {
+        return parts.size() == 1
+                ? parts.getFirst()
+                : String.join(", ", parts.subList(0, parts.size() - 1)) + " " + conjunction + " " + parts.getLast();
+    }
+
+    private String suspects() {
+        List<Hardship> suspects = new Survival(run).suspects();
+        List<String> refusals = suspects.stream()
+                .filter(hardship -> hardship != Hardship.TAKEN_OVER)
+                .map(VerdictReason::name)
+                .toList();
+        return (suspects.contains(Hardship.TAKEN_OVER) ? " Make sure that the resource checks the fencing token." : "")
+                + (refusals.isEmpty()
+                        ? ""
+                        : " After " + listed(refusals, "and after")
+                                + ", a client was silent for long enough to do its work. Make sure that it does not work"
+                                + " without the lock.");
+    }
+
+    private String firstMistake() {
+        List<Mistake> mistakes = run.mistakes();
+        return mistakes.isEmpty()
+                ? ""
+                : " " + mistakes.getFirst().sentence()
+                        + (mistakes.size() > 1
+                                ? " The report lists " + RunFormatter.count(mistakes.size() - 1L, "more mistake") + "."
+                                : "");
+    }
+
+    private String whyIncomplete() {
+        if (run.command().hasFailed()) {
+            return "The check found nothing wrong, but the application " + RunFormatter.ending(run.command()) + "."
+                    + firstMistake();
+        }
+        if (run.hasEndedEarly()) {
+            return "The application ended before all faults had hit it. Let it run until the drill stops it."
+                    + firstMistake();
+        }
+        if (!run.mistakes().isEmpty()) {
+            return firstMistake();
+        }
+        if (run.hasStalled()) {
+            return "No client got a lock after the last fault that hit, so the application may hang."
+                    + " It must keep taking locks until the drill stops it.";
+        }
+        return run.hasMissedItsKeys()
+                ? "A fault did not hit the keys that the plan names for it. The list of faults has the reason."
+                : "The plan could not be played to its end." + untested();
+    }
+
+    private String crash() {
+        return run.command().hasFailed() || run.command().ending() == CommandResult.Ending.NOT_STARTED
+                ? " The application " + RunFormatter.ending(run.command()) + "."
+                : "";
+    }
+
+    private String overrunSummary() {
+        List<Overrun> overruns = run.overruns();
+        if (overruns.isEmpty()) {
+            return "";
+        }
+        long overlaps = overruns.stream()
+                .filter(overrun -> overrun.takeover().isPresent())
+                .count();
+        String start = " A client worked past its lease " + times(overruns.size());
+        if (overlaps == 0) {
+            return start + ".";
+        }
+        return start + (overlaps == overruns.size() ? "" : ", " + times(overlaps)) + " while the key had a new holder.";
+    }
+
+    private String whyNotExercised() {
+        if (run.activity().clients().isEmpty()) {
+            return "No client connected. The application must use the addresses in TICKETING_SERVERS." + wireAdvice();
+        }
+        if (run.activity().grants() == 0) {
+            return "No client got a lock." + (run.activity().acquires() == 0 ? wireAdvice() : "");
+        }
+        return "No fault hit anything. The application must keep taking locks until the drill stops it.";
+    }
+
+    private String wireAdvice() {
+        return " The cluster spoke wire " + run.setup().plan().wire().label()
+                + "; pass --wire if your client needs the other one.";
+    }
+
+    private static String times(long count) {
+        return count == 1 ? "once" : RunFormatter.count(count, "time");
+    }
+}

@@ -1,0 +1,160 @@
+package io.ticketing.app.drills.plans;
+
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.clients.ClientControl;
+import io.ticketing.app.drills.faults.clients.FaultOrder;
+import io.ticketing.app.drills.faults.clients.InjectedFault;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+/** Starts single faults, or records why they hit nothing. */
+final class FaultStarter {
+    /** How long a fault of a node lasts unless the plan says otherwise. */
+    private static final Duration DEFAULT_DURATION = Duration.ofSeconds(5);
+
+    /** How long a fault waits for its event, in addition to one lease and two of the plan's election timeouts. */
+    private static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration MAX_LEASE_PATIENCE = Duration.ofMinutes(2);
+
+    private final FaultPlan plan;
+    private final Random random;
+    private final NodeControl nodes;
+    private final ClientControl clients;
+    private final Playback playback;
+
+    FaultStarter(FaultPlan plan, Random random, NodeControl nodes, ClientControl clients, Playback playback) {
+        this.plan = plan;
+        this.random = random;
+        this.nodes = nodes;
+        this.clients = clients;
+        this.playback = playback;
+    }
+
+    /** Waits for the fault's turn and its event, and injects it. The plan began at {@code originNanos}. */
+    void play(PlannedFault planned, long originNanos) throws IOException, InterruptedException {
+
+        // Each fault draws the same amount of randomness, so that earlier faults do not change its choices.
+        double delayChoice = random.nextDouble();
+        double nodeChoice = random.nextDouble();
+        switch (planned.start()) {
+            case PlannedFault.At at -> playback.pass(at.time().minusNanos(playback.nanos() - originNanos));
+            case PlannedFault.After after -> {
+                playback.awaitQuiet();
+                long rangeNanos = after.max().minus(after.min()).toNanos();
+                playback.pass(after.min().plusNanos((long) (rangeNanos * delayChoice)));
+            }
+        }
+        if (!playback.applicationRuns()) {
+            playback.skip(planned, AppProblem.of("plan.ended"));
+            return;
+        }
+        switch (planned.action()) {
+            case PlannedFault.OnNode onNode -> playOnNode(planned, onNode, nodeChoice);
+            case PlannedFault.OnClient onClient -> playOnClient(planned, onClient);
+        }
+    }
+
+    private void playOnClient(PlannedFault planned, PlannedFault.OnClient action)
+            throws IOException, InterruptedException {
+        Duration patience = patience(planned);
+        int id = clients.inject(new FaultOrder(action.fault(), action.client(), planned.event(), planned.duration()));
+        if (!playback.await(() -> clients.fault(id).state() != InjectedFault.State.WAITING, patience)) {
+            clients.undo(id);
+        }
+        InjectedFault fault = clients.fault(id);
+        if (fault.hit()) {
+            playback.start(new ActiveFault.OfClient(planned, id, clients));
+        } else {
+            playback.skip(
+                    planned,
+                    fault.obstacle().orElseGet(() -> missed(AppProblem.of("plan.noevent", PlanWriter.text(patience)))));
+        }
+    }
+
+    private void playOnNode(PlannedFault planned, PlannedFault.OnNode action, double choice)
+            throws IOException, InterruptedException {
+        Duration patience = patience(planned);
+        if (planned.event().isPresent()
+                && !playback.await(clients.watch(planned.event().get()), patience)) {
+            playback.skip(planned, missed(AppProblem.of("plan.noevent", PlanWriter.text(patience))));
+            return;
+        }
+        OptionalInt slot = awaitNode(action, choice, patience);
+        if (slot.isEmpty()) {
+            playback.skip(planned, missed(AppProblem.of("plan.nonode", PlanWriter.text(patience))));
+            return;
+        }
+        try {
+            long startNanos = nodes.inject(action.fault(), slot.getAsInt());
+            long dueNanos = startNanos + duration(planned, action).toNanos();
+            playback.start(new ActiveFault.OfNode(
+                    planned, action.fault(), slot.getAsInt(), startNanos, dueNanos, nodes, clients));
+        } catch (IOException failed) {
+            playback.skip(planned, Problem.from(failed));
+        }
+    }
+
+    private static Duration duration(PlannedFault planned, PlannedFault.OnNode action) {
+        return action.fault().isUndone() ? planned.duration().orElse(DEFAULT_DURATION) : Duration.ZERO;
+    }
+
+    private OptionalInt choose(PlannedFault.OnNode action, double choice) {
+        int[] slots = candidates(action.node())
+                .filter(slot -> canHit(action.fault(), slot))
+                .toArray();
+        return slots.length == 0 ? OptionalInt.empty() : OptionalInt.of(slots[(int) (choice * slots.length)]);
+    }
+
+    private IntStream candidates(NodeChoice node) {
+        return switch (node) {
+            case NodeChoice.Slot given -> IntStream.of(given.slot());
+            case NodeChoice.Leader _ -> playback.leader().stream();
+            case NodeChoice.Follower _ ->
+                nodes.leader().stream().flatMap(leader -> IntStream.range(0, plan.nodes())
+                        .filter(slot -> slot != leader && !playback.hasFault(slot, _ -> true)));
+        };
+    }
+
+    /** Returns false if the fault would do nothing to this node, so that it must not count as exercised. */
+    private boolean canHit(Fault fault, int slot) {
+        if (fault == Fault.TRANSFER) {
+            return nodes.leader().equals(OptionalInt.of(slot));
+        }
+        boolean isEnded = playback.hasFault(slot, earlier -> earlier == Fault.SIGKILL || earlier == Fault.SIGTERM);
+        return !playback.hasFault(slot, fault::equals) && !(isEnded && fault.halts());
+    }
+
+    private OptionalInt awaitNode(PlannedFault.OnNode action, double choice, Duration patience)
+            throws IOException, InterruptedException {
+        // The choice is kept, because the roles may have changed again by the time the wait returns.
+        AtomicReference<OptionalInt> chosen = new AtomicReference<>(OptionalInt.empty());
+        var _ = playback.await(
+                () -> chosen.updateAndGet(_ -> choose(action, choice)).isPresent(), patience);
+        return Objects.requireNonNull(chosen.get());
+    }
+
+    private Duration patience(PlannedFault planned) {
+        return planned.patience().orElseGet(this::defaultPatience);
+    }
+
+    Duration defaultPatience() {
+        Duration lease = clients.longestLease();
+        long electionMillis =
+                plan.electionTimeout().map(FaultPlan.ElectionTimeout::maxMillis).orElse(0);
+        return DEFAULT_PATIENCE
+                .plus(lease.compareTo(MAX_LEASE_PATIENCE) < 0 ? lease : MAX_LEASE_PATIENCE)
+                .plusMillis(2 * electionMillis);
+    }
+
+    private Problem missed(Problem reason) {
+        return playback.applicationRuns() ? reason : AppProblem.of("plan.ended");
+    }
+}
