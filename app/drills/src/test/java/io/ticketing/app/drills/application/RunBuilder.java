@@ -78,7 +78,8 @@ final class RunBuilder {
         of(client).waits.add(new Wait(keys, at - 1, OptionalLong.of(at), WaitOutcome.GRANTED));
         of(client)
                 .holds
-                .add(new Hold(keys, ++token, at, at, nanos(granted + LEASE), time(released), time(gone), takeover));
+                .add(new Hold(
+                        keys, ++token, at, at, nanos(granted + LEASE), time(released), time(gone), takeover, false));
         return this;
     }
 

@@ -10,16 +10,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** Records the waits and holds of all connections in bounded memory. The lock of {@link ClientTraffic} guards it. */
 final class ActivityLedger {
     static final int MAX_RECENT = 100_000;
     private static final int MAX_NOTABLE = 10_000;
+    private static final int MAX_RELEASED = 10_000;
 
     private final Deque<Span> recent = new ArrayDeque<>();
     /** The spans that are too old to be recent, but matter for a verdict. */
@@ -27,6 +30,9 @@ final class ActivityLedger {
 
     private final Map<Long, Span.Holding> unreleasedByToken = new HashMap<>();
     private final Map<Key, Span.Holding> unreleasedByKey = new HashMap<>();
+    /** The newest released holds by their tokens, because a client may send a release again. */
+    private final SequencedMap<Long, Span.Holding> released = new LinkedHashMap<>();
+
     private long acquires;
     private long grants;
     private long omitted;
@@ -34,7 +40,7 @@ final class ActivityLedger {
     Span.Waiting acquired(TrackedConnection connection, List<Key> keys, long atNanos) {
         acquires++;
         Span.Waiting wait = new Span.Waiting(connection, keys, atNanos);
-        add(wait);
+        add(wait, atNanos);
         return wait;
     }
 
@@ -48,7 +54,8 @@ final class ActivityLedger {
             }
         }
         unreleasedByToken.put(token, hold);
-        add(hold);
+        hold.connection.holds.add(hold);
+        add(hold, atNanos);
         return hold;
     }
 
@@ -59,26 +66,39 @@ final class ActivityLedger {
             return Optional.empty();
         }
         hold.releasedNanos = OptionalLong.of(atNanos);
-        forget(hold);
+        // A script may acquire with one process and release with another, and works until then.
+        hold.goneNanos = OptionalLong.empty();
+        forget(hold, atNanos);
+        released.put(token, hold);
+        if (released.size() > MAX_RELEASED) {
+            released.pollFirstEntry();
+        }
         return Optional.of(hold);
+    }
+
+    Optional<Span.Holding> releasedBefore(long token, List<Key> keys) {
+        return Optional.ofNullable(released.get(token)).filter(hold -> hold.keys.equals(keys));
     }
 
     void lost(Span.Holding hold, long atNanos) {
         hold.lost = true;
         hold.acquire.end(WaitOutcome.UNANSWERED, atNanos);
-        forget(hold);
+        forget(hold, atNanos);
     }
 
     Stream<Span.Holding> unreleased() {
         return unreleasedByToken.values().stream();
     }
 
-    private void forget(Span.Holding hold) {
+    private void forget(Span.Holding hold, long atNanos) {
+        if (hold.connection.holds.remove(hold)) {
+            hold.addHardshipsTo(hold.connection.tally(), atNanos);
+        }
         unreleasedByToken.remove(hold.token, hold);
         hold.keys.forEach(key -> unreleasedByKey.remove(key, hold));
     }
 
-    private void add(Span span) {
+    private void add(Span span, long atNanos) {
         recent.addLast(span);
         if (recent.size() > MAX_RECENT) {
             Span oldest = recent.removeFirst();
@@ -91,7 +111,7 @@ final class ActivityLedger {
         if (notable.size() > MAX_NOTABLE) {
             omitted++;
             if (notable.removeFirst() instanceof Span.Holding hold) {
-                forget(hold);
+                forget(hold, atNanos);
             }
         }
     }
@@ -101,19 +121,28 @@ final class ActivityLedger {
         Stream.concat(notable.stream(), recent.stream())
                 .forEach(span -> span.connection.client.ifPresent(
                         client -> lanes.get(client.id() - 1).add(span, nowNanos)));
+        unreleased()
+                .forEach(hold -> hold.connection.client.ifPresent(
+                        client -> hold.addHardshipsTo(lanes.get(client.id() - 1).tally(), nowNanos)));
         List<Client> clients =
                 lanes.stream().map(lane -> lane.toClient(directory)).toList();
         return new ClientActivity(clients, faults, acquires, grants, omitted);
     }
 
-    private record Lane(TrackedClient client, List<Wait> waits, List<Hold> holds, List<LostGrant> lostGrants) {
+    private record Lane(
+            TrackedClient client,
+            List<Wait> waits,
+            List<Hold> holds,
+            List<LostGrant> lostGrants,
+            ExperienceTally tally) {
         Lane(TrackedClient client) {
-            this(client, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            this(client, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ExperienceTally());
+            tally.add(client.tally);
         }
 
         void add(Span span, long nowNanos) {
             switch (span) {
-                case Span.Waiting wait -> waits.add(wait.asOf(nowNanos));
+                case Span.Waiting wait -> waits.add(wait.asWait());
                 case Span.Holding hold when hold.lost -> lostGrants.add(hold.asLostGrant());
                 case Span.Holding hold -> {
                     if (nowNanos - hold.receivedNanos >= 0) {
@@ -132,7 +161,7 @@ final class ActivityLedger {
                     waits,
                     holds,
                     lostGrants,
-                    ClientExperience.NONE);
+                    tally.toExperience(client.process().isPresent() ? 1 : 0, directory.conditionOf(client)));
         }
     }
 }

@@ -17,7 +17,7 @@ public interface ClientControl {
     /** Starts to count events, and returns whether this one has happened since. It replaces the previous watch. */
     BooleanSupplier watch(ClientEvent event);
 
-    /** Returns whether a client has sent a request since this instant, or is waiting for a lock or holding one. */
+    /** Returns whether a client has connected, sent a request, awaited a reply or held a lock since this instant. */
     boolean wasActiveSince(long nanos);
 
     /** Returns the longest lease that a client has asked for; zero before the first acquire. */

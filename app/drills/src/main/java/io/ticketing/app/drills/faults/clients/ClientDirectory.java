@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.faults.clients;
 
+import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.server.relay.RelayedConnection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Groups the open connections into clients. The lock of {@link ClientTraffic} guards it. */
 final class ClientDirectory {
@@ -38,7 +40,7 @@ final class ClientDirectory {
 
     void identified(TrackedConnection connection, Optional<ClientProcess> process) {
         connection.anonymous = process.isEmpty();
-        connection.client = process.map(this::clientOf);
+        process.map(this::clientOf).ifPresent(connection::join);
         nameIfAnonymous(connection);
     }
 
@@ -50,7 +52,7 @@ final class ClientDirectory {
     /** Clients also connect to followers, so a connection of an unknown process is a client only once it is served. */
     private void nameIfAnonymous(TrackedConnection connection) {
         if (connection.anonymous && connection.served && connection.client.isEmpty()) {
-            connection.client = Optional.of(isOpen(connection) ? add(Optional.empty()) : shortLivedClient());
+            connection.join(isOpen(connection) ? add(Optional.empty()) : shortLivedClient());
         }
     }
 
@@ -88,5 +90,19 @@ final class ClientDirectory {
         return open.values().stream()
                 .filter(connection -> connection.belongsTo(client))
                 .toList();
+    }
+
+    Condition conditionOf(TrackedClient client) {
+        return client.hasEnded ? Condition.ENDED : awaitedBy(client);
+    }
+
+    private Condition awaitedBy(TrackedClient client) {
+        Predicate<OpenRequest> isOwn = request -> request.asker().belongsTo(client.id());
+        if (open.values().stream().flatMap(each -> each.replies.lost().stream()).anyMatch(isOwn)) {
+            return Condition.AWAITS_LOST_REPLY;
+        }
+        return open.values().stream().flatMap(each -> each.replies.pending()).anyMatch(isOwn)
+                ? Condition.AWAITS_REPLY
+                : Condition.SILENT;
     }
 }

@@ -66,6 +66,7 @@ final class FaultDesk {
     }
 
     private void cut(ArmedFault fault, TrackedConnection connection) {
+        connection.cut(machine.nanos());
         machine.cut(connection.relayed);
         fault.hit(connection, machine.nanos(), machine.nanos());
     }

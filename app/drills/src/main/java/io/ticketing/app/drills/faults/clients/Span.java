@@ -47,10 +47,8 @@ abstract sealed class Span {
             return outcome == WaitOutcome.STILL_WAITING;
         }
 
-        Wait asOf(long nowNanos) {
-            return endNanos.isPresent() && endNanos.getAsLong() - nowNanos > 0
-                    ? new Wait(keys, startNanos, OptionalLong.empty(), WaitOutcome.STILL_WAITING)
-                    : new Wait(keys, startNanos, endNanos, outcome);
+        Wait asWait() {
+            return new Wait(keys, startNanos, endNanos, outcome);
         }
     }
 
@@ -66,6 +64,7 @@ abstract sealed class Span {
 
         long receivedNanos;
         boolean lost;
+        boolean wasCutOff;
         OptionalLong releasedNanos = OptionalLong.empty();
         OptionalLong goneNanos = OptionalLong.empty();
 
@@ -98,6 +97,17 @@ abstract sealed class Span {
             return tookOver || releasedNanos.isEmpty() || releasedNanos.getAsLong() - leaseEndNanos > 0;
         }
 
+        /** Counts the end of the lease and the takeover. A client suffers neither before it has the grant. */
+        void addHardshipsTo(ExperienceTally tally, long nowNanos) {
+            long endedNanos = Instants.later(leaseEndNanos, receivedNanos);
+            long workEndNanos = releasedNanos.orElse(goneNanos.orElse(nowNanos));
+            if (!lost && workEndNanos - endedNanos >= 0) {
+                tally.suffered(Hardship.LEASE_ENDED, endedNanos);
+                successor.ifPresent(
+                        next -> tally.suffered(Hardship.TAKEN_OVER, Instants.later(endedNanos, next.atNanos())));
+            }
+        }
+
         Hold asHold() {
             return new Hold(
                     keys,
@@ -108,7 +118,8 @@ abstract sealed class Span {
                     releasedNanos,
                     goneNanos,
                     successor.map(next ->
-                            new Takeover(next.key(), next.connection().clientId(), next.token(), next.atNanos())));
+                            new Takeover(next.key(), next.connection().clientId(), next.token(), next.atNanos())),
+                    wasCutOff);
         }
 
         LostGrant asLostGrant() {

@@ -9,6 +9,9 @@ import java.util.Optional;
 final class TrackedClient {
     private static final int SAMPLES = 9;
 
+    final ExperienceTally tally = new ExperienceTally();
+    boolean hasEnded;
+
     private final int id;
     private final Optional<ClientProcess> process;
     private final Deque<Duration> recentWork = new ArrayDeque<>();

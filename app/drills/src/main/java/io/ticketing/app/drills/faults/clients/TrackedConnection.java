@@ -1,11 +1,7 @@
 package io.ticketing.app.drills.faults.clients;
 
 import io.ticketing.server.relay.RelayedConnection;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -13,12 +9,9 @@ import java.util.Set;
 /** The state of one connection through the relay. The lock of {@link ClientTraffic} guards it. */
 final class TrackedConnection {
     final RelayedConnection relayed;
-    /** The unanswered acquires, by request id. */
-    final Map<Long, Span.Waiting> acquires = new HashMap<>();
-    /** The request ids of the unanswered releases of known holds. Keep-alive probes are not among them. */
-    final Set<Long> releases = new HashSet<>();
-    /** The holds whose grants the relay is still delaying, or was until recently. */
-    final List<Span.Holding> delayed = new ArrayList<>();
+    final AwaitedReplies replies;
+    /** The unreleased holds that were granted on this connection. */
+    final Set<Span.Holding> holds = new HashSet<>();
 
     /** Empty until the lookup of the process has ended. */
     Optional<TrackedClient> client = Optional.empty();
@@ -26,12 +19,45 @@ final class TrackedConnection {
     boolean anonymous;
     /** Whether a node has decided an acquire, rather than only redirected it or lost its leadership. */
     boolean served;
-    /** Replies reach the client no earlier than this, because they queue behind a delayed one. */
-    long blockedUntilNanos;
+
+    /** What happened before the client was known. */
+    private final ExperienceTally early = new ExperienceTally();
+
+    private boolean isBroken;
 
     TrackedConnection(RelayedConnection relayed, long openedNanos) {
         this.relayed = relayed;
-        this.blockedUntilNanos = openedNanos;
+        this.replies = new AwaitedReplies(openedNanos);
+        early.connected(relayed.node());
+    }
+
+    void join(TrackedClient owner) {
+        client = Optional.of(owner);
+        owner.tally.add(early);
+    }
+
+    ExperienceTally tally() {
+        return client.map(known -> known.tally).orElse(early);
+    }
+
+    /** Records a cut by a fault. The relay does not say which side closed any other connection. */
+    void cut(long atNanos) {
+        replies.deliverUntil(atNanos);
+        if (!replies.isEmpty() || holds.stream().anyMatch(hold -> hold.isHeldAt(atNanos))) {
+            broke(tally(), atNanos);
+        }
+    }
+
+    void broke(ExperienceTally victim, long atNanos) {
+        if (!isBroken) {
+            isBroken = true;
+            victim.suffered(Hardship.BROKEN_CONNECTION, atNanos);
+        }
+    }
+
+    void closed(long atNanos) {
+        replies.abandon(atNanos);
+        holds.forEach(hold -> hold.wasCutOff = hold.isHeldAt(atNanos));
     }
 
     OptionalInt clientId() {

@@ -103,6 +103,8 @@ class ClientTrafficTest {
 
         assertThat(traffic.activity().omitted()).isGreaterThanOrEqualTo(ActivityLedger.MAX_RECENT);
         assertThat(client(1).holds().getFirst().token()).isEqualTo(1);
+        assertThat(fake.experience(1).grants()).isEqualTo(ActivityLedger.MAX_RECENT + 1);
+        assertThat(fake.experience(1).hardships()).containsOnlyKeys(Hardship.LEASE_ENDED, Hardship.TAKEN_OVER);
         assertThat(client(2).holds()).hasSize(1);
     }
 
@@ -285,7 +287,7 @@ class ClientTrafficTest {
     }
 
     private Client client(int id) {
-        return traffic.activity().client(id).orElseThrow();
+        return fake.client(id);
     }
 
     private static ReplyGate.Verdict delay(long millis) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.faults.clients;
 
+import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -28,6 +29,8 @@ public final class FakeTraffic implements Machine {
     final Set<Long> ended = new HashSet<>();
     final List<RelayedConnection> cut = new ArrayList<>();
     int failingLookups;
+    /** The node to which new connections lead. */
+    int node;
 
     private final VirtualClock clock = new VirtualClock(0);
     private long lastId;
@@ -53,7 +56,7 @@ public final class FakeTraffic implements Machine {
     /** Opens a connection whose process is looked up only when time passes. */
     RelayedConnection open(int pid) {
         HostPort address = new HostPort("127.0.0.1", pid);
-        RelayedConnection connection = new RelayedConnection(++lastId, 0, address, address, WireVersion.V0_3);
+        RelayedConnection connection = new RelayedConnection(++lastId, node, address, address, WireVersion.V0_3);
         traffic.opened(connection, clock.nanos());
         return connection;
     }
@@ -72,6 +75,19 @@ public final class FakeTraffic implements Machine {
     public ReplyGate.Verdict release(RelayedConnection connection, String key, long token) {
         RelayedRequest request = new RelayedRequest.Release(++lastId, KeySet.of(Key.of(key)), token, clock.nanos());
         return exchange(connection, request, RelayedReply.Outcome.RELEASED, token);
+    }
+
+    void refuseRelease(RelayedConnection connection, String key, long token) {
+        RelayedRequest request = new RelayedRequest.Release(++lastId, KeySet.of(Key.of(key)), token, clock.nanos());
+        exchange(connection, request, RelayedReply.Outcome.NOT_CURRENT, token);
+    }
+
+    Client client(int id) {
+        return traffic.activity().client(id).orElseThrow();
+    }
+
+    ClientExperience experience(int client) {
+        return client(client).experience();
     }
 
     private ReplyGate.Verdict exchange(
