@@ -21,6 +21,7 @@ final class ArmedFault {
     Optional<Problem> obstacle = Optional.empty();
 
     private final long orderedNanos;
+    private final ClientEvent event;
     private final EventCounter counter;
     private Optional<TrackedConnection> victim = Optional.empty();
     private OptionalLong startNanos = OptionalLong.empty();
@@ -31,7 +32,9 @@ final class ArmedFault {
         this.id = id;
         this.order = order;
         this.orderedNanos = orderedNanos;
-        this.counter = new EventCounter(order.event().orElse(ClientEvent.NEXT_GRANT));
+        this.event = order.event()
+                .orElse(order.fault().refusesAcquires() ? ClientEvent.NEXT_ACQUIRE : ClientEvent.NEXT_GRANT);
+        this.counter = new EventCounter(event);
     }
 
     boolean isWaiting() {
@@ -43,13 +46,21 @@ final class ArmedFault {
         return isWaiting()
                 && !aiming
                 && order.fault().canStartOn(kind)
-                && (order.client().isEmpty()
-                        || connection.belongsTo(order.client().getAsInt()))
+                && covers(connection, kind, keys)
                 && counter.count(kind, keys);
+    }
+
+    /** Returns whether the order is about this client and this event. */
+    boolean covers(TrackedConnection connection, ClientEvent.Kind kind, List<Key> keys) {
+        return order.client().stream().allMatch(connection::belongsTo) && event.matches(kind, keys);
     }
 
     void hit(TrackedConnection connection, long fromNanos, long untilNanos) {
         victim = Optional.of(connection);
+        start(fromNanos, untilNanos);
+    }
+
+    void start(long fromNanos, long untilNanos) {
         startNanos = OptionalLong.of(fromNanos);
         endNanos = untilNanos;
         obstacle = Optional.empty();
@@ -57,6 +68,14 @@ final class ArmedFault {
 
     void endAt(long atNanos) {
         endNanos = atNanos;
+    }
+
+    void lastAtLeastUntil(long atNanos) {
+        endNanos = Instants.later(endNanos, atNanos);
+    }
+
+    void endBy(long atNanos) {
+        endNanos = Instants.earlier(endNanos, atNanos);
     }
 
     void withdraw() {

@@ -11,7 +11,10 @@ public interface ClientControl {
     /** Returns the present state of the fault with this id. */
     InjectedFault fault(int id);
 
-    /** Withdraws a fault that has not hit yet, or resumes the process that it paused. A delayed reply stays delayed. */
+    /**
+     * Withdraws a fault that has not hit yet, resumes what it paused, or ends its refusal of acquires. A delayed reply
+     * stays delayed.
+     */
     void undo(int id);
 
     /** Starts to count events, and returns whether this one has happened since. It replaces the previous watch. */

@@ -15,6 +15,9 @@ public record ClientEvent(int ordinal, Kind kind, Optional<KeyPattern> keys) {
     /** The next grant of any key. */
     public static final ClientEvent NEXT_GRANT = new ClientEvent(1, Kind.GRANT, Optional.empty());
 
+    /** The next acquire of any key. */
+    public static final ClientEvent NEXT_ACQUIRE = new ClientEvent(1, Kind.ACQUIRE, Optional.empty());
+
     /** What happens on the wire. */
     public enum Kind {
         /** A client sends an acquire. */

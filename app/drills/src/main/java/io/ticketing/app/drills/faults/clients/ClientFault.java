@@ -33,6 +33,10 @@ public enum ClientFault {
         return this == DELAY_REPLY || this == PAUSE || this == TIME_OUT || this == BUSY;
     }
 
+    boolean refusesAcquires() {
+        return this == TIME_OUT || this == BUSY;
+    }
+
     /** Returns whether an event of this kind can start the fault. */
     public boolean canStartOn(ClientEvent.Kind kind) {
         return switch (this) {

@@ -59,6 +59,11 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
     }
 
     @Override
+    public synchronized Optional<Refusal> screen(RelayedConnection relayed, RelayedRequest.Acquire acquire) {
+        return directory.find(relayed).flatMap(connection -> exchanges.screen(connection, acquire));
+    }
+
+    @Override
     public synchronized void requested(RelayedConnection relayed, RelayedRequest request) {
         directory.find(relayed).ifPresent(connection -> exchanges.requested(connection, request));
     }

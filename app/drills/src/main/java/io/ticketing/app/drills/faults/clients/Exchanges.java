@@ -6,6 +6,7 @@ import io.ticketing.server.relay.RelayedReply;
 import io.ticketing.server.relay.RelayedReply.Outcome;
 import io.ticketing.server.relay.RelayedRequest;
 import io.ticketing.server.relay.ReplyGate;
+import io.ticketing.server.relay.ReplyGate.Refusal;
 import io.ticketing.server.relay.ReplyGate.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,17 @@ final class Exchanges {
         this.directory = directory;
         this.ledger = ledger;
         this.desk = desk;
+    }
+
+    Optional<Refusal> screen(TrackedConnection connection, RelayedRequest.Acquire acquire) {
+        Optional<Refusal> refusal = desk.screen(connection, acquire);
+        refusal.ifPresent(answer -> {
+            long sentNanos = acquire.atNanos() + answer.delay().toNanos();
+            denied(acquired(connection, acquire), answer.outcome(), sentNanos, () -> {});
+            directory.served(connection);
+            connection.replies.deliverUntil(acquire.atNanos());
+        });
+        return refusal;
     }
 
     void requested(TrackedConnection connection, RelayedRequest request) {

@@ -2,7 +2,9 @@ package io.ticketing.app.drills.faults.clients;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.protocol.Key;
+import io.ticketing.server.relay.RelayedRequest;
 import io.ticketing.server.relay.ReplyGate;
+import io.ticketing.server.relay.ReplyGate.Refusal;
 import io.ticketing.server.relay.ReplyGate.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 
 /** Keeps the ordered faults, and decides which event each of them hits. The lock of {@link ClientTraffic} guards it. */
 final class FaultDesk {
@@ -27,6 +30,7 @@ final class FaultDesk {
     private final ClientDirectory directory;
     private final ActivityLedger ledger;
     private final ClientPauses pauses;
+    private final AcquireRefusals refusals = new AcquireRefusals();
     private final SequencedMap<Integer, ArmedFault> faults = new LinkedHashMap<>();
     private final List<ArmedFault> waiting = new ArrayList<>();
     private final List<Rendezvous> rendezvous = new ArrayList<>();
@@ -61,7 +65,7 @@ final class FaultDesk {
                         .filter(hold -> hold.connection.belongsTo(client) && hold.isHeldAt(machine.nanos()))
                         .min(Comparator.comparingLong(hold -> hold.leaseEndNanos))
                         .ifPresent(hold -> aimPause(fault, hold, Duration.ZERO));
-            case LOSE_REPLY, DELAY_REPLY, END_LEASE -> {}
+            case LOSE_REPLY, DELAY_REPLY, END_LEASE, TIME_OUT, BUSY -> {}
         }
     }
 
@@ -77,6 +81,7 @@ final class FaultDesk {
             fault.withdraw();
             waiting.remove(fault);
             pauses.resume(fault);
+            refusals.end(fault, machine.nanos());
         }
     }
 
@@ -94,6 +99,17 @@ final class FaultDesk {
 
     List<InjectedFault> all(long nowNanos) {
         return faults.values().stream().map(fault -> fault.asOf(nowNanos)).toList();
+    }
+
+    /** Decides whether the relay answers an acquire itself. Only the other acquires reach {@link #onAcquire}. */
+    Optional<Refusal> screen(TrackedConnection connection, RelayedRequest.Acquire acquire) {
+        startedAmong(
+                        ClientFault::refusesAcquires,
+                        connection,
+                        ClientEvent.Kind.ACQUIRE,
+                        acquire.keys().keys())
+                .ifPresent(fault -> refusals.start(fault, acquire));
+        return refusals.refuse(connection, acquire);
     }
 
     void onAcquire(TrackedConnection connection, List<Key> keys) {
@@ -123,12 +139,18 @@ final class FaultDesk {
                 .orElse(ReplyGate.PASS);
     }
 
-    /** Lets every waiting fault count the event. If it starts several, the others take a later event. */
     private Optional<ArmedFault> startedBy(TrackedConnection connection, ClientEvent.Kind kind, List<Key> keys) {
+        return startedAmong(fault -> !fault.refusesAcquires(), connection, kind, keys);
+    }
+
+    /** Lets these waiting faults count the event. If it starts several, the others take a later event. */
+    private Optional<ArmedFault> startedAmong(
+            Predicate<ClientFault> chosen, TrackedConnection connection, ClientEvent.Kind kind, List<Key> keys) {
         waiting.removeIf(fault -> !fault.isWaiting());
         Optional<ArmedFault> first = Optional.empty();
         for (ArmedFault fault : waiting) {
-            if (fault.isStartedBy(connection, kind, keys)
+            if (chosen.test(fault.order.fault())
+                    && fault.isStartedBy(connection, kind, keys)
                     && (first.isEmpty() || first.get().obstacle.isPresent())) {
                 first = Optional.of(fault);
             }

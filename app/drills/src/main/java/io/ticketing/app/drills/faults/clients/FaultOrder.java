@@ -7,10 +7,12 @@ import java.util.OptionalInt;
 /**
  * A request to inject a fault into a client.
  *
- * @param client the id of the client; if it is empty, the fault hits the client to which the event happens
+ * @param client the id of the client; if it is empty, the fault hits the client to which the event happens. The
+ *     faults {@code time-out} and {@code busy} then hit all clients.
  * @param event the event that starts the fault. Without one, the fault starts at the next grant, except that a given
- *     client is cut at once, and is paused at once if it holds a lock.
- * @param duration how long a reply is delayed or a process is paused, if not for the default time
+ *     client is cut at once, and is paused at once if it holds a lock. The faults {@code time-out} and {@code busy}
+ *     start at the next acquire, and with an event refuse only its keys.
+ * @param duration how long a reply is delayed, a process is paused or acquires are refused, if not the default
  */
 public record FaultOrder(
         ClientFault fault, OptionalInt client, Optional<ClientEvent> event, Optional<Duration> duration) {

@@ -8,7 +8,8 @@ import java.util.OptionalLong;
 /**
  * What has become of a {@link FaultOrder}.
  *
- * @param client the id of the client that was hit or, before that, of the client that the order names
+ * @param client the id of the client that was hit or, before that, of the client that the order names; empty
+ *     for a fault that hits all clients
  * @param orderedNanos when the fault began to wait for its event
  * @param startNanos when the fault hit; empty if it has not
  * @param endNanos when the fault was over; empty if it has not hit or still lasts

@@ -11,6 +11,7 @@ import io.ticketing.server.relay.RelayedConnection;
 import io.ticketing.server.relay.RelayedReply;
 import io.ticketing.server.relay.RelayedRequest;
 import io.ticketing.server.relay.ReplyGate;
+import io.ticketing.server.relay.ReplyGate.Refusal;
 import io.ticketing.testing.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public final class FakeTraffic implements Machine {
         return connection;
     }
 
-    /** Acquires the key with a wait of 10 s and a lease of 3 s, and lets the node grant it. */
+    /** Acquires the key with a wait of 10 s and a lease of 3 s, and lets the node grant it unless a fault refuses it. */
     public ReplyGate.Verdict grant(RelayedConnection connection, String key, long token) {
         return grant(connection, key, token, 10, 3);
     }
@@ -92,6 +93,10 @@ public final class FakeTraffic implements Machine {
 
     private ReplyGate.Verdict exchange(
             RelayedConnection connection, RelayedRequest request, RelayedReply.Outcome outcome, long token) {
+        if (request instanceof RelayedRequest.Acquire acquire
+                && traffic.screen(connection, acquire).isPresent()) {
+            return ReplyGate.PASS;
+        }
         traffic.requested(connection, request);
         return traffic.decide(connection, new RelayedReply.Answer(request, outcome, token, clock.nanos()));
     }
@@ -104,10 +109,19 @@ public final class FakeTraffic implements Machine {
                 0);
     }
 
-    /** Sends an acquire that gets no reply. */
+    /** Sends an acquire that gets no reply from a node. */
     void acquire(RelayedConnection connection, String key) {
-        traffic.requested(
-                connection, new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, 10, 3, clock.nanos()));
+        acquire(connection, key, 10);
+    }
+
+    Optional<Refusal> acquire(RelayedConnection connection, String key, int waitSeconds) {
+        RelayedRequest.Acquire acquire =
+                new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, waitSeconds, 3, clock.nanos());
+        Optional<Refusal> refusal = traffic.screen(connection, acquire);
+        if (refusal.isEmpty()) {
+            traffic.requested(connection, acquire);
+        }
+        return refusal;
     }
 
     void close(RelayedConnection connection) {
