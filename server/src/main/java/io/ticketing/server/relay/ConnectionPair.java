@@ -60,7 +60,8 @@ final class ConnectionPair {
         this.output = new ClientOutput(client, this::readServerIfPossible);
         InetSocketAddress local = (InetSocketAddress) client.localAddress();
         HostPort relay = new HostPort(local.getAddress().getHostAddress(), local.getPort());
-        this.conversation = new Conversation(context, id, route, Ports.remoteOf(client), relay, output);
+        this.conversation = new Conversation(
+                context, id, route, Ports.remoteOf(client), relay, output, new OwnReplies(client.eventLoop(), output));
     }
 
     /** Connects to the server. The client gets no byte before that, not even of a TLS handshake. */
@@ -225,10 +226,15 @@ final class ConnectionPair {
                 bytes.release();
                 return;
             }
-            if (server != null && server.isActive() && !isCut) {
-                var _ = server.writeAndFlush(bytes.retainedSlice(), server.voidPromise());
+            conversation.fromClient(bytes, this::sendToServer);
+        }
+
+        private void sendToServer(ByteBuf bytes) {
+            if (bytes.isReadable() && server != null && server.isActive() && !isCut) {
+                var _ = server.writeAndFlush(bytes, server.voidPromise());
+            } else {
+                bytes.release();
             }
-            conversation.fromClient(bytes);
         }
 
         @Override

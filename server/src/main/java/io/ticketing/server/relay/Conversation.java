@@ -8,11 +8,13 @@ import io.ticketing.wire.WireReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the bytes of one connection in both directions, and reports them to the listener. It also passes the server's
- * bytes on to the client, because a redirect or a gate can change them.
+ * Reads the bytes of one connection in both directions, and reports them to the listener. It also passes them on,
+ * because a redirect or a gate can change them.
  */
 final class Conversation {
     private final RelayContext context;
@@ -21,6 +23,7 @@ final class Conversation {
     private final HostPort client;
     private final HostPort relay;
     private final ClientOutput output;
+    private final OwnReplies ownReplies;
     private final HandshakeWatcher handshake = new HandshakeWatcher();
     private final FrameStream requests = new FrameStream();
     private final FrameStream replies = new FrameStream();
@@ -30,21 +33,49 @@ final class Conversation {
 
     private record Opened(RelayedConnection connection, WireTranslator translator) {}
 
-    Conversation(RelayContext context, long id, int route, HostPort client, HostPort relay, ClientOutput output) {
+    /** Receives each run of a client's bytes that is meant for the server. A run may be empty. */
+    private interface Forwarder {
+        void forward(ByteBuf in, int from, int to);
+    }
+
+    Conversation(
+            RelayContext context,
+            long id,
+            int route,
+            HostPort client,
+            HostPort relay,
+            ClientOutput output,
+            OwnReplies ownReplies) {
         this.context = context;
         this.id = id;
         this.route = route;
         this.client = client;
         this.relay = relay;
         this.output = output;
+        this.ownReplies = ownReplies;
     }
 
-    /** Reports the requests in bytes that were already sent to the server, and releases the buffer. */
-    void fromClient(ByteBuf received) {
+    /**
+     * Passes the client's bytes to the server, reports the requests, and releases the buffer. Without a gate, the bytes
+     * are sent before they are read, so that neither the listener's work nor an incomplete frame delays them.
+     */
+    void fromClient(ByteBuf received, Consumer<ByteBuf> server) {
+        if (context.gate() == null) {
+            server.accept(received.retainedSlice());
+            readClient(received, (_, _, _) -> {});
+        } else {
+            readClient(received, (in, from, to) -> server.accept(slice(in, from, to)));
+        }
+    }
+
+    private void readClient(ByteBuf received, Forwarder forwarder) {
         ByteBuf in = requests.joined(received);
         try {
+            int start = in.readerIndex();
             if (!isEnded && handshake.skipClientPart(in)) {
-                reportRequests(open(), in);
+                readRequests(open(), in, start, forwarder);
+            } else {
+                forwarder.forward(in, start, in.writerIndex());
             }
             endIfUnknown();
         } finally {
@@ -52,16 +83,33 @@ final class Conversation {
         }
     }
 
-    private void reportRequests(Opened open, ByteBuf in) {
+    private void readRequests(Opened open, ByteBuf in, int start, Forwarder forwarder) {
         long nowNanos = context.nanoTime().getAsLong();
         WireTranslator translator = open.translator();
+        int unsent = start;
         WireReader reader = translator.requestReader();
         for (Object message = requests.next(reader, in); message != null; message = requests.next(reader, in)) {
             RelayedRequest request = translator.request(message, nowNanos);
-            if (request != null) {
+            if (request instanceof RelayedRequest.Acquire acquire && refuseIfScreened(open, message, acquire)) {
+                forwarder.forward(in, unsent, requests.frameStart());
+                unsent = in.readerIndex();
+            } else if (request != null && translator.remember(message, request)) {
                 context.listener().requested(open.connection(), request);
             }
         }
+        forwarder.forward(in, unsent, in.readerIndex());
+    }
+
+    /** Returns whether the relay answers the acquire itself. The gate is asked only if its answer can be sent. */
+    private boolean refuseIfScreened(Opened open, Object message, RelayedRequest.Acquire acquire) {
+        ReplyGate gate = context.gate();
+        if (gate == null || !handshake.allowsReplies() || !ownReplies.hasSpace()) {
+            return false;
+        }
+        Optional<ReplyGate.Refusal> screened = gate.screen(open.connection(), acquire);
+        screened.ifPresent(refusal ->
+                ownReplies.sendAfter(refusal.delay(), () -> open.translator().refusal(message, refusal.outcome())));
+        return screened.isPresent();
     }
 
     /**
@@ -186,6 +234,7 @@ final class Conversation {
             return;
         }
         isEnded = true;
+        ownReplies.discard();
         output.write(replies.takeIncomplete());
         if (opened != null) {
             opened.translator().close();

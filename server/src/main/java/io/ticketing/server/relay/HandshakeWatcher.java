@@ -22,6 +22,7 @@ final class HandshakeWatcher {
     private boolean isClientDone;
     private boolean isUnknown;
     private boolean isRejected;
+    private boolean allowsReplies;
 
     /** Skips the server's handshake bytes, and returns whether the rest of the buffer consists of replies. */
     boolean skipServerPart(ByteBuf in) {
@@ -32,6 +33,7 @@ final class HandshakeWatcher {
             } else {
                 // This is the byte with which a server of wire 0.4 accepts or rejects the client.
                 isRejected = next != Handshake.ACCEPTED;
+                allowsReplies = !isRejected;
                 isServerDone = true;
             }
         }
@@ -47,6 +49,7 @@ final class HandshakeWatcher {
             }
         } else if (next == '\n') {
             wire = WireVersion.V0_3;
+            allowsReplies = true;
             isServerDone = true;
         } else if (bytes.length >= WireLimits.MAX_HANDSHAKE_LINE_BYTES) {
             isUnknown = true;
@@ -87,6 +90,11 @@ final class HandshakeWatcher {
     /** Returns whether the bytes are not a handshake of either wire. */
     boolean isUnknown() {
         return isUnknown;
+    }
+
+    /** Returns whether the server has finished its part without a rejection, so that the client now reads replies. */
+    boolean allowsReplies() {
+        return allowsReplies;
     }
 
     /** Returns true once if a server of wire 0.4 has rejected the client's answer. */

@@ -22,21 +22,20 @@ final class OpenRequests<K> {
         this.context = context;
     }
 
-    /** Remembers the request and returns it, or returns null if the relay already remembers too many. */
-    @Nullable
-    RelayedRequest add(K name, RelayedRequest request) {
+    /** Remembers the request, or returns false if the relay already remembers too many. */
+    boolean add(K name, RelayedRequest request) {
         if (!context.budget().take()) {
             context.log()
                     .line(
                             "{} requests are unanswered; the relay passes further requests on, but does not show them",
                             RequestBudget.MAX_OPEN);
-            return null;
+            return false;
         }
         size++;
         if (oldest.putIfAbsent(name, request) != null) {
             repeated.computeIfAbsent(name, _ -> new ArrayDeque<>(2)).add(request);
         }
-        return request;
+        return true;
     }
 
     /** Removes and returns the oldest request with this name, or returns null if there is none. */

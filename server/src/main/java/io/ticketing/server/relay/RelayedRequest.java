@@ -2,7 +2,7 @@ package io.ticketing.server.relay;
 
 import io.ticketing.protocol.KeySet;
 
-/** A valid request of either wire that the relay has passed to the server. */
+/** A valid request of either wire that the relay has read from a client. */
 public sealed interface RelayedRequest {
     /** Returns the relay's number for the request, which is unique across all connections. */
     long id();

@@ -17,18 +17,26 @@ public interface ReplyGate {
 
     /**
      * Decides whether the relay answers an acquire itself. If it does, neither the server nor the listener learns of the
-     * request, and {@link #decide} is not asked about the answer.
+     * request, and {@link #decide} is not asked about the answer. The relay forwards an acquire without asking
+     * if the client does not read its replies, or if 1,024 refusals are outstanding on its connection.
      */
     default Optional<Refusal> screen(RelayedConnection connection, RelayedRequest.Acquire acquire) {
         return Optional.empty();
     }
 
     /**
-     * The relay's own answer to an acquire. The connection's other replies do not wait for it.
+     * The relay's own answer to an acquire. The connection's other replies do not wait for it. It is
+     * dropped if the connection ends first.
      *
      * @param outcome {@code TIMED_OUT} or {@code BUSY}
      */
-    record Refusal(RelayedReply.Outcome outcome, Duration delay) {}
+    record Refusal(RelayedReply.Outcome outcome, Duration delay) {
+        public Refusal {
+            if (outcome != RelayedReply.Outcome.TIMED_OUT && outcome != RelayedReply.Outcome.BUSY) {
+                throw new IllegalArgumentException("The relay cannot answer an acquire with " + outcome + ".");
+            }
+        }
+    }
 
     /** What happens to one reply. */
     sealed interface Verdict {}

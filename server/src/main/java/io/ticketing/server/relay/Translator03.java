@@ -66,13 +66,28 @@ final class Translator03 implements WireTranslator {
         long id = context.budget().nextId();
         return switch ((Request) message) {
             case Acquire(int waitSeconds, int leaseSeconds, long owner, Key key) ->
-                acquires.add(
-                        new Name(owner, key),
-                        new RelayedRequest.Acquire(id, KeySet.of(key), owner, waitSeconds, leaseSeconds, nowNanos));
-            case Release(long token, Key key) ->
-                releases.add(new Name(token, key), new RelayedRequest.Release(id, KeySet.of(key), token, nowNanos));
+                new RelayedRequest.Acquire(id, KeySet.of(key), owner, waitSeconds, leaseSeconds, nowNanos);
+            case Release(long token, Key key) -> new RelayedRequest.Release(id, KeySet.of(key), token, nowNanos);
             case Malformed _ -> null;
         };
+    }
+
+    @Override
+    public boolean remember(Object message, RelayedRequest request) {
+        return switch ((Request) message) {
+            case Acquire acquire -> acquires.add(new Name(acquire.owner(), acquire.key()), request);
+            case Release(long token, Key key) -> releases.add(new Name(token, key), request);
+            case Malformed _ -> false;
+        };
+    }
+
+    @Override
+    public ByteBuf refusal(Object message, Outcome outcome) {
+        Acquire acquire = (Acquire) message;
+        return encode(
+                outcome == Outcome.BUSY
+                        ? new Busy(acquire.owner(), acquire.key())
+                        : new TimedOut(acquire.owner(), acquire.key()));
     }
 
     @Override
@@ -142,8 +157,12 @@ final class Translator03 implements WireTranslator {
                 .route(leaderRoute.getAsInt())
                 .advertisedTo(connection)
                 .toString();
+        return encode(reply.apply(address));
+    }
+
+    private static ByteBuf encode(Reply reply) {
         ByteBuf frame = Unpooled.buffer();
-        ReplyEncoder.encode(reply.apply(address), frame);
+        ReplyEncoder.encode(reply, frame);
         return frame;
     }
 

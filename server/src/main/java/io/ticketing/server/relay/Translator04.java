@@ -1,10 +1,12 @@
 package io.ticketing.server.relay;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.relay.RelayedReply.Outcome;
 import io.ticketing.wire.WireReader;
 import io.ticketing.wire.v04.ReplyDecoder;
+import io.ticketing.wire.v04.ReplyEncoder;
 import io.ticketing.wire.v04.RequestDecoder;
 import io.ticketing.wire.v04.reply.Answer;
 import io.ticketing.wire.v04.reply.Busy;
@@ -56,13 +58,23 @@ final class Translator04 implements WireTranslator {
         long id = context.budget().nextId();
         return switch ((Request) message) {
             case Acquire(long requestId, int waitSeconds, int leaseSeconds, KeySet keys) ->
-                open.add(
-                        requestId,
-                        new RelayedRequest.Acquire(id, keys, ownerOf(requestId), waitSeconds, leaseSeconds, nowNanos));
-            case Release(long requestId, long token, KeySet keys) ->
-                open.add(requestId, new RelayedRequest.Release(id, keys, token, nowNanos));
+                new RelayedRequest.Acquire(id, keys, ownerOf(requestId), waitSeconds, leaseSeconds, nowNanos);
+            case Release(long _, long token, KeySet keys) -> new RelayedRequest.Release(id, keys, token, nowNanos);
             case Malformed _ -> null;
         };
+    }
+
+    @Override
+    public boolean remember(Object message, RelayedRequest request) {
+        return open.add(((Request) message).requestId(), request);
+    }
+
+    @Override
+    public ByteBuf refusal(Object message, Outcome outcome) {
+        long requestId = ((Acquire) message).requestId();
+        ByteBuf frame = Unpooled.buffer();
+        ReplyEncoder.encode(outcome == Outcome.BUSY ? new Busy(requestId) : new TimedOut(requestId), frame);
+        return frame;
     }
 
     private long ownerOf(long requestId) {

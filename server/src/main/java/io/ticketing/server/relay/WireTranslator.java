@@ -14,6 +14,12 @@ interface WireTranslator {
     @Nullable
     RelayedRequest request(Object message, long nowNanos);
 
+    /** Remembers a translated request until its reply, or returns false if the relay already remembers too many. */
+    boolean remember(Object message, RelayedRequest request);
+
+    /** Returns the frame that answers the message of an acquire with {@code TIMED_OUT} or {@code BUSY}. */
+    ByteBuf refusal(Object message, RelayedReply.Outcome outcome);
+
     /** Translates a message of the reply reader, or returns null if there is nothing to report. */
     @Nullable
     RelayedReply reply(Object message, long nowNanos);

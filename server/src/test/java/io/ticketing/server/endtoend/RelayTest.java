@@ -40,6 +40,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +59,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests the relay in front of a real server, and in front of a socket on which the test plays the server. */
 class RelayTest {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
+    private static final Duration LATE = Duration.ofMillis(100);
 
     private final Relay relay = new Relay(System::nanoTime);
     private final ServerSocket fakeServer = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
@@ -436,6 +438,114 @@ class RelayTest {
         assertThat(grantsThrough(new ReplyGate.Delay(delay), new ReplyGate.Delay(Duration.ZERO), ReplyGate.PASS))
                 .isEqualTo(all(granted(1, 1, "a"), granted(2, 2, "a"), granted(3, 3, "a")));
         assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(delay.toNanos());
+    }
+
+    /** Opens a relay that answers acquires of the keys "busy", "late" and "never" itself. */
+    private HostPort openScreening(HostPort server) throws IOException {
+        Map<Key, ReplyGate.Refusal> refusals = Map.of(
+                Key.of("busy"), new ReplyGate.Refusal(RelayedReply.Outcome.BUSY, Duration.ZERO),
+                Key.of("late"), new ReplyGate.Refusal(RelayedReply.Outcome.TIMED_OUT, LATE),
+                Key.of("never"), new ReplyGate.Refusal(RelayedReply.Outcome.TIMED_OUT, Duration.ofHours(1)));
+        ReplyGate gate = new ReplyGate() {
+            @Override
+            public Verdict decide(RelayedConnection connection, RelayedReply reply) {
+                return PASS;
+            }
+
+            @Override
+            public Optional<Refusal> screen(RelayedConnection connection, RelayedRequest.Acquire acquire) {
+                return Optional.ofNullable(refusals.get(acquire.keys().keys().getFirst()));
+            }
+        };
+        return relay.open(to(server), seen, gate).getFirst().listen();
+    }
+
+    private static AcquireOutcome outcomeOf(NettyTicketingClient client, String key, int waitSeconds) {
+        return client.acquire(new AcquireRequest(KeySet.of(Key.of(key)), waitSeconds, 30, 1))
+                .join();
+    }
+
+    @ParameterizedTest
+    @EnumSource(WireVersion.class)
+    void onlyTheClientLearnsOfAScreenedAcquire(WireVersion wire) throws Exception {
+        try (TestServer server = TestServer.start();
+                var client = NettyTicketingClient.open(ClientOptions.to(openScreening(server.address(wire))))) {
+            assertThat(outcomeOf(client, "a", 30)).isInstanceOf(AcquireOutcome.Granted.class);
+            assertThat(outcomeOf(client, "busy", 0)).isEqualTo(new AcquireOutcome.Busy());
+            long startNanos = System.nanoTime();
+            assertThat(outcomeOf(client, "late", 30)).isEqualTo(new AcquireOutcome.TimedOut());
+            assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(LATE.toNanos());
+            assertThat(outcomeOf(client, "b", 30)).isInstanceOf(AcquireOutcome.Granted.class);
+
+            seen.expect("opened " + wire.label(), "acquire [a] 30", "GRANTED acquire [a] 30", "acquire [b] 30");
+            assertThat(server.ownerOf("busy")).isEmpty();
+            assertThat(server.ownerOf("late")).isEmpty();
+        }
+    }
+
+    @Test
+    void aScreenedAcquireIsRemovedWhereverItsFrameIsSplit() throws Exception {
+        try (RawSocket client = RawSocket.open(openScreening(fakeAddress));
+                RawSocket server = accept()) {
+            pass(ascii("TICKETING nonce\n"), server, client);
+            byte[] screened = acquire(5, 5, 10, "busy");
+            client.exchange(all(ascii("answer\n"), screened), Frames.busy(10, "busy"));
+            server.expect(ascii("answer\n"));
+            byte[] others = all(ascii("\n"), acquire(5, 5, 1, "a"), Frames.release(1, "busy"), ascii("\n"));
+            for (int split = 0; split <= screened.length; split++) {
+                client.send(all(others, Arrays.copyOf(screened, split)));
+                server.expect(others);
+                client.send(all(Arrays.copyOfRange(screened, split, screened.length), others));
+                server.expect(others);
+                client.expect(Frames.busy(10, "busy"));
+            }
+            pass(ascii("?what is this"), client, server);
+        }
+    }
+
+    @Test
+    void aRefusalDoesNotInterruptAReplyOfTheServer() throws Exception {
+        try (RawSocket client = RawSocket.open(openScreening(fakeAddress));
+                RawSocket server = accept()) {
+            shakeHands03(client, server);
+            server.send("\nEbad_");
+            client.expect(ascii("\n")).exchange(acquire(5, 5, 1, "late"), Frames.timedOut(1, "late"));
+
+            server.send("key\n");
+
+            client.expect(Frames.error("bad_key"));
+        }
+    }
+
+    @Test
+    void nothingIsScreenedBeforeAServerOfWire04HasAcceptedTheClient() throws Exception {
+        try (RawSocket client = RawSocket.open(openScreening(fakeAddress));
+                RawSocket server = accept()) {
+            pass(all(ascii("TCKCLI3"), Frames04.bytes(0, 0, 3, 0, 255), new byte[16]), server, client);
+            pass(all(new byte[32], Frames04.acquire(1, 5, 5, "busy")), client, server);
+            pass(Frames04.bytes(1), server, client);
+
+            client.exchange(Frames04.acquireSet(2, 5, Frames04.set(2, "late", "z")), Frames04.timedOut(2));
+            pass(Frames04.acquire(3, 5, 5, "a"), client, server);
+        }
+    }
+
+    @Test
+    void outstandingRefusalsAreLimitedAndDelayNeitherRepliesNorTheEnd() throws Exception {
+        try (RawSocket client = RawSocket.open(openScreening(fakeAddress));
+                RawSocket server = accept()) {
+            shakeHands03(client, server);
+            client.exchange(acquire(5, 5, 1, "late"), Frames.timedOut(1, "late"));
+            for (int owner = 1; owner <= 1_025; owner++) {
+                client.send(acquire(5, 5, owner, "never"));
+            }
+            client.endOutput();
+            assertThat(server.readToTheEnd()).isEqualTo(acquire(5, 5, 1_025, "never"));
+
+            server.send(granted(7, 1_025, "never")).endOutput();
+
+            assertThat(client.readToTheEnd()).isEqualTo(granted(7, 1_025, "never"));
+        }
     }
 
     @Test
