@@ -116,6 +116,16 @@ class TestScriptTest {
         assertThat(test(arguments)).contains("-Dgroups=failures").endsWith(" " + lastMavenArguments + "\n0\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--drills, -Dticketing.drills.times=1 -Dticketing.drills.variants=.",
+        "--drills 10 correct -Da=b, -Dticketing.drills.times=10 -Dticketing.drills.variants=correct -Da=b"
+    })
+    void theDrillsOptionPassesOnTheTimesAndTheVariants(String arguments, String properties) throws Exception {
+        assertThat(test(arguments)).endsWith("\n0\n");
+        assertThat(shell.run("cat target/test.log")).endsWith(" -Dtest=DrillVerdictsTest " + properties + "\n");
+    }
+
     @Test
     void minutesThatAreNotANumberAreRefused() throws Exception {
         installDisplayTools();

@@ -1,0 +1,137 @@
+package io.ticketing.app.system.verdicts;
+
+import static io.ticketing.app.system.verdicts.BoxOffice.JAVA;
+import static io.ticketing.app.system.verdicts.BoxOffice.PYTHON;
+import static io.ticketing.app.system.verdicts.BoxOffice.SHELL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.system.verdicts.BoxOffice.Result;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Plays the built-in plan against applications whose mistakes are known. A drill takes over a minute, so only two
+ * variants run by default. {@code ./test --drills} runs all of them.
+ */
+@Tag("clients")
+class DrillVerdictsTest {
+    private static final String DEFAULT_VARIANTS = "python-correct|python-time-out-as-grant";
+
+    private static final List<Variant> VARIANTS = List.of(
+            new Variant(PYTHON, "correct", passes()),
+            new Variant(PYTHON, "no-fencing", failsFromLateWrites()),
+            new Variant(PYTHON, "time-out-as-grant", failsWithSuspect("timed-out")),
+            new Variant(PYTHON, "crash-on-time-out", hasMistakeAfter("worker-ended", "time-out")),
+            new Variant(PYTHON, "crash-on-busy", hasMistakeAfter("worker-ended", "busy")),
+            new Variant(PYTHON, "crash-on-refused-release", hasMistakeAfter("worker-ended", "pause-client")),
+            new Variant(PYTHON, "hang-on-error", hasMistakeAfter("worker-stuck", "time-out")),
+            new Variant(PYTHON, "first-address", hasMistake("needs-one-node")),
+            new Variant(PYTHON, "nested-correct", passes()),
+            new Variant(PYTHON, "nested-missing-release", hasMistake("unreleased-lock")),
+            new Variant(JAVA, "correct", passes()),
+            new Variant(JAVA, "no-fencing", failsFromLateWrites()),
+            new Variant(JAVA, "time-out-as-grant", failsWithSuspect("timed-out")),
+            new Variant(JAVA, "busy-as-grant", failsWithSuspect("busy")),
+            new Variant(JAVA, "crash-on-lost-lock", hasMistakeAfter("worker-ended", "pause-client")),
+            new Variant(JAVA, "pool-correct", passes()),
+            new Variant(JAVA, "pool-thread-dies", hasMistake("fewer-threads")),
+            new Variant(SHELL, "correct", passes()),
+            new Variant(SHELL, "no-fencing", failsFromLateWrites()),
+            new Variant(SHELL, "set-e", hasMistake("worker-ended")),
+            new Variant(SHELL, "first-address", hasMistake("needs-one-node")));
+
+    record Variant(BoxOffice application, String mode, Consumer<Result> expectation) {
+        @Override
+        public String toString() {
+            return application.name().toLowerCase(Locale.ROOT) + "-" + mode;
+        }
+    }
+
+    @ParameterizedTest(name = "{index}: {0}")
+    @MethodSource("chosenVariants")
+    void theBuiltInPlanPassesACorrectApplicationAndPointsAtAMistake(Variant variant, @TempDir Path folder)
+            throws Exception {
+        Result result = variant.application().drill(variant.mode(), folder);
+
+        assertThat(result).as("%s", variant).satisfies(variant.expectation());
+    }
+
+    static Stream<Variant> chosenVariants() {
+        Pattern pattern = Pattern.compile(System.getProperty("ticketing.drills.variants", DEFAULT_VARIANTS));
+        List<Variant> chosen = VARIANTS.stream()
+                .filter(variant -> pattern.matcher(variant.toString()).find())
+                .toList();
+        assertThat(chosen)
+                .withFailMessage("%s matches none of these variants: %s", pattern, VARIANTS)
+                .isNotEmpty();
+        return Collections.nCopies(Integer.getInteger("ticketing.drills.times", 1), chosen).stream()
+                .flatMap(List::stream);
+    }
+
+    private static Consumer<Result> passes() {
+        return endsAs("passed", 0).andThen(result -> {
+            assertThat(list(result, "/application/mistakes")).isEmpty();
+            assertThat(list(result, "/application/untested")).isEmpty();
+            assertThat(list(result, "/application/lostNodes")).hasSize(3);
+            assertThat(list(result, "/application/hardships"))
+                    .filteredOn(entry -> !entry.required("clients").isEmpty())
+                    .map(entry -> entry.required("hardship").asString())
+                    .containsExactlyInAnyOrder(
+                            "timed-out",
+                            "busy",
+                            "broken-connection",
+                            "lease-ended",
+                            "taken-over",
+                            "release-refused",
+                            "lost-reply");
+        });
+    }
+
+    private static Consumer<Result> failsFromLateWrites() {
+        return failsWithSuspect("taken-over")
+                .andThen(result -> assertThat(list(result, "/workPastLease")).isNotEmpty());
+    }
+
+    private static Consumer<Result> failsWithSuspect(String hardship) {
+        return endsAs("failed", 11).andThen(result -> assertThat(list(result, "/application/suspects"))
+                .map(JsonNode::asString)
+                .contains(hardship));
+    }
+
+    private static Consumer<Result> hasMistake(String kind) {
+        return endsAs("incomplete", 13).andThen(result -> assertThat(list(result, "/application/mistakes"))
+                .map(mistake -> mistake.required("kind").asString())
+                .contains(kind));
+    }
+
+    private static Consumer<Result> hasMistakeAfter(String kind, String fault) {
+        return hasMistake(kind).andThen(result -> assertThat(list(result, "/application/mistakes"))
+                .filteredOn(mistake -> mistake.required("kind").asString().equals(kind))
+                .map(mistake -> mistake.required("after").asString())
+                .contains(fault));
+    }
+
+    private static Consumer<Result> endsAs(String verdict, int exitCode) {
+        return result -> {
+            assertThat(result.report().requiredAt("/application/verdict").asString())
+                    .isEqualTo(verdict);
+            assertThat(result.report().requiredAt("/service/verdict").asString())
+                    .isNotEqualTo("wrong");
+            assertThat(result.exitCode()).isEqualTo(exitCode);
+        };
+    }
+
+    private static List<JsonNode> list(Result result, String pointer) {
+        return result.report().requiredAt(pointer).valueStream().toList();
+    }
+}
