@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /**
  * What the clients of an application did, as the relay saw it. Instances are immutable. All instants are values of
@@ -46,6 +47,21 @@ public record ClientActivity(
             waits = List.copyOf(waits);
             holds = List.copyOf(holds);
             lostGrants = List.copyOf(lostGrants);
+        }
+
+        /** Returns the instants at which grants reached the client, in their order. */
+        public long[] grantTimes() {
+            return holds.stream().mapToLong(Hold::receivedNanos).sorted().toArray();
+        }
+
+        /** Returns the median time between the client's grants. */
+        public OptionalLong usualGapNanos() {
+            long[] times = grantTimes();
+            return IntStream.range(1, times.length)
+                    .mapToLong(index -> times[index] - times[index - 1])
+                    .sorted()
+                    .skip(Math.max(0, times.length - 2) / 2)
+                    .findFirst();
         }
     }
 
@@ -109,5 +125,37 @@ public record ClientActivity(
         return faults.stream()
                 .filter(fault -> fault.client().equals(OptionalInt.of(client)))
                 .toList();
+    }
+
+    /** Returns the clients that this hardship has reached. */
+    public List<Client> whoMet(Hardship hardship) {
+        return clients.stream()
+                .filter(client -> client.experience().hardships().containsKey(hardship))
+                .toList();
+    }
+
+    /** Returns the clients that have worked, and can be expected to go on. */
+    public List<Client> workers() {
+        return clients.stream()
+                .filter(client -> client.experience().grants() > 0
+                        && client.experience().condition() != ClientExperience.Condition.SUCCEEDED
+                        && !isOneOff(client))
+                .toList();
+    }
+
+    /** A step such as a migration takes a key of its own once, and releases it. */
+    private boolean isOneOff(Client client) {
+        if (client.experience().grants() != 1
+                || !client.experience().hardships().isEmpty()
+                || clients.size() == 1) {
+            return false;
+        }
+        return client.holds().stream()
+                .allMatch(hold -> hold.releasedNanos().isPresent()
+                        && client.waits().stream().noneMatch(wait -> wait.startNanos() > hold.receivedNanos())
+                        && clients.stream()
+                                .flatMap(other -> other.waits().stream())
+                                .noneMatch(wait -> wait.startNanos() > hold.receivedNanos()
+                                        && wait.keys().equals(hold.keys())));
     }
 }

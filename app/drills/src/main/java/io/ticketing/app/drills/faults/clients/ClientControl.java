@@ -26,6 +26,9 @@ public interface ClientControl {
     /** Returns the longest lease that a client has asked for; zero before the first acquire. */
     Duration longestLease();
 
+    /** Returns the longest wait that a client has asked for. */
+    Duration longestWait();
+
     /** Returns what has happened so far. It copies the whole record, so call it at most a few times a second. */
     ClientActivity activity();
 }

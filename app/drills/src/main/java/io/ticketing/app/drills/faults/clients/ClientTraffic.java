@@ -154,4 +154,9 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
     public synchronized Duration longestLease() {
         return exchanges.longestLease();
     }
+
+    @Override
+    public synchronized Duration longestWait() {
+        return exchanges.longestWait();
+    }
 }

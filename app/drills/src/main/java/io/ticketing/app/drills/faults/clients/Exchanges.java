@@ -24,6 +24,7 @@ final class Exchanges {
     private Optional<EventCounter> watched = Optional.empty();
     private OptionalLong lastActiveNanos = OptionalLong.empty();
     private int longestLeaseSeconds;
+    private int longestWaitSeconds;
 
     Exchanges(ClientDirectory directory, ActivityLedger ledger, FaultDesk desk) {
         this.directory = directory;
@@ -54,6 +55,7 @@ final class Exchanges {
 
     private OpenRequest.Acquire acquired(TrackedConnection connection, RelayedRequest.Acquire acquire) {
         List<Key> keys = acquire.keys().keys();
+        longestWaitSeconds = Math.max(longestWaitSeconds, acquire.waitSeconds());
         longestLeaseSeconds = Math.max(longestLeaseSeconds, acquire.leaseSeconds());
         connection.tally().requested(acquire);
         happened(ClientEvent.Kind.ACQUIRE, keys, acquire.atNanos());
@@ -236,5 +238,9 @@ final class Exchanges {
 
     Duration longestLease() {
         return Duration.ofSeconds(longestLeaseSeconds);
+    }
+
+    Duration longestWait() {
+        return Duration.ofSeconds(longestWaitSeconds);
     }
 }

@@ -15,5 +15,10 @@ public enum Hardship {
     /** The release of a granted lock was answered with N. */
     RELEASE_REFUSED,
     /** A reply was dropped, and its connection stayed open. */
-    LOST_REPLY
+    LOST_REPLY;
+
+    /** Returns whether some applications cannot meet it: those with long leases, without rivals or without releases. */
+    public boolean dependsOnApplication() {
+        return this == LEASE_ENDED || this == TAKEN_OVER || this == RELEASE_REFUSED;
+    }
 }

@@ -1,0 +1,110 @@
+package io.ticketing.app.drills.application;
+
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.clients.FakeTraffic;
+import io.ticketing.app.drills.faults.clients.FakeWorker;
+import io.ticketing.app.drills.faults.clients.FakeWorker.Flaw;
+import io.ticketing.app.drills.plans.FaultPlan;
+import io.ticketing.app.drills.plans.NodeControl;
+import io.ticketing.app.drills.plans.PlanClock;
+import io.ticketing.app.drills.plans.PlanPlayer;
+import io.ticketing.app.drills.plans.PlanReader;
+import io.ticketing.app.drills.plans.PlayedPlan;
+import io.ticketing.history.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.IntPredicate;
+
+/** Plays a plan in virtual time, on three nodes of which the next one takes over when the leader has a fault. */
+final class FakeDrill implements NodeControl, PlanClock {
+    final Set<Integer> down = new HashSet<>();
+    Duration election = Duration.ofSeconds(1);
+
+    private final FakeTraffic traffic = new FakeTraffic();
+    private final List<RoleSpan> terms = new ArrayList<>();
+    private int leader;
+    private long electedNanos;
+
+    /** Starts a thread in the process with this id. */
+    void start(int pid, Flaw flaw) {
+        var _ = new FakeWorker(traffic, pid, flaw, this::leader);
+    }
+
+    /** Starts a process that finds only the leaders which pass this test. */
+    void start(int pid, IntPredicate findsLeader) {
+        var _ = new FakeWorker(traffic, pid, Flaw.NONE, () -> leader().stream()
+                .filter(findsLeader)
+                .findFirst());
+    }
+
+    ApplicationRun play(String faults) throws IOException, InterruptedException {
+        return play(((PlanReader.Valid) PlanReader.read("plan", "faults: [" + faults + "]")).plan());
+    }
+
+    /** Returns the run, with a check that has passed. */
+    ApplicationRun play(FaultPlan plan) throws IOException, InterruptedException {
+        PlayedPlan played = new PlanPlayer(plan, 1, this, traffic.control(), this, () -> true, _ -> {}).play();
+        endTerm();
+        return new ApplicationRun(
+                new ApplicationRun.Setup("plan", plan, 1, "1.2.3"),
+                Instant.EPOCH,
+                0,
+                nanos(),
+                played.faults(),
+                played.rollCalls(),
+                terms,
+                traffic.control().activity(),
+                new Verdict.Possible(1),
+                new CommandResult("bank", CommandResult.Ending.STOPPED, 0, ""),
+                Optional.of(new CommandResult("check", CommandResult.Ending.EXITED, 0, "")));
+    }
+
+    private void endTerm() {
+        leader().ifPresent(node -> terms.add(new RoleSpan(node, RoleSpan.NodeRole.LEADER, electedNanos, nanos())));
+    }
+
+    @Override
+    public OptionalInt leader() {
+        return nanos() >= electedNanos ? OptionalInt.of(leader) : OptionalInt.empty();
+    }
+
+    @Override
+    public int running() {
+        return 3 - down.size();
+    }
+
+    @Override
+    public long inject(Fault fault, int slot) {
+        if (fault.halts()) {
+            down.add(slot);
+        }
+        if (slot == leader) {
+            endTerm();
+            leader = (leader + 1) % 3;
+            electedNanos = nanos() + election.toNanos();
+        }
+        return nanos();
+    }
+
+    @Override
+    public void undo(Fault fault, int slot) {
+        down.remove(slot);
+    }
+
+    @Override
+    public long nanos() {
+        return traffic.nanos();
+    }
+
+    @Override
+    public void sleep(Duration time) {
+        traffic.pass(time);
+    }
+}
