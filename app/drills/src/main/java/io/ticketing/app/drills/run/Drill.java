@@ -7,6 +7,7 @@ import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.results.DrillPlan;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.results.DrillResult;
+import io.ticketing.app.operations.analysis.TestTraffic;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
@@ -84,6 +85,10 @@ public final class Drill {
      * {@code checked}. They are too many to be part of the result.
      */
     public DrillResult run(Consumer<History> checked) throws IOException, InterruptedException {
+        return run("", checked);
+    }
+
+    private DrillResult run(String keyTag, Consumer<History> checked) throws IOException, InterruptedException {
         Optional<Problem> noRoute = tunnel.awaitClientRoute(cluster.addresses());
         if (noRoute.isPresent()) {
             throw new ProblemException(noRoute.get());
@@ -93,19 +98,24 @@ public final class Drill {
         try (LeaderWatch _ = LeaderWatch.open(observers, tunnel.observerRoute(), observerToken, cluster.tls(), nodes);
                 NettyTicketingClient once = NettyTicketingClient.open(cluster.withoutRetry(), tunnel.clientRoute());
                 NettyTicketingClient queueClient = NettyTicketingClient.open(cluster, tunnel.clientRoute());
-                RepeatingTask _ = probeLeader(queueClient)) {
+                RepeatingTask _ = probeLeader(queueClient, keyTag)) {
             Random random = new Random();
-            QueueProbe queue = new QueueProbe(queueClient, QueueProbe.BETWEEN, random);
-            Load load = new Load(plan, once, random, "", gaps);
+            QueueProbe queue = new QueueProbe(queueClient, QueueProbe.BETWEEN, keyTag, random);
+            Load load = new Load(plan, once, random, keyTag, gaps);
             DrillResult result = underLoad(load, queue);
             checked.accept(load.history());
             return result;
         }
     }
 
-    private RepeatingTask probeLeader(NettyTicketingClient client) {
+    /** Runs the drill as {@link TestTraffic}, for which this process raises no findings. */
+    DrillResult runAsTestTraffic() throws IOException, InterruptedException {
+        return run(TestTraffic.KEY_TAG, _ -> {});
+    }
+
+    private RepeatingTask probeLeader(NettyTicketingClient client, String keyTag) {
         LeaderProbe probe =
-                new LeaderProbe(client, cluster.addresses(), slot -> nodes.onAnswer(slot, System.nanoTime()));
+                new LeaderProbe(client, keyTag, cluster.addresses(), slot -> nodes.onAnswer(slot, System.nanoTime()));
         return new RepeatingTask(PROBE_MILLIS, () -> {
             if (nodes.needsProbe()) {
                 probe.run();

@@ -133,7 +133,7 @@ public final class DrillRunner implements Drills {
                     faults,
                     plan,
                     listener::onProgress);
-            return drill.recordOf(drill.run(), cluster.name());
+            return drill.recordOf(drill.runAsTestTraffic(), cluster.name());
         }
     }
 

@@ -15,8 +15,7 @@ import java.util.function.IntConsumer;
  * answers such a request, so the node to which the client is then connected leads.
  */
 final class LeaderProbe implements Runnable {
-    private static final ReleaseRequest REQUEST = new ReleaseRequest(KeySet.of(Key.of("drill-leader-probe")), 1);
-
+    private final ReleaseRequest request;
     private final TicketingClient client;
     private final List<HostPort> nodes;
     private final IntConsumer onLeader;
@@ -28,7 +27,8 @@ final class LeaderProbe implements Runnable {
      * @param client a client that retries and follows redirects
      * @param onLeader receives the leader's index in {@code nodes}, on the client's thread
      */
-    LeaderProbe(TicketingClient client, List<HostPort> nodes, IntConsumer onLeader) {
+    LeaderProbe(TicketingClient client, String keyTag, List<HostPort> nodes, IntConsumer onLeader) {
+        this.request = new ReleaseRequest(KeySet.of(Key.of("drill-" + keyTag + "leader-probe")), 1);
         this.client = client;
         this.nodes = nodes;
         this.onLeader = onLeader;
@@ -39,7 +39,7 @@ final class LeaderProbe implements Runnable {
     public void run() {
         if (!isWaiting) {
             isWaiting = true;
-            var _ = client.release(REQUEST).thenAccept(this::handle);
+            var _ = client.release(request).thenAccept(this::handle);
         }
     }
 

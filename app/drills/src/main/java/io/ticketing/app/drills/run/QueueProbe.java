@@ -53,10 +53,10 @@ final class QueueProbe {
      * @param between the pause between two waiters
      * @param random chooses the key, so that an earlier drill cannot have left it locked
      */
-    QueueProbe(TicketingClient client, Duration between, RandomGenerator random) {
+    QueueProbe(TicketingClient client, Duration between, String keyTag, RandomGenerator random) {
         this.client = client;
         this.between = between;
-        this.key = KeySet.of(Key.of("drill-queue-" + Integer.toHexString(random.nextInt())));
+        this.key = KeySet.of(Key.of("drill-queue-" + keyTag + Integer.toHexString(random.nextInt())));
     }
 
     void queueUp() throws InterruptedException {

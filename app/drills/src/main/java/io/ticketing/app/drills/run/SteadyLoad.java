@@ -4,6 +4,7 @@ import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.results.DrillPlan;
 import io.ticketing.app.drills.results.DrillResult;
+import io.ticketing.app.operations.analysis.TestTraffic;
 import io.ticketing.client.TicketingClient;
 import java.util.List;
 import java.util.Random;
@@ -47,7 +48,8 @@ final class SteadyLoad implements AutoCloseable {
     }
 
     private Load nextRound() {
-        Load next = new Load(PLAN, client, new Random(), "r" + ++round + "-", spans.andThen(gaps));
+        Load next =
+                new Load(PLAN, client, new Random(), TestTraffic.KEY_TAG + "r" + ++round + "-", spans.andThen(gaps));
         next.start();
         return next;
     }

@@ -22,7 +22,7 @@ class QueueProbeTest {
     private static final List<String> ALL = List.of("owner 1", "owner 2", "owner 3", "owner 4", "owner 5");
 
     private final OneKey server = new OneKey();
-    private final QueueProbe probe = new QueueProbe(server, Duration.ZERO, new Random(1));
+    private final QueueProbe probe = new QueueProbe(server, Duration.ZERO, "", new Random(1));
 
     /** A fake for one key that serves the last waiter first, so that the order changes. */
     private static final class OneKey implements TicketingClient {

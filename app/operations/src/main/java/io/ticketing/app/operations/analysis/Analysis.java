@@ -80,7 +80,8 @@ public final class Analysis {
     }
 
     /** Applies one update of the store. An update that discards all keys and events starts the analysis afresh. */
-    public void accept(ConsoleState state, Changes changes, long nowNanos) {
+    public void accept(ConsoleState state, Changes observed, long nowNanos) {
+        Changes changes = TestTraffic.removeFrom(observed);
         if (changes.newServer() && changes.replaceAll()) {
             absences.update(Nodes.NONE, nowNanos);
             evaluatedNanos = nowNanos;
