@@ -32,6 +32,8 @@ import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.image.Image;
 import javafx.stage.Stage;
@@ -71,7 +73,7 @@ final class LabUiTest extends ConsoleTestBase {
     void aKilledLeadersOutageIsTheSameInThePictureTheListAndAnExport() {
         startNodes(3);
         int killed = leader();
-        press("#fault-sigkill-" + killed);
+        press("#lab-kill-leader");
         awaitLane(killed, "Unreachable");
         DrillResult result = awaitResult(1);
 
@@ -81,7 +83,7 @@ final class LabUiTest extends ConsoleTestBase {
         awaitText("#drill-list .table-cell", outage);
         awaitText("#drill-figure-outage", outage);
         assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
-        press("#fault-sigterm-" + killed);
+        choose("fault-sigterm-" + killed);
         awaitAllThree();
     }
 
@@ -91,14 +93,15 @@ final class LabUiTest extends ConsoleTestBase {
         List<HostPort> addresses = Stream.of(awaitText("#lab-addresses", ",").split(","))
                 .map(address -> HostPort.parse(address, 0))
                 .toList();
-        awaitText("#lab-clients-note", "Connect your application");
+        awaitText("#cluster-subline", "Connect your application");
         try (TicketingClient client =
                 NettyTicketingClient.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses))) {
             await().atMost(PATIENCE).until(() -> isGranted(client));
-            press("#fault-delay-reply-1");
-            awaitText("#fault-state-1", "waiting for the next grant");
+            choose("fault-delay-reply-1");
+            awaitText("#cluster-headline", "Your application");
+            awaitFirstClient("Next grant");
             await().atMost(PATIENCE).until(() -> isGranted(client));
-            awaitText("#fault-state-1", "has hit and is over");
+            awaitFirstClient("Has hit");
             awaitText("#plan-count", "1 fault recorded");
         }
         press("#plan-forget");
@@ -117,10 +120,10 @@ final class LabUiTest extends ConsoleTestBase {
         startNodes(3);
         press("#cluster-drills");
         int killed = leader();
-        press("#fault-sigkill-" + killed);
+        press("#lab-kill-leader");
         awaitLane(killed, "Unreachable");
         awaitResult(1);
-        press("#fault-sigterm-" + killed);
+        choose("fault-sigterm-" + killed);
         awaitAllThree();
 
         Image shot = onFx(() -> stage.getScene().snapshot(null));
@@ -139,19 +142,19 @@ final class LabUiTest extends ConsoleTestBase {
     void aLeaderHandsOverWhenItsDiskIsSlowAndExitsWhenItIsFull() {
         startNodes(3);
         int slow = leader();
-        press("#fault-slow-disk-" + slow);
+        choose("fault-slow-disk-" + slow);
         awaitLane(slow, "Follower");
-        press("#fault-slow-disk-" + slow);
+        choose("fault-slow-disk-" + slow);
         assertThat(awaitResult(1).verdict()).isEqualTo(DrillVerdict.SOUND);
 
         int full = leader();
-        press("#fault-full-disk-" + full);
+        choose("fault-full-disk-" + full);
         awaitLane(full, "Unreachable");
         assertThat(awaitText("#lab-failures", "Node " + full + " exited")).contains("No space left on device");
         press("#cluster-status");
         awaitText("#nodes-table .label", "No space left on device");
         press("#cluster-drills");
-        press("#fault-sigterm-" + full);
+        choose("fault-sigterm-" + full);
         awaitAllThree();
         assertThat(awaitResult(2).verdict()).isEqualTo(DrillVerdict.SOUND);
     }
@@ -161,11 +164,11 @@ final class LabUiTest extends ConsoleTestBase {
     void twoFaultsGiveOneResultThatNamesBothAndCoversTheWakingOfTheLeader() {
         startNodes(3);
         int paused = leader();
-        press("#fault-pause-" + paused);
+        choose("fault-pause-" + paused);
         awaitText("#cluster-headline", "Last outage");
-        press("#fault-sigkill-" + leader());
+        choose("fault-sigkill-" + leader());
         awaitText("#cluster-headline", "No grant seen for");
-        press("#fault-pause-" + paused);
+        choose("fault-pause-" + paused);
 
         DrillResult result = awaitResult(1);
         assertThat(result.faults()).extracting(Injection::fault).containsExactly(Fault.PAUSE, Fault.SIGKILL);
@@ -184,11 +187,12 @@ final class LabUiTest extends ConsoleTestBase {
                     .selectLast();
             return null;
         });
+        press("#drill-form");
         press("#drill-start");
         awaitText("#drill-course", "stop n" + leader);
-        press("#fault-pause-" + leader);
+        choose("fault-pause-" + leader);
         awaitText("#drill-course", "start n" + leader);
-        press("#fault-pause-" + leader);
+        choose("fault-pause-" + leader);
 
         awaitText("#drill-list .table-cell", "Manual");
         assertThat(awaitResult(1).newLeaderMillis()).isPresent();
@@ -199,9 +203,9 @@ final class LabUiTest extends ConsoleTestBase {
     void aLeaderThatIsCutOffIsReplacedAndADrillHandsOverAfterwards() {
         startNodes(3);
         int cut = leader();
-        press("#fault-cut-peers-" + cut);
+        choose("fault-cut-peers-" + cut);
         awaitText("#cluster-headline", "Last outage");
-        press("#fault-cut-peers-" + cut);
+        choose("fault-cut-peers-" + cut);
         assertThat(awaitResult(1).newLeaderMillis()).isPresent();
 
         onFx(() -> {
@@ -211,6 +215,7 @@ final class LabUiTest extends ConsoleTestBase {
             ((TextField) stage.getScene().lookup("#drill-seconds")).setText("2");
             return null;
         });
+        press("#drill-form");
         press("#drill-start");
         DrillResult result = awaitResult(2);
         assertThat(result.injection().fault()).isEqualTo(Fault.TRANSFER);
@@ -222,14 +227,14 @@ final class LabUiTest extends ConsoleTestBase {
     void fiveNodesKeepClientsWaitingWhileTheirLeaderIsCutFromThemAndOutliveTwoKills() {
         startNodes(5);
         int cut = leader();
-        press("#fault-cut-clients-" + cut);
+        choose("fault-cut-clients-" + cut);
         awaitText("#cluster-headline", "No grant seen for");
         awaitLane(cut, "Leader");
-        press("#fault-cut-clients-" + cut);
+        choose("fault-cut-clients-" + cut);
         assertThat(awaitResult(1).firstGrantMillis()).isPresent();
 
         for (int kills = 1; kills <= 2; kills++) {
-            press("#fault-sigkill-" + leader());
+            choose("fault-sigkill-" + leader());
             DrillResult result = awaitResult(1 + kills);
             assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
             assertThat(result.firstGrantMillis()).isPresent();
@@ -279,6 +284,19 @@ final class LabUiTest extends ConsoleTestBase {
             ((ButtonBase) button).fire();
             return null;
         });
+    }
+
+    private void choose(String id) {
+        MenuItem item = awaitFound(id, () -> nodes(".fault-menu")
+                .filter(menu -> !menu.isDisabled())
+                .flatMap(menu -> ((MenuButton) menu).getItems().stream())
+                .filter(each -> id.equals(each.getId()) && !each.isDisable())
+                .findFirst());
+        robot.interact(item::fire);
+    }
+
+    private void awaitFirstClient(String state) {
+        awaitNode("#faults-client-1", menu -> menu.getAccessibleHelp().contains(state));
     }
 
     private void awaitLane(int slot, String standing) {

@@ -12,7 +12,10 @@ import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.KeyText;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Draws a lane for each client of an application, for the report and for the console. A lane shows the client's waits,
@@ -27,6 +30,9 @@ public final class ClientLanes {
 
     static final double BAR = 1.05;
 
+    /** The distance from the top of a lane to the middle of its bar, in ems. */
+    public static final double BAR_MIDDLE = BAR_TOP + BAR / 2;
+
     private static final double MIN_ALARM_PIXELS = 3;
     private static final double BAND_OPACITY = 0.16;
 
@@ -34,6 +40,14 @@ public final class ClientLanes {
     private final TimeAxis axis;
     private final Texts texts;
     private final double em;
+
+    /**
+     * A client's place in the chart.
+     *
+     * @param row the number of lanes above it, including empty ones
+     * @param note a line below the client's name, or empty text
+     */
+    public record Lane(int row, Client client, String note, ThemeColour noteColour) {}
 
     /** The ways in which a period is drawn, in the order of the legend. */
     private enum Style {
@@ -59,18 +73,30 @@ public final class ClientLanes {
 
     /** Draws the lanes of these clients below each other. Whatever still lasts is drawn up to the end of the axis. */
     public void draw(ClientActivity activity, List<Client> shown, double top) {
-        List<Integer> ids = shown.stream().map(Client::id).toList();
-        for (int lane = 0; lane < shown.size(); lane++) {
-            lane(shown.get(lane), barTop(top, lane));
+        drawAtRows(
+                activity,
+                IntStream.range(0, shown.size())
+                        .mapToObj(row -> new Lane(row, shown.get(row), "", ThemeColour.MUTED))
+                        .toList(),
+                top);
+    }
+
+    /** Is the same as {@link #draw}, but the caller chooses each client's row. */
+    public void drawAtRows(ClientActivity activity, List<Lane> lanes, double top) {
+        Map<Integer, Double> barTops = new LinkedHashMap<>();
+        for (Lane lane : lanes) {
+            double y = top + (lane.row() * LANE + BAR_TOP) * em;
+            barTops.put(lane.client().id(), y);
+            caption(lane, y + BAR * em / 2);
+            lane(lane.client(), y);
         }
         for (Overrun overrun : Overrun.allIn(activity, axis.toNanos())) {
-            if (ids.contains(overrun.client().id())) {
-                overrun(overrun, ids, top);
+            Double y = barTops.get(overrun.client().id());
+            if (y != null) {
+                overrun(overrun, y, barTops);
             }
         }
-        for (int lane = 0; lane < shown.size(); lane++) {
-            faults(activity.faultsOf(ids.get(lane)), barTop(top, lane));
-        }
+        barTops.forEach((client, y) -> faults(activity.faultsOf(client), y));
     }
 
     /** Returns the height in pixels that {@link #legend} needs if it starts at {@code left}. */
@@ -97,12 +123,7 @@ public final class ClientLanes {
         return y + line - top;
     }
 
-    private double barTop(double top, int lane) {
-        return top + (lane * LANE + BAR_TOP) * em;
-    }
-
     private void lane(Client client, double y) {
-        caption(client, y + BAR * em / 2);
         builder.line(axis.left(), y + BAR * em / 2, axis.right(), y + BAR * em / 2, ThemeColour.TRACK);
         BitSet waits = new BitSet();
         for (Wait wait : client.waits()) {
@@ -123,14 +144,20 @@ public final class ClientLanes {
         }
     }
 
-    private void caption(Client client, double y) {
+    private void caption(Lane lane, double y) {
+        Client client = lane.client();
         double room = axis.left() - 1.5 * em;
         if (room > 3 * em) {
             String id = Integer.toString(client.id());
             String name = client.program().isEmpty()
                     ? texts.text("client", id)
                     : texts.text("client.program", id, KeyText.escaped(client.program()));
-            builder.text(em, y, name, ThemeColour.TEXT, room);
+            if (lane.note().isEmpty()) {
+                builder.text(em, y, name, ThemeColour.TEXT, room);
+            } else {
+                builder.text(em, y - 0.6 * em, name, ThemeColour.TEXT, room);
+                builder.text(em, y + 0.55 * em, lane.note(), lane.noteColour(), room);
+            }
         }
     }
 
@@ -142,9 +169,8 @@ public final class ClientLanes {
         }
     }
 
-    private void overrun(Overrun overrun, List<Integer> ids, double top) {
+    private void overrun(Overrun overrun, double y, Map<Integer, Double> barTops) {
         Hold hold = overrun.hold();
-        double y = barTop(top, ids.indexOf(overrun.client().id()));
         if (overrun.isReleased()) {
             period(Style.LATE, Math.max(hold.leaseEndNanos(), hold.receivedNanos()), overrun.untilNanos(), y);
         }
@@ -154,11 +180,11 @@ public final class ClientLanes {
         Takeover takeover = overrun.takeover().get();
         long fromNanos = Math.max(takeover.atNanos(), hold.receivedNanos());
         long toNanos = Math.max(fromNanos, overrun.untilNanos());
-        int other = ids.indexOf(takeover.client().orElse(0));
-        if (other >= 0 && axis.shows(fromNanos, fromNanos)) {
+        Double other = barTops.get(takeover.client().orElse(0));
+        if (other != null && axis.shows(fromNanos, fromNanos)) {
             double x = axis.x(fromNanos);
-            double upper = Math.min(y, barTop(top, other));
-            double lower = Math.max(y, barTop(top, other)) + BAR * em;
+            double upper = Math.min(y, other);
+            double lower = Math.max(y, other) + BAR * em;
             if (overrun.isReleased()) {
                 builder.box(x, upper, axis.x(toNanos) - x, lower - upper, ThemeColour.ALARM, BAND_OPACITY);
             }

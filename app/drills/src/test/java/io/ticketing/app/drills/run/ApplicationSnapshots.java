@@ -3,19 +3,24 @@ package io.ticketing.app.drills.run;
 import io.ticketing.app.drills.faults.ClickedFault;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientExperience;
+import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.FaultOrder;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Provides made-up states of a user's application on the local cluster. Everything in them happens at instant 0. */
+/** Provides made-up states of a user's application on the local cluster. The default instant is 0. */
 public final class ApplicationSnapshots {
     private ApplicationSnapshots() {}
 
@@ -32,6 +37,32 @@ public final class ApplicationSnapshots {
                 List.of(),
                 List.of(),
                 ClientExperience.NONE);
+    }
+
+    /** Returns a client that received a grant at each of these seconds, and released it at once. */
+    public static ClientActivity.Client served(int id, Condition condition, double... seconds) {
+        List<Hold> holds = Arrays.stream(seconds)
+                .mapToLong(second -> Math.round(second * 1e9))
+                .mapToObj(at -> new Hold(
+                        List.of(Key.of("account:1")),
+                        at,
+                        0,
+                        at,
+                        at + 1,
+                        OptionalLong.of(at),
+                        OptionalLong.empty(),
+                        Optional.empty()))
+                .toList();
+        OptionalLong last = OptionalLong.of(holds.getLast().receivedNanos());
+        return new ClientActivity.Client(
+                id,
+                "python3",
+                OptionalLong.of(4_000L + id),
+                condition != Condition.ENDED,
+                List.of(),
+                holds,
+                List.of(),
+                new ClientExperience(holds.size(), last, last, Set.of(0), 1, condition, Map.of()));
     }
 
     public static InjectedFault fault(int id, ClientFault fault, int client, InjectedFault.State state) {

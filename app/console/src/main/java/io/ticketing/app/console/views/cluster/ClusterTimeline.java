@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  */
 final class ClusterTimeline {
     static final long TENTH_NANOS = 100_000_000L;
+    static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final long PAUSE_NANOS = GrantGap.NOTABLE_NANOS;
     /**
      * How long there may be no grant, while the console itself generates load, before an outage is shown. Events arrive

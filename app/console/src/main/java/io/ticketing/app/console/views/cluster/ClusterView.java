@@ -12,10 +12,10 @@ import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.cluster.drills.DrillBanner;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
 import io.ticketing.app.console.views.cluster.drills.DrillsPane;
-import io.ticketing.app.console.views.cluster.drills.PlanButtons;
+import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.cluster.nodes.NodesPane;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
-import io.ticketing.app.drills.cluster.NodeFailure;
+import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.run.ApplicationStatus;
 import io.ticketing.app.drills.run.DrillPhase;
@@ -33,14 +33,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
@@ -71,9 +69,7 @@ public final class ClusterView extends BorderPane implements View {
     private final EmptyView nothing = new EmptyView(MaterialDesignS.SERVER_NETWORK, texts, "empty.none");
     private final FlowPane starts = new FlowPane(8, 8);
     private final Button stop = Buttons.of("lab-stop", texts.text("stop"), this::stopLab);
-    private final FaultButtons faults;
-    private final AddressRow addresses = new AddressRow();
-    private final Label failures = Labels.note("lab-failures", "problem");
+    private final Button kill = Buttons.of("lab-kill-leader", texts.text("kill"), this::killLeader);
     private final LanesPane lanes;
     private final Optional<DrillBanner> banner;
     private final ServerPane server = new ServerPane();
@@ -85,6 +81,7 @@ public final class ClusterView extends BorderPane implements View {
     private final MenuButton startMenu = new MenuButton(texts.text("start.menu"));
     private final ScrollPane page;
     private ClusterTimeline timeline = new ClusterTimeline();
+    private ApplicationTimeline application = new ApplicationTimeline();
     private ConsoleState state = ConsoleState.EMPTY;
     private long frameNanos;
     private boolean wasDrilling;
@@ -113,7 +110,7 @@ public final class ClusterView extends BorderPane implements View {
         this.now = now;
         this.intents = intents;
         this.lanes = new LanesPane(nodes, now);
-        this.faults = new FaultButtons(this::lab, drills.map(PlanButtons::new));
+        kill.getStyleClass().add("danger-button");
         this.banner = drills.map(DrillBanner::new);
         this.newest = newestResult();
         this.nodesPane = new NodesPane(nodes, () -> now.get().nowNanos());
@@ -122,6 +119,7 @@ public final class ClusterView extends BorderPane implements View {
         VBox head = new VBox(new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
                 partChoice,
+                kill,
                 Panes.spacer(),
                 lanes.spanChoice(),
                 startMenu,
@@ -130,7 +128,8 @@ public final class ClusterView extends BorderPane implements View {
         setTop(head);
         this.page = page();
         setCenter(page);
-        Stream.of(partChoice, lanes.spanChoice(), startMenu, stop, starts).forEach(ClusterView::collapseWhileHidden);
+        Stream.of(partChoice, kill, lanes.spanChoice(), startMenu, stop, starts)
+                .forEach(ClusterView::collapseWhileHidden);
         part.addListener(_ -> tick(now.get().nowNanos()));
         getStyleClass().add("cluster-view");
         Retranslation.onLanguageChange(this, () -> tick(now.get().nowNanos()));
@@ -138,11 +137,11 @@ public final class ClusterView extends BorderPane implements View {
     }
 
     private ScrollPane page() {
-        VBox content = new VBox(nothing, server, addresses, lanes, faults, failures, nodesPane);
+        VBox content = new VBox(nothing, server, lanes, nodesPane);
         drillsPane.ifPresent(content.getChildren()::add);
         content.getChildren().forEach(ClusterView::collapseWhileHidden);
         nothing.setMinHeight(USE_PREF_SIZE);
-        Stream.concat(Stream.of(nothing, nodesPane), drillsPane.stream())
+        Stream.concat(Stream.of(nothing, lanes, nodesPane), drillsPane.stream())
                 .forEach(each -> VBox.setVgrow(each, Priority.ALWAYS));
         ScrollPane scroll = Panes.scrolling(content);
         scroll.setFitToHeight(true);
@@ -176,6 +175,21 @@ public final class ClusterView extends BorderPane implements View {
         return drills.flatMap(model -> model.results().stream().findFirst());
     }
 
+    /** Returns the slot of the leader, unless it has just been killed and the console has not noticed yet. */
+    private Optional<Integer> livingLeader() {
+        InjectedFaults faults = injectedFaults();
+        return state.nodes().leader().map(NodeState::slot).filter(slot -> !faults.of(slot)
+                .contains(Fault.SIGKILL));
+    }
+
+    private InjectedFaults injectedFaults() {
+        return drills.map(DrillViewModel::injectedFaults).orElse(InjectedFaults.NONE);
+    }
+
+    private void killLeader() {
+        lab().ifPresent(there -> livingLeader().ifPresent(slot -> there.inject(Fault.SIGKILL, slot)));
+    }
+
     private void stopLab() {
         lab().ifPresent(Lab::stop);
         intents.accept(new Intent.Disconnect());
@@ -198,6 +212,7 @@ public final class ClusterView extends BorderPane implements View {
         nodes.accept(frame);
         drills.ifPresent(model -> model.accept(state));
         if (isOther) {
+            application = new ApplicationTimeline();
             part.set(lab().isPresent() ? Part.DRILLS : Part.STATUS);
         }
         if (nodes.isCluster()) {
@@ -232,23 +247,18 @@ public final class ClusterView extends BorderPane implements View {
         banner.ifPresent(DrillBanner::refresh);
         LabStatus status = lab().map(Lab::status).orElse(LabStatus.NONE);
         nodes.setExitReasons(status.exitReasons());
-        failures.setText(status.failures().stream()
-                .map(NodeFailure::problem)
-                .map(Texts::localized)
-                .collect(Collectors.joining("\n")));
-        failures.setVisible(!status.failures().isEmpty());
-        ApplicationStatus application = lab().map(Lab::application).orElse(ApplicationStatus.NONE);
-        ShownClients clients =
-                ShownClients.of(application.activity(), nowNanos - lanes.span().toNanos());
-        addresses.show(application.addresses());
+        InjectedFaults faults = injectedFaults();
+        nodes.setFaulted(slot -> !faults.of(slot).isEmpty());
+        application.update(
+                lab().map(Lab::application).orElse(ApplicationStatus.NONE).activity(),
+                status.injections(),
+                lanes.span(),
+                nowNanos);
         if (server.isVisible()) {
             server.show(state.nodes().all().getFirst(), now.get());
         }
         if (lanes.isVisible()) {
-            lanes.show(timeline, status, clients, nowNanos);
-        }
-        if (faults.isVisible()) {
-            faults.show(status, state.nodes().leader().map(NodeState::slot).orElse(NodeState.NO_SLOT), clients);
+            lanes.show(timeline, application, lab(), nowNanos);
         }
         if (nodesPane.isVisible()) {
             nodesPane.tick(nowNanos);
@@ -281,9 +291,10 @@ public final class ClusterView extends BorderPane implements View {
         lanes.spanChoice().setVisible(isCluster);
         nodesPane.setVisible(isCluster && !showsDrills);
         drillsPane.ifPresent(pane -> pane.setVisible(showsDrills && (isCluster || newest.isPresent())));
-        faults.setVisible(showsDrills && lab().isPresent());
-        faults.setDisable(drills.filter(DrillViewModel::allowsClicks).isEmpty());
-        addresses.setVisible(lab().isPresent());
+        boolean allowsClicks = drills.filter(DrillViewModel::allowsClicks).isPresent();
+        kill.setVisible(showsDrills && lab().isPresent());
+        kill.setDisable(!allowsClicks || livingLeader().isEmpty());
+        lanes.offerFaults(kill.isVisible(), allowsClicks);
         stop.setVisible(lab().isPresent());
         starts.setVisible(drills.isPresent() && !state.isStarting());
         nothing.setVisible(!isCluster && !server.isVisible());

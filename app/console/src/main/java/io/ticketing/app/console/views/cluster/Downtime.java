@@ -1,6 +1,8 @@
 package io.ticketing.app.console.views.cluster;
 
 import io.ticketing.app.drills.reports.DrillReportFormatter;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
 
 /** A period in which clients were not served. Times come from the local monotonic clock. */
 record Downtime(Kind kind, long fromNanos, long toNanos) {
@@ -22,6 +24,11 @@ record Downtime(Kind kind, long fromNanos, long toNanos) {
     /** Returns whether the periods share more than an instant. Two gaps on either side of one grant do not. */
     boolean overlaps(Downtime other) {
         return fromNanos < other.toNanos && other.fromNanos < toNanos;
+    }
+
+    /** Formats the duration in seconds, with one decimal. */
+    String seconds() {
+        return Texts.forPackageOf(Downtime.class).text("seconds", Formats.decimal(nanos() / 1e9));
     }
 
     /** Formats the duration in the same way as the report of a drill does. */

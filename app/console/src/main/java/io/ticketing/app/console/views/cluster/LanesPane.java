@@ -3,15 +3,20 @@ package io.ticketing.app.console.views.cluster;
 import io.ticketing.app.console.kit.Charts;
 import io.ticketing.app.console.kit.DrawingPane;
 import io.ticketing.app.console.kit.Inputs;
+import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LiveRow;
+import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.ThemeColours;
+import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
+import io.ticketing.app.drills.application.ClientLanes;
+import io.ticketing.app.drills.cluster.NodeFailure;
+import io.ticketing.app.drills.run.Lab;
 import io.ticketing.app.drills.run.LabStatus;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.output.export.ClockMapping;
-import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
@@ -21,27 +26,47 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.css.PseudoClass;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Shows the chart of the cluster over time, below a headline that summarizes the cluster's status. */
+/**
+ * Shows the chart of the cluster over time, with the faults at its lanes. The headline above it is about the user's
+ * application if there is one, and otherwise about the cluster.
+ */
 final class LanesPane extends VBox {
     private static final List<Duration> SPANS =
             List.of(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(10));
+
+    /** Drills keep this many rows free for the user's clients, so that the chart keeps its shape when they connect. */
+    private static final int RESERVED_ROWS = 3;
+
+    private static final PseudoClass DRILLS = PseudoClass.getPseudoClass("drills");
 
     private final Texts texts = Texts.forPackageOf(LanesPane.class);
     private final NodesViewModel nodes;
     private final Supplier<ClockMapping> now;
     private final StatusLine headline = new StatusLine("cluster-headline");
+    private final StatusLine subline = new StatusLine("cluster-subline");
+    private final AddressRow addresses = new AddressRow();
+    private final Label hidden = Labels.note("lab-hidden", "hint");
+    private final Label failures = Labels.note("lab-failures", "problem");
     private final ComboBox<Duration> span =
             Inputs.list("cluster-span", SPANS, SPANS.getFirst(), each -> texts.text("span." + each.toSeconds()));
     private final ThemeColours colours = new ThemeColours();
     private final DrawingPane chart = new DrawingPane(colours, this::draw);
+    private final FaultColumn menus = new FaultColumn(() -> em(chart.getHeight()));
+    private final ScrollPane scroll = Panes.scrolling(new VBox(new HBox(menus, chart), hidden));
     private ClusterTimeline timeline = new ClusterTimeline();
     private LabStatus lab = LabStatus.NONE;
-    private ShownClients clients = ShownClients.NONE;
+    private ApplicationTimeline application = new ApplicationTimeline();
     private Object drawn = List.of();
     private long shownNanos;
 
@@ -55,7 +80,11 @@ final class LanesPane extends VBox {
         chart.setMinHeight(USE_PREF_SIZE);
         chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         getStyleClass().add("lanes-pane");
-        getChildren().addAll(headline, chart, colours.node());
+        chart.setMaxHeight(USE_PREF_SIZE);
+        HBox.setHgrow(chart, Priority.ALWAYS);
+        setVgrow(scroll, Priority.ALWAYS);
+        List.of(subline, addresses).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+        getChildren().addAll(headline, subline, addresses, scroll, failures, colours.node());
     }
 
     /** Returns the control that chooses the time range, for the view's toolbar. */
@@ -67,11 +96,39 @@ final class LanesPane extends VBox {
         return span.getValue();
     }
 
-    void show(ClusterTimeline shown, LabStatus status, ShownClients application, long nowNanos) {
+    /** With menus, the pane's height does not depend on its lanes, so that the results below it stay in place. */
+    void offerFaults(boolean areOffered, boolean areAllowed) {
+        menus.setVisible(areOffered);
+        menus.setDisable(!areAllowed);
+        pseudoClassStateChanged(DRILLS, areOffered);
+        setMinHeight(areOffered ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
+        setMaxHeight(areOffered ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
+    }
+
+    void show(ClusterTimeline shown, ApplicationTimeline clients, Optional<Lab> local, long nowNanos) {
         timeline = shown;
-        lab = status;
-        clients = application;
+        application = clients;
+        lab = local.map(Lab::status).orElse(LabStatus.NONE);
+        subline.setVisible(local.isPresent());
+        addresses.setVisible(local.isPresent());
+        local.ifPresent(there -> {
+            addresses.show(there.application().addresses());
+            menus.show(there, timeline.nodes().leader().map(NodeState::slot).orElse(NodeState.NO_SLOT), application);
+        });
         showHeadline(nowNanos);
+        showNotes();
+        showChart(nowNanos);
+    }
+
+    private void showNotes() {
+        int more = application.shown().hidden();
+        hidden.setText(more == 0 ? "" : texts.text("client.hidden", more));
+        failures.setText(Stream.concat(lab.failures().stream().map(NodeFailure::problem), lab.problem().stream())
+                .map(Texts::localized)
+                .collect(Collectors.joining("\n")));
+    }
+
+    private void showChart(long nowNanos) {
         chart.setStyle(String.format(Locale.ROOT, "-fx-pref-height: %.2fem;", heightEms()));
         chart.setAccessibleText(timeline.nodes().all().stream()
                 .map(node -> texts.text(
@@ -84,7 +141,8 @@ final class LanesPane extends VBox {
                 nowNanos / LanesRenderer.stepNanos(span.getValue()),
                 nowNanos == shownNanos ? timeline.nodes() : Nodes.NONE,
                 chart.getAccessibleText(),
-                clients.clients().size(),
+                application.lanes().stream().map(ClientLanes.Lane::note).toList(),
+                lab.faults(),
                 colours.of(ThemeColour.SURFACE));
         shownNanos = nowNanos;
         if (!next.equals(drawn)) {
@@ -94,55 +152,41 @@ final class LanesPane extends VBox {
     }
 
     private void showHeadline(long nowNanos) {
-        Optional<Downtime> ongoing = timeline.ongoing(nowNanos);
-        if (ongoing.isPresent()) {
-            String length = Formats.seconds(nowNanos - ongoing.get().fromNanos());
-            headline.show(
-                    StatusLine.Health.ALARM,
-                    explained(texts.text("ongoing." + ongoing.get().kind(), length)));
+        Headline cluster = new ClusterSummary(timeline, faults()).headline(nowNanos);
+        Optional<Headline> own = application.headline();
+        Headline first = own.orElse(cluster).goodOnlyWith(cluster);
+        headline.show(first.health(), first.text());
+        if (own.isPresent()) {
+            subline.show(cluster.health(), texts.text("cluster", cluster.text()));
         } else {
-            boolean isComplete = timeline.nodes().leader().isPresent()
-                    && timeline.nodes().all().stream().allMatch(NodeState::isReachable);
-            headline.show(isComplete ? StatusLine.Health.GOOD : StatusLine.Health.WARNING, normalHeadline(nowNanos));
+            subline.show(StatusLine.Health.UNKNOWN, texts.text("client.none"));
         }
     }
 
-    private String explained(String outage) {
-        return timeline.nodes()
-                .missingLeader()
-                .map(missing -> texts.text("ongoing.explained", outage, missing.problem()))
-                .orElse(outage);
+    private InjectedFaults faults() {
+        return new InjectedFaults(false, lab.faults());
     }
 
-    private String normalHeadline(long nowNanos) {
-        List<NodeState> all = timeline.nodes().all();
-        long reachable = all.stream().filter(NodeState::isReachable).count();
-        String leader = timeline.nodes()
-                .leader()
-                .map(node -> texts.text("calm", node.name(), reachable, all.size()))
-                .or(() -> timeline.nodes().missingLeader().map(missing -> Texts.localized(missing.problem())))
-                .orElseGet(() -> texts.text("calm.leaderless", reachable, all.size()));
-        List<Downtime> outages = timeline.outages(nowNanos);
-        return outages.isEmpty()
-                ? leader
-                : texts.text(
-                        "last." + outages.getLast().kind(),
-                        leader,
-                        outages.getLast().length());
+    private int clientRows() {
+        return Math.max(
+                menus.isVisible() ? RESERVED_ROWS : 0, application.shown().rows());
+    }
+
+    /** The size is rounded, because a height in whole pixels would otherwise shift the lanes when one is added. */
+    private double em(double height) {
+        return Math.max(1, Math.round(5 * height / heightEms()) / 5.0);
     }
 
     private double heightEms() {
-        return LanesRenderer.height(
-                nodes.lines().size(), lab.clients().size(), clients.clients().size());
+        return LanesRenderer.height(nodes.lines().size(), lab.clients().size(), clientRows());
     }
 
     /**
      * Draws the chart with the largest text that its height allows, which matches the size of the surrounding labels.
      */
     private void draw(DrawingBuilder builder) {
-        DrawingBuilder sized =
-                new DrawingBuilder(builder.width(), builder.height(), Math.max(1, builder.height() / heightEms()));
-        new LanesRenderer(sized, timeline, now.get(), span.getValue(), clients)
+        DrawingBuilder sized = new DrawingBuilder(builder.width(), builder.height(), em(builder.height()));
+        new LanesRenderer(sized, timeline, now.get(), span.getValue(), application, clientRows(), faults())
                 .draw(LiveRow.values(nodes.lines()), lab.clients());
         builder.put(sized.build(), 0, 0);
     }

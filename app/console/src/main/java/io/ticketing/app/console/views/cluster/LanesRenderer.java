@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.cluster;
 
+import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.cluster.nodes.NodeRow;
 import io.ticketing.app.drills.application.ClientLanes;
 import io.ticketing.app.drills.application.TimeAxis;
@@ -17,8 +18,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -54,7 +59,9 @@ final class LanesRenderer {
     private final double left;
     private final double right;
     private final double bottom;
-    private final ShownClients application;
+    private final ApplicationTimeline application;
+    private final int clientRows;
+    private final InjectedFaults faults;
 
     private record Marker(long atNanos, String label, ThemeColour colour) {}
 
@@ -63,7 +70,11 @@ final class LanesRenderer {
             ClusterTimeline timeline,
             ClockMapping now,
             Duration span,
-            ShownClients application) {
+            ApplicationTimeline application,
+            int clientRows,
+            InjectedFaults faults) {
+        this.clientRows = clientRows;
+        this.faults = faults;
         this.application = application;
         this.builder = builder;
         this.timeline = timeline;
@@ -72,23 +83,31 @@ final class LanesRenderer {
         this.em = builder.em();
         this.left = Math.min(FACTS * em, builder.width() * 0.5);
         this.right = Math.max(left, builder.width() - em);
-        this.bottom =
-                builder.height() - (AXIS + legendHeight(application.clients().size())) * em;
+        this.bottom = builder.height() - (AXIS + legendHeight(clientRows)) * em;
     }
 
     /** Returns the required height in ems. */
-    static double height(int nodes, int clients, int applicationClients) {
+    static double height(int nodes, int clients, int clientRows) {
         return MARKS
                 + nodes * LANE
-                + applicationClients * ClientLanes.LANE
+                + clientRows * ClientLanes.LANE
                 + GRANTS
                 + clients * CLIENT
                 + AXIS
-                + legendHeight(applicationClients);
+                + legendHeight(clientRows);
     }
 
-    private static double legendHeight(int applicationClients) {
-        return applicationClients == 0 ? LEGEND : LEGEND + APPLICATION_LEGEND;
+    /** Returns the distance from the top of the chart to the middle of a node's bar, in ems. */
+    static double middleOfNode(int slot) {
+        return MARKS + (slot + 0.5) * LANE;
+    }
+
+    static double middleOfClient(int nodes, int row) {
+        return MARKS + nodes * LANE + row * ClientLanes.LANE + ClientLanes.BAR_MIDDLE;
+    }
+
+    private static double legendHeight(int clientRows) {
+        return clientRows == 0 ? LEGEND : LEGEND + APPLICATION_LEGEND;
     }
 
     /** Returns how much time must pass before a redraw is worthwhile: one bar of grants, but at most a second. */
@@ -102,23 +121,31 @@ final class LanesRenderer {
         double y = MARKS * em;
         for (NodeRow row : rows) {
             facts(row, y);
-            lane(timeline.lane(row.node()), y + 0.55 * em);
+            lane(row.node(), y + 0.55 * em);
             y += LANE * em;
         }
         applicationLanes(y);
-        y += application.clients().size() * ClientLanes.LANE * em;
+        y += clientRows * ClientLanes.LANE * em;
         grants(y);
         clients(clients, y + GRANTS * em);
-        outages(y + 0.7 * em);
+        outages(y);
         legend();
     }
 
     private void applicationLanes(double y) {
-        if (!application.clients().isEmpty()) {
+        double height = clientRows * ClientLanes.LANE * em;
+        if (!application.shown().byRow().isEmpty()) {
             ClientLanes lanes =
                     new ClientLanes(builder, new TimeAxis(now.nowNanos() - spanNanos, now.nowNanos(), left, right));
-            lanes.draw(application.activity(), application.clients(), y);
+            lanes.drawAtRows(application.shown().activity(), application.lanes(), y);
+            bands(application.standstills(), Downtime::seconds, y, y + height, y + 0.65 * em);
             var _ = lanes.legend(left, bottom + (AXIS + LEGEND) * em);
+        } else if (clientRows > 0) {
+            caption(
+                    y + (height - LANE * em) / 2,
+                    texts.text("application"),
+                    ThemeColour.MUTED,
+                    texts.text("client.gone"));
         }
     }
 
@@ -168,7 +195,13 @@ final class LanesRenderer {
                 node.name(),
                 texts.text("standing." + timeline.lane(node).currentCondition()));
         String term = Formats.unsigned(node.term());
-        if (!node.hasStatistics()) {
+        if (!faults.of(node.slot()).isEmpty()) {
+            String active = faults.of(node.slot()).stream()
+                    .sorted()
+                    .map(DrillReportFormatter.LOCALIZED::action)
+                    .collect(Collectors.joining(", "));
+            caption(y, title, ThemeColour.WAITING, texts.text("facts.fault", active));
+        } else if (!node.hasStatistics()) {
             caption(y, title, ThemeColour.MUTED, "");
         } else if (node.isLive()) {
             caption(
@@ -185,15 +218,26 @@ final class LanesRenderer {
         }
     }
 
-    private void lane(NodeLane lane, double y) {
-        double height = 1.8 * em;
-        lane.changes().forEach((fromNanos, standing) -> {
+    private void lane(NodeState node, double y) {
+        NodeLane lane = timeline.lane(node);
+        List<Injection> own = timeline.faults().stream()
+                .filter(fault -> fault.slot() == node.slot() && fault.fault().isUndone())
+                .toList();
+        NavigableSet<Long> starts = new TreeSet<>(lane.changes().keySet());
+        FaultTimes times = FaultTimes.of(own, List.of());
+        Stream.concat(times.starts().stream(), times.ends().stream())
+                .filter(at -> lane.at(at).looksHealthy())
+                .forEach(starts::add);
+        for (long fromNanos : starts) {
             double from = x(fromNanos);
-            double width = x(Objects.requireNonNullElse(lane.changes().higherKey(fromNanos), now.nowNanos())) - from;
+            double width = x(Objects.requireNonNullElse(starts.higher(fromNanos), now.nowNanos())) - from;
+            boolean hasFault = own.stream()
+                    .anyMatch(fault -> fault.atNanos() <= fromNanos
+                            && fromNanos < fault.undoneNanos().orElse(Long.MAX_VALUE));
             if (width > 0) {
-                stretch(standing, from, y, width, height);
+                stretch(lane.at(fromNanos), hasFault, from, y, width);
             }
-        });
+        }
     }
 
     private void fill(NodeCondition standing, double x, double y, double width, double height) {
@@ -206,18 +250,26 @@ final class LanesRenderer {
         }
     }
 
-    private void stretch(NodeCondition standing, double x, double y, double width, double height) {
-        fill(standing, x, y, width, height);
-        String word = texts.text("standing." + standing);
+    private void stretch(NodeCondition standing, boolean hasFault, double x, double y, double width) {
+        double height = 1.8 * em;
+        boolean isImpaired = hasFault && standing.looksHealthy();
+        if (isImpaired) {
+            builder.hatch(x, y, width, height, ThemeColour.WAITING);
+            builder.outline(x, y, width, height, ThemeColour.WAITING, false);
+        } else {
+            fill(standing, x, y, width, height);
+        }
+        String role = texts.text("standing." + standing);
+        String word = isImpaired ? texts.text("standing.impaired", role) : role;
         if (builder.widthOf(word) + em < width) {
-            if (standing == NodeCondition.AWAY) {
+            if (isImpaired || standing == NodeCondition.AWAY) {
                 builder.box(x, y, builder.widthOf(word) + em, height, ThemeColour.SURFACE);
             }
             builder.text(
                     x + em / 2,
                     y + height / 2,
                     word,
-                    standing == NodeCondition.LEADS ? ThemeColour.SURFACE : ThemeColour.TEXT);
+                    standing == NodeCondition.LEADS && !isImpaired ? ThemeColour.SURFACE : ThemeColour.TEXT);
         }
     }
 
@@ -275,27 +327,31 @@ final class LanesRenderer {
         }
     }
 
-    private void outages(double labelY) {
+    /** The cluster's outages keep clear of the application's lanes, which show its own standstills. */
+    private void outages(double grantsY) {
         List<Downtime> all = new ArrayList<>(timeline.outages(now.nowNanos()));
         timeline.ongoing(now.nowNanos()).ifPresent(all::add);
+        bands(
+                all,
+                Downtime::length,
+                application.shown().byRow().isEmpty() ? MARKS * em : grantsY,
+                bottom,
+                grantsY + 0.7 * em);
+    }
+
+    private void bands(List<Downtime> all, Function<Downtime, String> label, double top, double base, double labelY) {
         double free = right;
         for (Downtime outage : all.reversed()) {
             double from = x(outage.fromNanos());
             double to = x(outage.toNanos());
-            double width = builder.widthOf(outage.length()) + em;
+            double width = builder.widthOf(label.apply(outage)) + em;
             double end = Math.min((from + to + width) / 2, right);
             if (to > left) {
-                builder.box(
-                        from,
-                        MARKS * em,
-                        Math.max(2, to - from),
-                        bottom - MARKS * em,
-                        ThemeColour.ALARM,
-                        OUTAGE_OPACITY);
+                builder.box(from, top, Math.max(2, to - from), base - top, ThemeColour.ALARM, OUTAGE_OPACITY);
             }
             if (to > left && end <= free) {
                 builder.box(end - width, labelY - 0.65 * em, width, 1.3 * em, ThemeColour.ALARM);
-                builder.text(end - width + 0.45 * em, labelY, outage.length(), ThemeColour.SURFACE);
+                builder.text(end - width + 0.45 * em, labelY, label.apply(outage), ThemeColour.SURFACE);
                 free = end - width - em;
             }
         }

@@ -16,6 +16,10 @@ enum NodeCondition {
      */
     UNSEEN;
 
+    boolean looksHealthy() {
+        return this == LEADS || this == FOLLOWS;
+    }
+
     static NodeCondition of(NodeState node) {
         if (!node.hasStatistics() || node.isRefused() || node.link() instanceof Link.Silent) {
             return UNSEEN;

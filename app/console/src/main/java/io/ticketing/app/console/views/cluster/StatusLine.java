@@ -9,11 +9,13 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Sums up a server or a cluster with an icon and one line of text. It never wraps, so nothing below it moves. */
 final class StatusLine extends Label {
+    private final Node unknown = Icons.of(MaterialDesignC.CIRCLE_OUTLINE);
     private final Node good = Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good");
     private final Node warning = Icons.of(MaterialDesignA.ALERT, "mark-warning");
     private final Node alarm = Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
 
     enum Health {
+        UNKNOWN,
         GOOD,
         WARNING,
         ALARM
@@ -28,6 +30,7 @@ final class StatusLine extends Label {
         setText(text);
         setGraphic(
                 switch (health) {
+                    case UNKNOWN -> unknown;
                     case GOOD -> good;
                     case WARNING -> warning;
                     case ALARM -> alarm;

@@ -20,7 +20,7 @@ final class NodesLine extends FlowPane {
     private final OverviewRoutes routes;
     private List<Entry> shown = List.of();
 
-    private record Entry(HostPort client, String label, boolean isLive, boolean awaitsLogin) {}
+    private record Entry(HostPort client, String label, boolean isHealthy, boolean awaitsLogin) {}
 
     NodesLine(OverviewRoutes routes) {
         this.routes = routes;
@@ -35,13 +35,14 @@ final class NodesLine extends FlowPane {
                 .sum();
     }
 
-    void show(ConsoleState state) {
+    void show(OverviewSnapshot snapshot) {
+        ConsoleState state = snapshot.state();
         Nodes nodes = state.nodes();
         List<Entry> next = nodes.all().stream()
                 .map(node -> new Entry(
                         node.endpoint().client(),
                         texts.text("node." + role(node, nodes), name(node, state)),
-                        node.isReachable(),
+                        node.isReachable() && snapshot.faults().of(node.slot()).isEmpty(),
                         nodes.awaitsLogin(node)))
                 .toList();
         if (!next.equals(shown)) {
@@ -81,7 +82,7 @@ final class NodesLine extends FlowPane {
         if (entry.awaitsLogin()) {
             return Icons.of(MaterialDesignC.CIRCLE_OUTLINE);
         }
-        return entry.isLive()
+        return entry.isHealthy()
                 ? Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good")
                 : Icons.of(MaterialDesignA.ALERT, "mark-alarm");
     }

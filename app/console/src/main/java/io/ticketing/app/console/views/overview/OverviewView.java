@@ -127,7 +127,7 @@ public final class OverviewView extends BorderPane implements View {
         OverviewSnapshot snapshot = model.situation();
         if (snapshot != shown) {
             shown = snapshot;
-            nodes.show(snapshot.state());
+            nodes.show(snapshot);
             headline.show(Verdict.coarse(snapshot));
             charts.show(snapshot);
             nameAlarmsSwitch();

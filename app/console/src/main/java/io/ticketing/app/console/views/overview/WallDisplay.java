@@ -68,7 +68,7 @@ final class WallDisplay extends VBox {
     private void refresh(OverviewSnapshot now) {
         if (now != shown) {
             shown = now;
-            nodes.show(now.state());
+            nodes.show(now);
             // A running clock shows that the display is not frozen.
             clock.setText(now.state().target().map(new LinkFormatter()::name).orElse("") + "   "
                     + Formats.clockTime(now.now().nowWallMillis()));

@@ -111,6 +111,8 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
 
         showADrillResult();
         check("drill");
+        robot.clickOn("#drill-form");
+        check("form");
         assertThat(robot.lookup("#plan-save").queryLabeled().getText())
                 .isEqualTo(language == Language.GERMAN ? "Als Plan speichern…" : "Save as plan…");
 

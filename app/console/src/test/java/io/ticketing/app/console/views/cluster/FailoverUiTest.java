@@ -13,9 +13,13 @@ import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
 import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
+import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
+import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.run.ApplicationSnapshots;
+import io.ticketing.app.drills.run.ApplicationStatus;
 import io.ticketing.app.drills.run.ClientSpans;
 import io.ticketing.app.drills.run.DrillStories;
 import io.ticketing.app.drills.run.FakeDrills;
@@ -44,10 +48,16 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.geometry.Point2D;
 import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,12 +100,16 @@ class FailoverUiTest {
     @Test
     void aLeaderKilledFromTheViewChangesItsLaneAndItsOutageIsMeasuredAndListed() {
         connectToLab();
-        robot.clickOn("#fault-sigkill-0");
+        robot.clickOn("#lab-kill-leader");
         assertThat(drills.lab.calls).containsExactly("sigkill 0");
         long killed = killLeader();
         assertThat(text("#cluster-headline"))
                 .isEqualTo("No grant seen for 1.2 s. None of the nodes that answer knows a leader.");
-        assertThat(robot.lookup("#fault-pause-0").query().isDisabled()).isTrue();
+        assertThat(robot.lookup("#lab-kill-leader").query().isDisabled()).isTrue();
+        assertThat(robot.lookup("#faults-node-0").<MenuButton>query().getItems())
+                .filteredOn(item -> !item.isDisable())
+                .extracting(MenuItem::getText)
+                .containsExactly("Restart");
 
         pass(40, 2, 5, 1, 2);
         assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText())
@@ -198,7 +212,7 @@ class FailoverUiTest {
         connectToLab();
         lab(Set.of(Fault.SLOW_DISK), List.of(), List.of());
         pass(1, 0, 5, 0, 1, 2);
-        robot.clickOn("#fault-slow-disk-0");
+        robot.clickOn("#faults-node-0").clickOn("#fault-slow-disk-0");
         assertThat(drills.lab.calls).containsExactly("undo slow-disk 0");
     }
 
@@ -218,33 +232,95 @@ class FailoverUiTest {
         drills.lab.application = ApplicationSnapshots.twoClients();
         connectToLab();
         assertThat(drawn("cluster-lanes")).contains("Client 1 (python3)", "Client 2 (python3)");
-        robot.clickOn("#fault-lose-reply-2");
+        robot.clickOn("#faults-client-2").clickOn("#fault-lose-reply-2");
 
-        assertThat(stateOfLostReply(InjectedFault.State.WAITING)).isEqualTo("Lose reply: waiting for the next grant");
-        robot.clickOn("#fault-lose-reply-2");
+        assertThat(stateOfLostReply(InjectedFault.State.WAITING)).isEqualTo("Next grant: Lose reply");
+        robot.clickOn("#faults-client-2").clickOn("#fault-lose-reply-2");
         assertThat(drills.lab.calls).containsExactly("lose-reply 2", "undo 7");
-        assertThat(stateOfLostReply(InjectedFault.State.NOT_EXERCISED)).endsWith("undone before it hit");
-        assertThat(stateOfLostReply(InjectedFault.State.OVER)).endsWith("has hit and is over");
-        assertThat(text("#fault-state-1")).isEmpty();
+        assertThat(stateOfLostReply(InjectedFault.State.NOT_EXERCISED)).isEqualTo("Withdrawn: Lose reply");
+        assertThat(stateOfLostReply(InjectedFault.State.OVER)).isEqualTo("Has hit: Lose reply");
+        assertThat(drawn("cluster-lanes")).containsOnlyOnce("PID 4001", "Has hit: Lose reply");
     }
 
     @Test
-    void theFirstClientsButtonsCanBeClickedWhereTheHintWas() {
+    void noControlMovesWhenLanesComeAndGo() {
         connectToLab();
-        UiRobot.settle();
-        assertThat(text("#lab-clients-note")).startsWith("Connect your application");
-        drills.lab.application = ApplicationSnapshots.twoClients();
-        pass(1, 0, 5, 0, 1, 2);
-        UiRobot.settle();
-        robot.clickOn("#fault-cut-connection-1");
-        assertThat(drills.lab.calls).containsExactly("cut-connection 1");
+        assertThat(text("#cluster-subline")).startsWith("Connect your application");
+        String[] fixed = {"#lab-kill-leader", "#lab-copy", "#faults-node-2", "#plan-save", "#drill-list"};
+        List<Point2D> before = places(fixed);
+        showClients(1, 2);
+        List<Point2D> ofSecond = places("#faults-client-2");
+        for (int[] ids : new int[][] {{2}, {2, 3, 4, 5, 6, 7, 8, 9, 10}}) {
+            showClients(ids);
+            assertThat(places(fixed)).isEqualTo(before);
+            assertThat(places("#faults-client-2")).isEqualTo(ofSecond);
+        }
+    }
+
+    @Test
+    void aFaultIsChosenWithTheKeyboard() {
+        connectToLab();
+        showClients(1);
+        robot.interact(robot.lookup("#faults-node-2").query()::requestFocus);
+        robot.type(KeyCode.TAB, KeyCode.SPACE, KeyCode.DOWN, KeyCode.ENTER);
+        assertThat(drills.lab.calls).singleElement().asString().endsWith("-reply 1");
+    }
+
+    @Test
+    void theApplicationsStandstillComesBeforeTheClustersOutage() {
+        connectToLab();
+        killLeader();
+        pass(115, 2, 5, 1, 2);
+        showApplication(List.of(ApplicationSnapshots.served(1, Condition.SILENT, 9, 10, 11, 12, 24.7)));
+        assertThat(text("#cluster-headline")).isEqualTo("Your application stood still for 12.7 s.");
+        assertThat(text("#cluster-subline")).endsWith("Last outage: 1,300 ms without a grant.");
+        assertThat(drawn("cluster-lanes")).contains("12.7 s", "1,300 ms");
+    }
+
+    @Test
+    void anIsolatedNodeIsNotGreenAlthoughTheConsoleReachesIt() {
+        connectToLab();
+        showClients(1);
+        assertThat(robot.lookup(".lanes-pane .mark-good").queryAll()).hasSize(2);
+        lab(Set.of(Fault.CUT_PEERS), List.of(new Injection(Fault.CUT_PEERS, 0, now.get())), List.of());
+        pass(80, 0, 5, 0, 1, 2);
+        assertThat(text("#cluster-subline")).endsWith("2 of 3 nodes work normally. Active: Isolate from nodes (n0).");
+        assertThat(robot.lookup(".lanes-pane .mark-good").queryAll()).isEmpty();
+        assertThat(drawn("cluster-lanes")).contains("Leader with a fault");
+    }
+
+    @Test
+    void theResultIsInSightAndTheMethodIsShownOnRequest() {
+        connectToLab();
+        showClients(1, 2, 3, 4, 5, 6, 7, 8);
+        keep(0, 0, 900);
+        assertThat(places("#drill-verdict").getFirst().getY()).isLessThan(view.getHeight() - 100);
+        assertThat(text("#drill-method")).isEmpty();
+        robot.interact(robot.lookup("#drill-show-method").<ToggleButton>query()::fire);
+        assertThat(text("#drill-method")).isEqualTo(DrillReportFormatter.LOCALIZED.method());
+    }
+
+    private void showClients(int... ids) {
+        showApplication(IntStream.of(ids)
+                .mapToObj(id -> ApplicationSnapshots.client(id, true))
+                .toList());
+    }
+
+    private void showApplication(List<Client> clients) {
+        drills.lab.application = new ApplicationStatus(List.of(), ApplicationSnapshots.activity(clients), List.of());
+        pass(0, NOBODY, 0);
+    }
+
+    private List<Point2D> places(String... ids) {
+        return onFx(() ->
+                Stream.of(ids).map(id -> view.lookup(id).localToScene(0, 0)).toList());
     }
 
     private String stateOfLostReply(InjectedFault.State state) {
         drills.lab.application =
                 ApplicationSnapshots.twoClients(ApplicationSnapshots.fault(7, ClientFault.LOSE_REPLY, 2, state));
         pass(1, 0, 5, 0, 1, 2);
-        return text("#fault-state-2");
+        return robot.lookup("#faults-client-2").query().getAccessibleHelp();
     }
 
     @Test
@@ -254,7 +330,8 @@ class FailoverUiTest {
         pass(1, 0, 1, 0, 1, 2);
         pass(30, 0, 0, 0, 1, 2);
         assertThat(text("#cluster-headline")).isEqualTo("n0 is the leader. 3 of 3 nodes are reachable.");
-        assertThat(robot.lookup("#fault-sigkill-0").tryQuery()).isEmpty();
+        assertThat(robot.lookup(".fault-menu").tryQuery()).isEmpty();
+        assertThat(robot.lookup("#lab-kill-leader").query().isVisible()).isFalse();
 
         send(0, new Signal.Silent(now.get()));
         pass(9, NOBODY, 0, 1, 2);

@@ -14,26 +14,37 @@ import org.junit.jupiter.api.Test;
 
 class ShownClientsTest {
     @Test
+    void aNewClientTakesTheRowOfOneThatHasLeft() {
+        ShownClients shown = ShownClients.NONE
+                .next(activity(List.of(client(1, true), client(2, true))), List.of(), 1)
+                .next(activity(List.of(client(1, false), client(2, true), client(3, true))), List.of(), 1);
+        assertThat(shown.byRow().values()).extracting(ClientActivity.Client::id).containsExactly(3, 2);
+    }
+
+    @Test
     void aClientThatHasLeftIsShownUntilItsLastAcquireLeavesTheChart() {
         ClientActivity activity = activity(List.of(client(1, false), client(2, true)));
-        assertThat(ShownClients.of(activity, -1).clients())
+        assertThat(ShownClients.NONE.next(activity, List.of(), -1).byRow().values())
                 .extracting(ClientActivity.Client::id)
                 .containsExactly(1, 2);
-        assertThat(ShownClients.of(activity, 1).clients())
+        assertThat(ShownClients.NONE.next(activity, List.of(), 1).byRow().values())
                 .extracting(ClientActivity.Client::id)
                 .containsExactly(2);
     }
 
     @Test
     void amongTooManyClientsThoseWithAFaultAndTheConnectedOnesComeFirst() {
-        ShownClients shown = ShownClients.of(
+        ShownClients shown = ShownClients.NONE.next(
                 activity(
                         IntStream.rangeClosed(1, 12)
                                 .mapToObj(id -> client(id, id > 2))
                                 .toList(),
                         fault(1, ClientFault.PAUSE, 12, InjectedFault.State.ACTIVE)),
+                List.of(),
                 -1);
-        assertThat(shown.clients()).extracting(ClientActivity.Client::id).containsExactly(3, 4, 5, 6, 7, 8, 9, 12);
+        assertThat(shown.byRow().values())
+                .extracting(ClientActivity.Client::id)
+                .containsExactly(3, 4, 5, 6, 7, 8, 9, 12);
         assertThat(shown.hidden()).isEqualTo(2);
     }
 }

@@ -23,7 +23,12 @@ public record InjectedFaults(boolean isDrillRunning, List<Set<Fault>> bySlot) {
         return isDrillRunning || bySlot.stream().anyMatch(faults -> !faults.isEmpty());
     }
 
-    /** Returns the button label and the node of each fault, such as "Isolate from clients (n0)". */
+    /** Returns the active faults of the node at this slot. */
+    public Set<Fault> of(int slot) {
+        return slot >= 0 && slot < bySlot.size() ? bySlot.get(slot) : Set.of();
+    }
+
+    /** Returns the label and the node of each fault, such as "Isolate from clients (n0)". */
     public List<String> named() {
         return IntStream.range(0, bySlot.size())
                 .boxed()

@@ -27,6 +27,7 @@ import javafx.scene.control.ListCell;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -38,7 +39,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /**
  * Shows the result of a drill: its chart, optionally compared with another drill, whether the locks behaved correctly,
- * the statistics and the method of measurement.
+ * the statistics and, on request, the method of measurement.
  */
 final class ResultPage extends ScrollPane {
     private final Texts texts = Texts.forPackageOf(ResultPage.class);
@@ -50,6 +51,8 @@ final class ResultPage extends ScrollPane {
     private final Label verdict = Labels.note("drill-verdict");
     private final VBox violations = new VBox(8);
     private final VBox details = new VBox(8);
+    private final ToggleButton showMethod = new ToggleButton(texts.text("result.method"));
+    private final Label method = Labels.note("drill-method", "hint");
     private Optional<DrillRecord> shown = Optional.empty();
 
     ResultPage(DrillViewModel model) {
@@ -72,6 +75,11 @@ final class ResultPage extends ScrollPane {
         save.setMinWidth(USE_PREF_SIZE);
         verdict.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(verdict, Priority.ALWAYS);
+        showMethod.setId("drill-show-method");
+        Retranslation.bind(
+                method.textProperty(),
+                () -> showMethod.isSelected() ? DrillReportFormatter.LOCALIZED.method() : "",
+                showMethod.selectedProperty());
         setContent(Panes.column(
                 "drill-page",
                 8,
@@ -81,7 +89,9 @@ final class ResultPage extends ScrollPane {
                 Labels.title(texts.text("strip.title")),
                 chart,
                 Panes.row(8, Labels.forControl(texts.text("compare"), other, "muted"), other),
-                details));
+                details,
+                showMethod,
+                method));
         violations.managedProperty().bind(Bindings.isNotEmpty(violations.getChildren()));
         setHbarPolicy(ScrollBarPolicy.NEVER);
         setFitToWidth(true);
@@ -129,12 +139,7 @@ final class ResultPage extends ScrollPane {
         violations
                 .getChildren()
                 .setAll(result.violations().stream().map(ResultPage::violation).toList());
-        details.getChildren()
-                .setAll(
-                        Labels.title(texts.text("result.measurements")),
-                        statisticsGrid(result),
-                        Labels.title(texts.text("result.method")),
-                        Labels.paragraph(DrillReportFormatter.LOCALIZED.method(), "hint"));
+        details.getChildren().setAll(Labels.title(texts.text("result.measurements")), statisticsGrid(result));
         chart.draw();
     }
 

@@ -37,7 +37,7 @@ final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
         followSelection();
     }
 
-    private static LiveCell.Renderer<LiveRow<NodeRow>> twoLines(
+    private LiveCell.Renderer<LiveRow<NodeRow>> twoLines(
             LiveCell<LiveRow<NodeRow>> cell, NodeColumns columns, Column<NodeRow> column) {
         Label top = Labels.of("", "node-top");
         Label bottom = Labels.of("", "node-bottom");
@@ -56,7 +56,8 @@ final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
         return (line, nowNanos) -> {
             NodeCellText lines = columns.lines(column.id(), line.value(), nowNanos);
             top.setText(lines.top());
-            top.setGraphic(icons.get(lines.mark()));
+            boolean looksTooGood = lines.mark() == NodeCellText.Mark.GOOD && model.hasFault(line.value());
+            top.setGraphic(icons.get(looksTooGood ? NodeCellText.Mark.WARNING : lines.mark()));
             bottom.setText(lines.bottom());
             cell.setGraphic(box);
             cell.hint(lines.hint(), lines::hint);

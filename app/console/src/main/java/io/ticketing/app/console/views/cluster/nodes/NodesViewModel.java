@@ -13,6 +13,7 @@ import io.ticketing.protocol.HostPort;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
@@ -32,6 +33,7 @@ public final class NodesViewModel {
     private Optional<HostPort> wanted = Optional.empty();
     private ConsoleState state = ConsoleState.EMPTY;
     private Map<HostPort, Problem> exitReasons = Map.of();
+    private IntPredicate isFaulted = _ -> false;
 
     /**
      * Creates a model without nodes.
@@ -126,6 +128,15 @@ public final class NodesViewModel {
             exitReasons = reasons;
             updateLines(state.nodes());
         }
+    }
+
+    /** Sets the test for the slots of the nodes into which this console has injected a fault that still lasts. */
+    public void setFaulted(IntPredicate slots) {
+        isFaulted = slots;
+    }
+
+    boolean hasFault(NodeRow row) {
+        return isFaulted.test(row.node().slot());
     }
 
     private void updateLines(Nodes nodes) {

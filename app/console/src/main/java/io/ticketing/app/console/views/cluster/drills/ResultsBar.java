@@ -6,30 +6,48 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.operations.platform.words.Texts;
+import javafx.beans.binding.BooleanBinding;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.VBox;
 
-/** Offers to save the faults that were clicked in the local cluster as a plan for {@code ticketing drill --plan}. */
-public final class PlanButtons extends VBox {
-    private final Texts texts = Texts.forPackageOf(PlanButtons.class);
+/**
+ * Heads the results on the local cluster. It says whether a result is being measured, saves the clicked faults as a plan
+ * for {@code ticketing drill --plan}, and opens the form of a drill.
+ */
+final class ResultsBar extends VBox {
+    private final Texts texts = Texts.forPackageOf(ResultsBar.class);
     private final DrillViewModel model;
-    private final Label count = Labels.uncut("", "hint", "fault-state");
+    private final Label title = Labels.of("", "strip-title", Labels.CUT_AT_END);
+    private final Label count = Labels.uncut("", "hint");
     private final Label note = Labels.note("plan-note", "hint");
     private final Button save = Buttons.of("plan-save", texts.text("plan.save"), this::save);
     private final Button forget;
+    private final ToggleButton form = new ToggleButton(texts.text("form"));
 
-    public PlanButtons(DrillViewModel model) {
+    ResultsBar(DrillViewModel model) {
         super(4);
         this.model = model;
         this.forget = Buttons.of("plan-forget", texts.text("plan.forget"), model::forgetClicks);
         count.setId("plan-count");
-        HBox row = Panes.row(4, save, forget, count);
-        getChildren().addAll(row, note);
+        form.setId("drill-form");
+        form.setMinWidth(USE_PREF_SIZE);
+        getStyleClass().add("results-bar");
+        managedProperty().bind(visibleProperty());
+        getChildren().addAll(Panes.row(8, title, Panes.spacer(), count, save, forget, form), note);
     }
 
-    public void refresh() {
+    /** Returns whether the form is wanted. On another cluster than the local one, it is the only way to cause a fault. */
+    BooleanBinding wantsForm() {
+        return form.selectedProperty().or(visibleProperty().not());
+    }
+
+    void refresh() {
+        setVisible(model.lab().isPresent());
+        boolean isMeasuring =
+                model.lab().filter(lab -> lab.status().isMeasuring()).isPresent();
+        title.setText(texts.text(isMeasuring ? "measuring" : "results"));
         int clicks = model.clicked().size();
         count.setText(texts.text("plan.count", clicks));
         save.setDisable(clicks == 0);

@@ -1,0 +1,156 @@
+package io.ticketing.app.console.views.cluster;
+
+import io.ticketing.app.drills.application.ClientLanes;
+import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.clients.ClientActivity;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
+import io.ticketing.app.drills.faults.clients.ClientEvent;
+import io.ticketing.app.drills.faults.clients.ClientExperience;
+import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
+import io.ticketing.app.drills.faults.clients.InjectedFault;
+import io.ticketing.app.operations.output.drawing.ThemeColour;
+import io.ticketing.app.operations.platform.words.Texts;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Follows how the user's application fares on the local cluster: when it stood still, and who has not come back. */
+final class ApplicationTimeline {
+    private static final long MIN_ABSENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final Texts texts = Texts.forPackageOf(ApplicationTimeline.class);
+    private final Standstills standstills = new Standstills();
+    private ShownClients shown = ShownClients.NONE;
+    private List<Integer> missing = List.of();
+    private Optional<Long> lastFaultNanos = Optional.empty();
+
+    void update(ClientActivity activity, Collection<Injection> ofNodes, Duration span, long nowNanos) {
+        FaultTimes faults = FaultTimes.of(ofNodes, activity.faults());
+        lastFaultNanos = faults.lastStart();
+        standstills.update(activity, faults, nowNanos);
+        missing = activity.clients().stream()
+                .filter(client -> isMissing(client, FaultTimes.of(ofNodes, activity.faultsOf(client.id())), nowNanos))
+                .map(Client::id)
+                .toList();
+        shown = shown.next(activity, missing, nowNanos - span.toNanos());
+    }
+
+    /** Returns whether a client was at work when a fault came, and is overdue. An ended one is forgotten in time. */
+    private static boolean isMissing(Client client, FaultTimes faults, long nowNanos) {
+        ClientExperience experience = client.experience();
+        if (experience.grants() == 0
+                || experience.servedNanos().isEmpty()
+                || experience.condition() == Condition.SUCCEEDED) {
+            return false;
+        }
+        long servedNanos = experience.servedNanos().getAsLong();
+        long workedNanos = client.holds().isEmpty()
+                ? servedNanos
+                : Math.max(servedNanos, Standstills.workEndNanos(client.holds().getLast()));
+        long patienceNanos = Math.max(MIN_ABSENCE_NANOS, Standstills.patienceNanos(client.holds()));
+        long activeNanos = Math.max(workedNanos, experience.lastRequestNanos().orElse(workedNanos));
+        boolean isForgotten =
+                experience.condition() == Condition.ENDED && nowNanos - activeNanos > ClusterTimeline.KEPT_NANOS;
+        return !isForgotten
+                && nowNanos - workedNanos > patienceNanos
+                && faults.affect(servedNanos, activeNanos + patienceNanos);
+    }
+
+    ShownClients shown() {
+        return shown;
+    }
+
+    List<Downtime> standstills() {
+        return standstills.all();
+    }
+
+    List<ClientLanes.Lane> lanes() {
+        return shown.byRow().entrySet().stream()
+                .map(row -> lane(row.getKey(), row.getValue()))
+                .toList();
+    }
+
+    private ClientLanes.Lane lane(int row, Client client) {
+        List<InjectedFault> faults = shown.activity().faultsOf(client.id());
+        Optional<InjectedFault> open =
+                faults.reversed().stream().filter(ShownClients::isOpen).findFirst();
+        if (open.isPresent()) {
+            return new ClientLanes.Lane(row, client, describe(open.get()), ThemeColour.WAITING);
+        }
+        if (missing.contains(client.id())) {
+            return new ClientLanes.Lane(row, client, texts.text("client.missing"), ThemeColour.ALARM);
+        }
+        return new ClientLanes.Lane(row, client, calmNote(client, faults), ThemeColour.MUTED);
+    }
+
+    private String calmNote(Client client, List<InjectedFault> faults) {
+        if (!client.connected()) {
+            return texts.text("client.gone");
+        }
+        if (!faults.isEmpty()) {
+            return describe(faults.getLast());
+        }
+        return client.pid().isPresent()
+                ? texts.text("client.process", Long.toString(client.pid().getAsLong()))
+                : "";
+    }
+
+    private String describe(InjectedFault fault) {
+        String action = texts.text("client." + fault.fault());
+        if (fault.state() != InjectedFault.State.WAITING) {
+            return texts.text("client.state." + fault.state(), action);
+        }
+        return fault.obstacle()
+                .map(obstacle -> texts.text("mark.fault", action, Texts.localized(obstacle)))
+                .orElseGet(() -> texts.text(
+                        fault.fault().canStartOn(ClientEvent.Kind.GRANT)
+                                ? "client.awaits.grant"
+                                : "client.awaits.acquire",
+                        action));
+    }
+
+    /** Sums up the application, if there is one. */
+    Optional<Headline> headline() {
+        Optional<Downtime> ongoing = standstills.ongoing();
+        if (ongoing.isPresent()) {
+            return Optional.of(withMissing(new Headline(
+                    StatusLine.Health.ALARM,
+                    texts.text("application.stands", ongoing.get().seconds()))));
+        }
+        return shown.byRow().isEmpty() ? Optional.empty() : Optional.of(withMissing(sinceLastFault()));
+    }
+
+    /** A fault can cause several standstills, and a short one at its end must not hide the long one. */
+    private Headline sinceLastFault() {
+        Optional<Downtime> longest = standstills.all().stream()
+                .filter(each -> each.toNanos() > lastFaultNanos.orElse(Long.MIN_VALUE))
+                .max(Comparator.comparingLong(Downtime::nanos));
+        if (longest.isPresent()) {
+            return new Headline(
+                    StatusLine.Health.WARNING,
+                    texts.text("application.stood", longest.get().seconds()));
+        }
+        if (missing.size() == shown.byRow().size()) {
+            return new Headline(StatusLine.Health.ALARM, texts.text("application.stopped"));
+        }
+        return new Headline(
+                StatusLine.Health.GOOD,
+                texts.text(lastFaultNanos.isPresent() ? "application.unharmed" : "application.calm"));
+    }
+
+    private Headline withMissing(Headline headline) {
+        String ids = missing.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return missing.isEmpty()
+                ? headline
+                : new Headline(
+                        StatusLine.Health.ALARM,
+                        texts.text(
+                                missing.size() == 1 ? "application.missing.one" : "application.missing.many",
+                                headline.text(),
+                                ids));
+    }
+}

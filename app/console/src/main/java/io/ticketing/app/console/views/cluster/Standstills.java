@@ -1,0 +1,135 @@
+package io.ticketing.app.console.views.cluster;
+
+import io.ticketing.app.drills.faults.clients.ClientActivity;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
+import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the periods in which no grant reached any client of the user's application, although one was due. That is so
+ * if a fault broke the rhythm of the grants, or if clients went on asking after the last hold had ended. An
+ * application that is merely idle or at work does not stand still.
+ */
+final class Standstills {
+    private static final long MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How many intervals between grants are needed to know their rhythm, and how many are used. */
+    private static final int MIN_INTERVALS = 3;
+
+    private static final int MAX_INTERVALS = 20;
+    private static final int MAX_KEPT = 600;
+
+    /** They are remembered, because the relay soon drops the holds of a fast application. */
+    private final List<Downtime> ended = new ArrayList<>();
+
+    private Optional<Downtime> ongoing = Optional.empty();
+    private long examinedNanos = Long.MIN_VALUE;
+
+    void update(ClientActivity activity, FaultTimes faults, long nowNanos) {
+        List<Hold> holds = recentHolds(activity);
+        for (int next = 0; next < holds.size(); next++) {
+            long atNanos = holds.get(next).receivedNanos();
+            if (atNanos > examinedNanos) {
+                after(holds.subList(0, next), atNanos, activity, faults).ifPresent(ended::add);
+                examinedNanos = atNanos;
+            }
+        }
+        ended.subList(0, Math.max(0, ended.size() - MAX_KEPT)).clear();
+        ongoing = activity.clients().stream().anyMatch(Standstills::isRunning)
+                ? after(holds, nowNanos, activity, faults).filter(each -> each.toNanos() == nowNanos)
+                : Optional.empty();
+    }
+
+    /** A client that has lost its only node has no connection, but its process runs. */
+    private static boolean isRunning(Client client) {
+        Condition condition = client.experience().condition();
+        return client.connected()
+                || (client.pid().isPresent() && condition != Condition.ENDED && condition != Condition.SUCCEEDED);
+    }
+
+    /** Leaves out the time of which the relay has kept only single holds, because the gaps between those are not real. */
+    private static List<Hold> recentHolds(ClientActivity activity) {
+        long sinceNanos = activity.omitted() == 0
+                ? Long.MIN_VALUE
+                : waits(activity)
+                        .filter(wait -> wait.endNanos().isPresent())
+                        .mapToLong(Wait::startNanos)
+                        .min()
+                        .orElse(Long.MIN_VALUE);
+        return activity.clients().stream()
+                .flatMap(client -> client.holds().stream())
+                .filter(hold -> hold.receivedNanos() >= sinceNanos)
+                .sorted(Comparator.comparingLong(Hold::receivedNanos))
+                .toList();
+    }
+
+    private static Stream<Wait> waits(ClientActivity activity) {
+        return activity.clients().stream().flatMap(client -> client.waits().stream());
+    }
+
+    private static Optional<Downtime> after(
+            List<Hold> holds, long toNanos, ClientActivity activity, FaultTimes faults) {
+        if (holds.isEmpty()) {
+            return unserved(activity, Long.MIN_VALUE, toNanos);
+        }
+        Hold last = holds.getLast();
+        if (toNanos - last.receivedNanos() <= MIN_NANOS) {
+            return Optional.empty();
+        }
+        long dueNanos = last.receivedNanos() + Math.max(MIN_NANOS, patienceNanos(holds));
+        if (holds.size() > MIN_INTERVALS && toNanos > dueNanos && faults.affect(last.receivedNanos(), dueNanos)) {
+            return Optional.of(new Downtime(Downtime.Kind.GRANT, last.receivedNanos(), toNanos));
+        }
+        return unserved(activity, Math.max(last.receivedNanos(), workEndNanos(last)), toNanos);
+    }
+
+    /** Returns the part of a period in which clients asked for a lock. A short pause before a retry does not end it. */
+    private static Optional<Downtime> unserved(ClientActivity activity, long fromNanos, long toNanos) {
+        LongSummaryStatistics asked = waits(activity)
+                .filter(wait -> wait.startNanos() < toNanos && wait.endNanos().orElse(toNanos) > fromNanos)
+                .flatMapToLong(wait -> LongStream.of(
+                        Math.max(fromNanos, wait.startNanos()),
+                        Math.min(toNanos, wait.endNanos().orElse(toNanos))))
+                .summaryStatistics();
+        if (fromNanos >= toNanos || asked.getCount() == 0 || asked.getMax() - asked.getMin() <= MIN_NANOS) {
+            return Optional.empty();
+        }
+        return Optional.of(new Downtime(
+                Downtime.Kind.GRANT, asked.getMin(), toNanos - asked.getMax() < MIN_NANOS ? toNanos : asked.getMax()));
+    }
+
+    static long workEndNanos(Hold hold) {
+        return Math.min(
+                hold.leaseEndNanos(),
+                hold.releasedNanos().orElse(hold.goneNanos().orElse(Long.MAX_VALUE)));
+    }
+
+    /** Returns after what time the grant that follows these is overdue: twice the upper quartile of their intervals. */
+    static long patienceNanos(List<Hold> holds) {
+        long[] intervals = IntStream.range(Math.max(1, holds.size() - MAX_INTERVALS), holds.size())
+                .mapToLong(
+                        at -> holds.get(at).receivedNanos() - holds.get(at - 1).receivedNanos())
+                .sorted()
+                .toArray();
+        return intervals.length == 0 ? 0 : 2 * intervals[intervals.length * 3 / 4];
+    }
+
+    Optional<Downtime> ongoing() {
+        return ongoing;
+    }
+
+    /** Returns the standstills, oldest first, including the one that still lasts. */
+    List<Downtime> all() {
+        return Stream.concat(ended.stream(), ongoing.stream()).toList();
+    }
+}
