@@ -73,8 +73,8 @@ final class FaultMenu extends MenuButton {
             Optional<InjectedFault> same =
                     open.stream().filter(each -> each.fault() == fault).findFirst();
             if (same.isPresent()) {
-                // Of the faults that have hit, only a pause can be ended early.
-                boolean canEnd = !same.get().hit() || fault == ClientFault.PAUSE;
+                // A reply that is being delayed cannot be hurried.
+                boolean canEnd = !same.get().hit() || (fault.hasDuration() && fault != ClientFault.DELAY_REPLY);
                 offer(
                         item,
                         texts.text("faults.undo", action),
