@@ -161,7 +161,7 @@ final class ActivityLedger {
                     waits,
                     holds,
                     lostGrants,
-                    tally.toExperience(client.process().isPresent() ? 1 : 0, directory.conditionOf(client)));
+                    tally.toExperience(client.processes(), directory.conditionOf(client)));
         }
     }
 }

@@ -27,11 +27,11 @@ public record ClientActivity(
     }
 
     /**
-     * One process or, if the process of a connection is unknown, one connection. All connections that closed before
-     * their process was found are one client.
+     * One process, or several that followed each other. If the processes are unknown, it is a series of connections.
      *
      * @param id the client's number, counted from 1 in the order of appearance
      * @param program the file name of the process's program, such as {@code python3}; empty text if it is unknown
+     * @param pid the pid of its newest process
      * @param connected whether the client has an open connection
      */
     public record Client(

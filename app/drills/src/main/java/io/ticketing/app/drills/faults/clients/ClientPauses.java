@@ -18,7 +18,7 @@ final class ClientPauses {
 
     /** Pauses the holder after this time. If that fails or the holder releases first, the fault goes on waiting. */
     void aim(ArmedFault fault, Span.Holding hold, Duration delay) {
-        Optional<ClientProcess> process = hold.connection.client.flatMap(TrackedClient::process);
+        Optional<ClientProcess> process = hold.connection.process.map(holder -> holder.description);
         if (process.isEmpty()) {
             fault.obstacle = Optional.of(AppProblem.of("client.noprocess"));
             return;

@@ -7,7 +7,6 @@ import io.ticketing.server.relay.RelayedRequest;
 import io.ticketing.server.relay.ReplyGate;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,47 +14,31 @@ import java.util.function.BooleanSupplier;
  * runs under its lock, because the relay's thread takes the lock for every message.
  */
 final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
-    /** A process closes its connections shortly before it is gone. */
-    private static final Duration EXIT_TIME = Duration.ofMillis(300);
-
-    /** The system's table of sockets is read in pieces, so a lookup can miss a socket while others open and close. */
-    private static final int MAX_LOOKUPS = 3;
-
     private final Machine machine;
-    private final ClientDirectory directory = new ClientDirectory();
+    private final ClientDirectory directory;
+    private final ProcessLookups lookups;
     private final ActivityLedger ledger = new ActivityLedger();
     private final FaultDesk desk;
     private final Exchanges exchanges;
 
     ClientTraffic(Machine machine) {
         this.machine = machine;
+        ProcessTable processes = new ProcessTable();
+        this.directory = new ClientDirectory(processes);
+        this.lookups = new ProcessLookups(this, machine, directory, new ExitWatch(this, machine, processes, ledger));
         this.desk = new FaultDesk(machine, directory, ledger, new ClientPauses(this, machine));
         this.exchanges = new Exchanges(directory, ledger, desk);
     }
 
     @Override
     public synchronized void opened(RelayedConnection relayed, long atNanos) {
-        TrackedConnection connection = directory.open(relayed, atNanos);
-        identify(connection, MAX_LOOKUPS);
+        lookups.add(directory.open(relayed, atNanos));
         exchanges.activeAt(atNanos);
     }
 
     @Override
     public synchronized void unreachable(int node, long atNanos) {
         exchanges.activeAt(atNanos);
-    }
-
-    private void identify(TrackedConnection connection, int attempts) {
-        machine.identify(connection.relayed, process -> identified(connection, process, attempts - 1));
-    }
-
-    private synchronized void identified(
-            TrackedConnection connection, Optional<ClientProcess> process, int attemptsLeft) {
-        if (process.isEmpty() && attemptsLeft > 0 && directory.isOpen(connection)) {
-            identify(connection, attemptsLeft);
-        } else {
-            directory.identified(connection, process);
-        }
     }
 
     @Override
@@ -82,26 +65,7 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
 
     @Override
     public synchronized void closed(RelayedConnection relayed, long atNanos) {
-        directory.close(relayed).ifPresent(connection -> {
-            exchanges.closed(connection, atNanos);
-            connection.client.ifPresent(client -> watchForExit(client, atNanos));
-        });
-    }
-
-    private void watchForExit(TrackedClient client, long closedNanos) {
-        client.process()
-                .ifPresent(process -> machine.schedule(EXIT_TIME, () -> {
-                    if (!machine.isAlive(process.pid())) {
-                        exited(client, closedNanos);
-                    }
-                }));
-    }
-
-    private synchronized void exited(TrackedClient client, long atNanos) {
-        client.hasEnded = true;
-        ledger.unreleased()
-                .filter(hold -> hold.connection.belongsTo(client.id()) && hold.goneNanos.isEmpty())
-                .forEach(hold -> hold.goneNanos = OptionalLong.of(atNanos));
+        directory.close(relayed).ifPresent(connection -> exchanges.closed(connection, atNanos));
     }
 
     @Override
@@ -113,7 +77,7 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
 
     synchronized Optional<ClientProcess> processOf(int client) {
         return directory.clients().stream()
-                .filter(known -> known.id() == client)
+                .filter(known -> known.id() == client && known.endedProcess().isEmpty())
                 .findFirst()
                 .flatMap(TrackedClient::process);
     }

@@ -57,6 +57,7 @@ final class Exchanges {
         List<Key> keys = acquire.keys().keys();
         longestWaitSeconds = Math.max(longestWaitSeconds, acquire.waitSeconds());
         longestLeaseSeconds = Math.max(longestLeaseSeconds, acquire.leaseSeconds());
+        directory.acquired(connection);
         connection.tally().requested(acquire);
         happened(ClientEvent.Kind.ACQUIRE, keys, acquire.atNanos());
         return new OpenRequest.Acquire(acquire, ledger.acquired(connection, keys, acquire.atNanos()));
@@ -68,6 +69,7 @@ final class Exchanges {
         ended.ifPresent(hold -> hold.connection.client.ifPresent(
                 client -> client.addWork(Duration.ofNanos(release.atNanos() - hold.receivedNanos))));
         ended.or(() -> ledger.releasedBefore(release.fencingToken(), keys)).ifPresent(hold -> {
+            connection.releasedFor = hold.connection.client;
             hold.connection.tally().requested(release);
             hold.connection.tally().connected(connection.relayed.node());
             connection.replies.expect(new OpenRequest.Release(release, hold.connection, ended.isEmpty()));

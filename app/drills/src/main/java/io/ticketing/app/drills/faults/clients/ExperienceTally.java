@@ -27,6 +27,14 @@ final class ExperienceTally {
         lastRequestNanos = Instants.later(lastRequestNanos, request.atNanos());
     }
 
+    boolean hasRequests() {
+        return lastRequestNanos.isPresent();
+    }
+
+    long grants() {
+        return grants;
+    }
+
     boolean isNewest(RelayedRequest request) {
         return request.id() == newestRequestId;
     }

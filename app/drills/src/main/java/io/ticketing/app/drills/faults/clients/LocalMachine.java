@@ -5,19 +5,21 @@ import io.ticketing.app.operations.platform.process.ProcessPauser;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.server.relay.Relay;
-import io.ticketing.server.relay.RelayOptions;
 import io.ticketing.server.relay.RelayedConnection;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The real clock and the processes of this machine. This class is thread-safe. */
 final class LocalMachine implements Machine, AutoCloseable {
@@ -34,8 +36,9 @@ final class LocalMachine implements Machine, AutoCloseable {
             1,
             0,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(RelayOptions.DEFAULT_MAX_CONNECTIONS),
-            new DefaultThreadFactory("client-lookup", true));
+            new LinkedBlockingQueue<>(),
+            new DefaultThreadFactory("client-lookup", true),
+            new ThreadPoolExecutor.DiscardPolicy());
 
     LocalMachine(Relay relay, PausePermission permission) {
         this.relay = relay;
@@ -53,19 +56,37 @@ final class LocalMachine implements Machine, AutoCloseable {
     }
 
     @Override
-    public void identify(RelayedConnection connection, Consumer<Optional<ClientProcess>> found) {
-        try {
-            lookups.execute(() -> found.accept(
-                    owners.find(connection.client().port(), connection.relay().port())
-                            .map(LocalMachine::describe)));
-        } catch (RejectedExecutionException overloaded) {
-            schedule(Duration.ZERO, () -> found.accept(Optional.empty()));
-        }
+    public void identify(List<RelayedConnection> connections, Consumer<Map<RelayedConnection, ClientProcess>> found) {
+        lookups.execute(() -> {
+            Map<RelayedConnection, ClientProcess> processes = new HashMap<>();
+            try {
+                Map<SocketOwners.Ports, Long> pids = owners.find(
+                        connections.stream().map(LocalMachine::portsOf).collect(Collectors.toSet()));
+                Map<Long, Optional<ClientProcess>> described = new HashMap<>();
+                connections.forEach(connection -> Optional.ofNullable(pids.get(portsOf(connection)))
+                        .flatMap(pid -> described.computeIfAbsent(pid, LocalMachine::describe))
+                        .ifPresent(process -> processes.put(connection, process)));
+            } finally {
+                // The next lookup starts only after this one has reported.
+                found.accept(processes);
+            }
+        });
     }
 
-    private static ClientProcess describe(long pid) {
-        String command = commandOf(pid).orElse("");
-        return new ClientProcess(pid, command.substring(command.lastIndexOf('/') + 1));
+    private static SocketOwners.Ports portsOf(RelayedConnection connection) {
+        return new SocketOwners.Ports(
+                connection.client().port(), connection.relay().port());
+    }
+
+    /** Reads the program last, because the ancestors are complete only if the process was still running. */
+    private static Optional<ClientProcess> describe(long pid) {
+        List<Long> ancestors = ProcessHandle.of(pid).stream()
+                .flatMap(ProcessTree::lineage)
+                .skip(1)
+                .map(ProcessHandle::pid)
+                .toList();
+        return commandOf(pid)
+                .map(command -> new ClientProcess(pid, command.substring(command.lastIndexOf('/') + 1), ancestors));
     }
 
     private static Optional<String> commandOf(long pid) {

@@ -2,9 +2,13 @@ package io.ticketing.app.drills.faults.clients;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Finds the owner of a connection with the program {@code lsof}, as on macOS. Without it, no owner is found. */
 final class LsofSocketOwners implements SocketOwners {
@@ -12,16 +16,27 @@ final class LsofSocketOwners implements SocketOwners {
     private static final int MAX_BYTES = 1 << 20;
 
     @Override
-    public Optional<Long> find(int localPort, int remotePort) {
+    public Map<Ports, Long> find(Set<Ports> connections) {
+        String output = list(connections.stream()
+                .map(ports -> Integer.toString(ports.remote()))
+                .distinct()
+                .collect(Collectors.joining(",")));
+        Map<Ports, Long> owners = new HashMap<>();
+        connections.forEach(
+                ports -> parse(output, ports.local(), ports.remote()).ifPresent(pid -> owners.put(ports, pid)));
+        return owners;
+    }
+
+    private static String list(String ports) {
         try {
-            Process lsof = new ProcessBuilder("lsof", "-nP", "-iTCP:" + localPort, "-Fpn")
+            Process lsof = new ProcessBuilder("lsof", "-nP", "-iTCP:" + ports, "-Fpn")
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             CompletableFuture.delayedExecutor(MAX_SECONDS, TimeUnit.SECONDS).execute(lsof::destroyForcibly);
             byte[] output = lsof.getInputStream().readNBytes(MAX_BYTES);
-            return parse(new String(output, StandardCharsets.UTF_8), localPort, remotePort);
+            return new String(output, StandardCharsets.UTF_8);
         } catch (IOException missing) {
-            return Optional.empty();
+            return "";
         }
     }
 

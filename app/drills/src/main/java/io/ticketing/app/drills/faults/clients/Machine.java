@@ -3,6 +3,8 @@ package io.ticketing.app.drills.faults.clients;
 import io.ticketing.problem.Problem;
 import io.ticketing.server.relay.RelayedConnection;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -13,8 +15,8 @@ interface Machine {
     /** Runs the task after this time, on a thread other than the relay's. */
     void schedule(Duration delay, Runnable task);
 
-    /** Looks for the connection's process, and passes the result on a thread other than the relay's. */
-    void identify(RelayedConnection connection, Consumer<Optional<ClientProcess>> found);
+    /** Looks for the connections' processes, and passes those that it found on a thread other than the relay's. */
+    void identify(List<RelayedConnection> connections, Consumer<Map<RelayedConnection, ClientProcess>> found);
 
     /** Returns whether the process still runs. Do not call it on the relay's thread. */
     boolean isAlive(long pid);

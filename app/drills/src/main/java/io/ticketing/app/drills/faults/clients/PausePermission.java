@@ -1,9 +1,7 @@
 package io.ticketing.app.drills.faults.clients;
 
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Decides which processes may be paused: at first none. Any program on this machine can connect to the relay, and a
@@ -26,12 +24,8 @@ final class PausePermission {
     boolean covers(long pid) {
         return ProcessHandle.of(pid)
                 .filter(process -> !process.equals(ProcessHandle.current()))
-                .filter(process -> chosen.contains(process) || lineage(process).anyMatch(families::contains))
+                .filter(process ->
+                        chosen.contains(process) || ProcessTree.lineage(process).anyMatch(families::contains))
                 .isPresent();
-    }
-
-    private static Stream<ProcessHandle> lineage(ProcessHandle process) {
-        return Stream.iterate(Optional.of(process), Optional::isPresent, child -> child.flatMap(ProcessHandle::parent))
-                .flatMap(Optional::stream);
     }
 }

@@ -4,19 +4,25 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the owner of a connection in Linux's {@code /proc}: first the socket's inode, then a process that has it open. */
 final class ProcSocketOwners implements SocketOwners {
-    private static final int LOCAL_COLUMN = 1;
-    private static final int REMOTE_COLUMN = 2;
-    private static final int INODE_COLUMN = 9;
+    /** A closed connection lingers in the table with the inode 0, and does not match. */
+    private static final Pattern ROW = Pattern.compile(
+            " *\\d+: \\w+:(?<local>\\p{XDigit}{4}) \\w+:(?<remote>\\p{XDigit}{4})(?: ++\\S++){6} +(?<inode>[1-9]\\d*)");
 
     private final Path proc;
     private final Set<Long> earlierOwners = new LinkedHashSet<>();
@@ -26,49 +32,57 @@ final class ProcSocketOwners implements SocketOwners {
     }
 
     @Override
-    public Optional<Long> find(int localPort, int remotePort) {
-        return inode("net/tcp", localPort, remotePort)
-                .or(() -> inode("net/tcp6", localPort, remotePort))
-                .flatMap(inode -> owner("socket:[" + inode + "]"));
+    public Map<Ports, Long> find(Set<Ports> connections) {
+        Set<Ports> missing = new HashSet<>(connections);
+        Map<String, Ports> sockets = new HashMap<>();
+        readTable("net/tcp", missing, sockets);
+        readTable("net/tcp6", missing, sockets);
+
+        // A connection may close sooner than all processes can be searched, so the earlier owners come first.
+        Map<Ports, Long> owners = new HashMap<>();
+        earlierOwners.removeIf(pid -> !Files.exists(proc.resolve(pid.toString())));
+        search(earlierOwners, sockets, owners);
+        if (!sockets.isEmpty()) {
+            search(newestFirst(), sockets, owners);
+        }
+        earlierOwners.addAll(owners.values());
+        return owners;
     }
 
-    private Optional<String> inode(String table, int localPort, int remotePort) {
-        String local = String.format(Locale.ROOT, ":%04X", localPort);
-        String remote = String.format(Locale.ROOT, ":%04X", remotePort);
+    /** Moves the connections that the table lists from {@code missing} to {@code sockets}. */
+    private void readTable(String table, Set<Ports> missing, Map<String, Ports> sockets) {
         try (Stream<String> lines = Files.lines(proc.resolve(table))) {
-            return lines.filter(line -> line.contains(local))
-                    .map(line -> line.strip().split(" +", -1))
-                    .filter(row -> row.length > INODE_COLUMN
-                            && row[LOCAL_COLUMN].endsWith(local)
-                            && row[REMOTE_COLUMN].endsWith(remote))
-                    .map(row -> row[INODE_COLUMN])
-                    // A closed connection lingers in the table without an inode.
-                    .filter(inode -> !inode.equals("0"))
-                    .findFirst();
+            Iterator<String> rows = lines.iterator();
+            while (!missing.isEmpty() && rows.hasNext()) {
+                Matcher row = ROW.matcher(rows.next());
+                if (row.lookingAt()) {
+                    Ports ports = new Ports(
+                            Integer.parseInt(row.group("local"), 16), Integer.parseInt(row.group("remote"), 16));
+                    if (missing.remove(ports)) {
+                        sockets.put("socket:[" + row.group("inode") + "]", ports);
+                    }
+                }
+            }
         } catch (IOException | UncheckedIOException unreadable) {
-            return Optional.empty();
+            // A system without IPv6 has no table for it.
         }
     }
 
-    /**
-     * Tries the owners of earlier connections first. During a failover, a client's connection may close sooner than all
-     * processes can be searched, and would then be shown as a client of its own.
-     */
-    private Optional<Long> owner(String socket) {
-        earlierOwners.removeIf(pid -> !Files.exists(proc.resolve(pid.toString())));
-        Optional<Long> owner = earlierOwners.stream()
-                .filter(pid -> hasOpen(pid, socket))
-                .findFirst()
-                .or(() -> anyOwner(socket))
-                .map(pid -> eldestOwner(pid, socket));
-        owner.ifPresent(earlierOwners::add);
-        return owner;
+    /** Moves the connections that these processes have open from {@code sockets} to {@code owners}. */
+    private void search(Collection<Long> pids, Map<String, Ports> sockets, Map<Ports, Long> owners) {
+        for (long pid : pids) {
+            if (sockets.isEmpty()) {
+                return;
+            }
+            openFiles(pid).forEach(file -> Optional.ofNullable(sockets.remove(file))
+                    .ifPresent(ports -> owners.put(ports, eldestOwner(pid, file))));
+        }
     }
 
     /** A forked child inherits its parent's sockets, but the client is the process that connected. */
     private long eldestOwner(long pid, String socket) {
         return parentOf(pid)
-                .filter(parent -> hasOpen(parent, socket))
+                .filter(parent -> openFiles(parent).anyMatch(socket::equals))
                 .map(parent -> eldestOwner(parent, socket))
                 .orElse(pid);
     }
@@ -77,19 +91,18 @@ final class ProcSocketOwners implements SocketOwners {
         return ProcessHandle.of(pid).flatMap(ProcessHandle::parent).map(ProcessHandle::pid);
     }
 
-    private boolean hasOpen(long pid, String socket) {
-        return entries(proc.resolve(pid + "/fd")).stream().anyMatch(link -> pointsTo(link, socket));
+    private Stream<String> openFiles(long pid) {
+        return entries(proc.resolve(pid + "/fd")).stream().map(ProcSocketOwners::targetOf);
     }
 
-    /** Tries the highest pids first, because the clients of a drill were started recently. */
-    private Optional<Long> anyOwner(String socket) {
+    /** Returns the highest pids first, because the clients of a drill were started recently. */
+    private List<Long> newestFirst() {
         return entries(proc).stream()
                 .map(directory -> String.valueOf(directory.getFileName()))
                 .filter(name -> name.chars().allMatch(Character::isDigit))
                 .map(Long::valueOf)
                 .sorted(Comparator.reverseOrder())
-                .filter(pid -> hasOpen(pid, socket))
-                .findFirst();
+                .toList();
     }
 
     private static List<Path> entries(Path directory) {
@@ -100,11 +113,11 @@ final class ProcSocketOwners implements SocketOwners {
         }
     }
 
-    private static boolean pointsTo(Path link, String socket) {
+    private static String targetOf(Path link) {
         try {
-            return Files.readSymbolicLink(link).toString().equals(socket);
+            return Files.readSymbolicLink(link).toString();
         } catch (IOException closed) {
-            return false;
+            return "";
         }
     }
 }

@@ -2,12 +2,16 @@ package io.ticketing.app.drills.faults.clients;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
 
 /** Finds the process that owns a TCP connection on this machine. A lookup blocks. Use it from one thread. */
 interface SocketOwners {
-    /** Returns the pid of the process that connects from the first port to the second, if this user can see it. */
-    Optional<Long> find(int localPort, int remotePort);
+    /** A connection, as seen by the process that opened it. */
+    record Ports(int local, int remote) {}
+
+    /** Returns the pids of those owners that this user can see. Many connections take hardly longer than one. */
+    Map<Ports, Long> find(Set<Ports> connections);
 
     static SocketOwners ofThisSystem() {
         Path proc = Path.of("/proc");

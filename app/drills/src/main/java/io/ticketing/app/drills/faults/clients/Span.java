@@ -97,6 +97,11 @@ abstract sealed class Span {
             return tookOver || releasedNanos.isEmpty() || releasedNanos.getAsLong() - leaseEndNanos > 0;
         }
 
+        void noticeExit() {
+            connection.process.ifPresent(process -> process.endedNanos()
+                    .ifPresent(endedNanos -> goneNanos = OptionalLong.of(Instants.later(endedNanos, receivedNanos))));
+        }
+
         /** Counts the end of the lease and the takeover. A client suffers neither before it has the grant. */
         void addHardshipsTo(ExperienceTally tally, long nowNanos) {
             long endedNanos = Instants.later(leaseEndNanos, receivedNanos);

@@ -10,15 +10,24 @@ final class TrackedClient {
     private static final int SAMPLES = 9;
 
     final ExperienceTally tally = new ExperienceTally();
-    boolean hasEnded;
+    /** Whether its process was short-lived, and later ones like it have continued other clients. */
+    boolean isLeftOver;
 
     private final int id;
-    private final Optional<ClientProcess> process;
     private final Deque<Duration> recentWork = new ArrayDeque<>();
+    private Optional<TrackedProcess> process = Optional.empty();
+    private int processes;
+    private long earlierGrants;
 
-    TrackedClient(int id, Optional<ClientProcess> process) {
+    TrackedClient(int id) {
         this.id = id;
-        this.process = process;
+    }
+
+    void continueWith(TrackedProcess next) {
+        process = Optional.of(next);
+        processes++;
+        earlierGrants = tally.grants();
+        isLeftOver = false;
     }
 
     int id() {
@@ -26,7 +35,19 @@ final class TrackedClient {
     }
 
     Optional<ClientProcess> process() {
-        return process;
+        return process.map(newest -> newest.description);
+    }
+
+    Optional<TrackedProcess> endedProcess() {
+        return process.filter(TrackedProcess::hasEnded);
+    }
+
+    int processes() {
+        return processes;
+    }
+
+    long grantsOfProcess() {
+        return tally.grants() - earlierGrants;
     }
 
     void addWork(Duration work) {

@@ -4,6 +4,7 @@ import io.ticketing.server.relay.RelayedConnection;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** The state of one connection through the relay. The lock of {@link ClientTraffic} guards it. */
@@ -13,11 +14,18 @@ final class TrackedConnection {
     /** The unreleased holds that were granted on this connection. */
     final Set<Span.Holding> holds = new HashSet<>();
 
-    /** Empty until the lookup of the process has ended. */
+    Optional<TrackedProcess> process = Optional.empty();
+    OptionalLong closedNanos = OptionalLong.empty();
+    boolean hasAcquired;
+    /** The client whose lock was last released on this connection. */
+    Optional<TrackedClient> releasedFor = Optional.empty();
+    /** Empty at least until the lookup of the process has ended. */
     Optional<TrackedClient> client = Optional.empty();
     /** Whether the lookup has ended without finding a process. */
     boolean anonymous;
-    /** Whether a node has decided an acquire, rather than only redirected it or lost its leadership. */
+    /** Whether it closed before the lookup had ended. */
+    boolean wasBrief;
+    /** Whether a node or a fault has decided an acquire. A redirect or a lost leadership decides nothing. */
     boolean served;
 
     /** What happened before the client was known. */
@@ -55,7 +63,13 @@ final class TrackedConnection {
         }
     }
 
+    boolean isOpen() {
+        return closedNanos.isEmpty();
+    }
+
     void closed(long atNanos) {
+        closedNanos = OptionalLong.of(atNanos);
+        process.ifPresent(owner -> owner.closedConnection(atNanos));
         replies.abandon(atNanos);
         holds.forEach(hold -> hold.wasCutOff = hold.isHeldAt(atNanos));
     }

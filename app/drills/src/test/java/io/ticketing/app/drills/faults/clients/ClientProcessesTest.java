@@ -9,6 +9,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -22,10 +24,11 @@ class ClientProcessesTest {
         SocketOwners owners = new ProcSocketOwners(Path.of("/proc"));
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket client = new Socket(server.getInetAddress(), server.getLocalPort())) {
-            assertThat(owners.find(client.getLocalPort(), server.getLocalPort()))
-                    .contains(ProcessHandle.current().pid());
-            assertThat(owners.find(client.getLocalPort(), client.getLocalPort()))
-                    .isEmpty();
+            var real = new SocketOwners.Ports(client.getLocalPort(), server.getLocalPort());
+            var absent = new SocketOwners.Ports(client.getLocalPort(), client.getLocalPort());
+
+            assertThat(owners.find(Set.of(real, absent)))
+                    .isEqualTo(Map.of(real, ProcessHandle.current().pid()));
         }
     }
 
@@ -38,8 +41,9 @@ class ClientProcessesTest {
             try (Socket accepted = server.accept()) {
                 assertThat(parent.inputReader().readLine()).isEqualTo("forked");
 
-                assertThat(new ProcSocketOwners(Path.of("/proc")).find(accepted.getPort(), server.getLocalPort()))
-                        .contains(parent.pid());
+                var ports = new SocketOwners.Ports(accepted.getPort(), server.getLocalPort());
+                assertThat(new ProcSocketOwners(Path.of("/proc")).find(Set.of(ports)))
+                        .containsEntry(ports, parent.pid());
             } finally {
                 parent.descendants().forEach(ProcessHandle::destroy);
             }

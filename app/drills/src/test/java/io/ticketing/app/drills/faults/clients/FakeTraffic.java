@@ -15,8 +15,11 @@ import io.ticketing.server.relay.ReplyGate.Refusal;
 import io.ticketing.testing.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,11 +32,13 @@ public final class FakeTraffic implements Machine {
     final Set<Long> foreign = new HashSet<>();
     final Set<Long> ended = new HashSet<>();
     final List<RelayedConnection> cut = new ArrayList<>();
+    final List<RelayedConnection> lookedUp = new ArrayList<>();
     int failingLookups;
     /** The node to which new connections lead. */
     int node;
 
     private final VirtualClock clock = new VirtualClock(0);
+    private final Map<Integer, List<Long>> ancestors = new HashMap<>();
     private long lastId;
 
     public ClientControl control() {
@@ -52,6 +57,18 @@ public final class FakeTraffic implements Machine {
         RelayedConnection connection = open(pid);
         pass(Duration.ZERO);
         return connection;
+    }
+
+    /** Connects a process that has these ancestors, the parent first. */
+    public RelayedConnection connectBelow(int pid, long... lineage) {
+        ancestors.put(pid, Arrays.stream(lineage).boxed().toList());
+        return connect(pid);
+    }
+
+    /** Closes the connection and ends its process. */
+    public void exit(RelayedConnection connection) {
+        ended.add((long) connection.client().port());
+        close(connection);
     }
 
     /** Opens a connection whose process is looked up only when time passes. */
@@ -139,11 +156,16 @@ public final class FakeTraffic implements Machine {
     }
 
     @Override
-    public void identify(RelayedConnection connection, Consumer<Optional<ClientProcess>> found) {
-        int pid = failingLookups-- > 0 ? 0 : connection.client().port();
-        schedule(
-                Duration.ZERO,
-                () -> found.accept(pid == 0 ? Optional.empty() : Optional.of(new ClientProcess(pid, "bank"))));
+    public void identify(List<RelayedConnection> connections, Consumer<Map<RelayedConnection, ClientProcess>> found) {
+        lookedUp.addAll(connections);
+        Map<RelayedConnection, ClientProcess> processes = new HashMap<>();
+        for (RelayedConnection connection : connections) {
+            int pid = failingLookups-- > 0 ? 0 : connection.client().port();
+            if (pid != 0) {
+                processes.put(connection, new ClientProcess(pid, "bank", ancestors.getOrDefault(pid, List.of())));
+            }
+        }
+        schedule(Duration.ZERO, () -> found.accept(processes));
     }
 
     @Override
