@@ -15,8 +15,8 @@ final class ArmedFault {
 
     /** Whether a pause has chosen its hold, and waits for the middle of the work. */
     boolean aiming;
-    /** The process that this fault keeps paused. */
-    OptionalLong pausedPid = OptionalLong.empty();
+    /** The processes that this fault keeps paused. */
+    Optional<PausedWork> paused = Optional.empty();
 
     Optional<Problem> obstacle = Optional.empty();
 
@@ -93,6 +93,6 @@ final class ArmedFault {
         if (startNanos.isEmpty()) {
             return withdrawn ? State.NOT_EXERCISED : State.WAITING;
         }
-        return pausedPid.isPresent() || endNanos - nowNanos > 0 ? State.ACTIVE : State.OVER;
+        return paused.isPresent() || endNanos - nowNanos > 0 ? State.ACTIVE : State.OVER;
     }
 }

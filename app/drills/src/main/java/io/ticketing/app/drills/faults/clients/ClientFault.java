@@ -10,7 +10,7 @@ public enum ClientFault {
     CUT_CONNECTION("cut-connection"),
     /** A grant is held back for so long that its lease ends while the client works. */
     END_LEASE("end-lease"),
-    /** The client's process is paused with SIGSTOP while it holds a lock, by default until after the lease. */
+    /** The client and its descendants are paused while it holds a lock, by default until after the lease. */
     PAUSE("pause-client"),
     /** For a while, the relay answers acquires with T instead of passing them on. */
     TIME_OUT("time-out"),

@@ -4,21 +4,31 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Pauses holders in the middle of their work, and resumes them. Call its methods with the given lock held. */
 final class ClientPauses {
+    /** A parent such as {@code ticketing acquire} would otherwise end its command before that can write late. */
+    private static final Duration HEAD_START = Duration.ofMillis(300);
+
+    private static final Duration LOOKUP_INTERVAL = Duration.ofMillis(5);
+
     private final Object lock;
     private final Machine machine;
+    private final ProcessTable processes;
 
-    ClientPauses(Object lock, Machine machine) {
+    ClientPauses(Object lock, Machine machine, ProcessTable processes) {
         this.lock = lock;
         this.machine = machine;
+        this.processes = processes;
     }
 
     /** Pauses the holder after this time. If that fails or the holder releases first, the fault goes on waiting. */
     void aim(ArmedFault fault, Span.Holding hold, Duration delay) {
         Optional<ClientProcess> process = hold.connection.process.map(holder -> holder.description);
+        if (process.isEmpty() && !hold.connection.anonymous) {
+            aimAfterLookup(fault, hold, delay);
+            return;
+        }
         if (process.isEmpty()) {
             fault.obstacle = Optional.of(AppProblem.of("client.noprocess"));
             return;
@@ -28,14 +38,23 @@ final class ClientPauses {
         fault.aiming = true;
         machine.schedule(Duration.ZERO, () -> {
             Optional<Problem> refusal = machine.preparePause(pid);
-            machine.schedule(Duration.ofNanos(dueNanos - machine.nanos()), () -> {
-                synchronized (lock) {
-                    fault.aiming = false;
-                    if (fault.isWaiting()) {
-                        fault.obstacle = refusal.or(() -> pause(fault, hold, pid));
-                    }
+            after(Duration.ofNanos(dueNanos - machine.nanos()), () -> {
+                fault.aiming = false;
+                if (fault.isWaiting()) {
+                    fault.obstacle = refusal.or(() -> pause(fault, hold, pid));
                 }
             });
+        });
+    }
+
+    /** A new process that does not have to wait gets its grant sooner than it is found. */
+    private void aimAfterLookup(ArmedFault fault, Span.Holding hold, Duration delay) {
+        fault.aiming = true;
+        after(LOOKUP_INTERVAL, () -> {
+            fault.aiming = false;
+            if (fault.isWaiting()) {
+                aim(fault, hold, delay.minus(LOOKUP_INTERVAL));
+            }
         });
     }
 
@@ -44,27 +63,40 @@ final class ClientPauses {
         if (!hold.isHeldAt(nowNanos)) {
             return Optional.of(AppProblem.of("client.quick"));
         }
-        Optional<Problem> failure = machine.pause(pid);
+        PausedWork work = new PausedWork(lock, machine, processes, pid);
+        Optional<Problem> failure = work.pause();
         if (failure.isEmpty()) {
             Duration duration =
                     fault.order.duration().orElse(FaultTiming.PAUSE_OVERHANG.plusNanos(hold.leaseEndNanos - nowNanos));
             fault.hit(hold.connection, nowNanos, nowNanos + duration.toNanos());
-            fault.pausedPid = OptionalLong.of(pid);
-            machine.schedule(duration, () -> {
-                synchronized (lock) {
-                    resume(fault);
-                }
-            });
+            fault.paused = Optional.of(work);
+            after(duration, () -> resume(fault));
         }
         return failure;
     }
 
-    /** Resumes the process, if the fault still pauses it. */
+    /** Resumes what the fault still pauses: first the descendants, and a moment later the client's own process. */
     void resume(ArmedFault fault) {
-        fault.pausedPid.ifPresent(pid -> {
-            machine.resume(pid);
+        if (fault.paused.isPresent() && fault.paused.get().resumeDescendants()) {
+            after(HEAD_START, () -> resumeAtOnce(fault));
+        } else {
+            resumeAtOnce(fault);
+        }
+    }
+
+    void resumeAtOnce(ArmedFault fault) {
+        fault.paused.ifPresent(work -> {
+            work.resumeAll();
             fault.endAt(machine.nanos());
         });
-        fault.pausedPid = OptionalLong.empty();
+        fault.paused = Optional.empty();
+    }
+
+    private void after(Duration delay, Runnable task) {
+        machine.schedule(delay, () -> {
+            synchronized (lock) {
+                task.run();
+            }
+        });
     }
 }

@@ -26,7 +26,7 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
         ProcessTable processes = new ProcessTable();
         this.directory = new ClientDirectory(processes);
         this.lookups = new ProcessLookups(this, machine, directory, new ExitWatch(this, machine, processes, ledger));
-        this.desk = new FaultDesk(machine, directory, ledger, new ClientPauses(this, machine));
+        this.desk = new FaultDesk(machine, directory, ledger, new ClientPauses(this, machine, processes));
         this.exchanges = new Exchanges(directory, ledger, desk);
     }
 

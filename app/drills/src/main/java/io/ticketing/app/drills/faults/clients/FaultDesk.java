@@ -87,6 +87,7 @@ final class FaultDesk {
 
     void undoAll() {
         faults.keySet().forEach(this::undo);
+        faults.values().forEach(pauses::resumeAtOnce);
     }
 
     InjectedFault fault(int id) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -97,6 +98,11 @@ final class LocalMachine implements Machine, AutoCloseable {
     @Override
     public boolean isAlive(long pid) {
         return commandOf(pid).isPresent();
+    }
+
+    @Override
+    public List<Long> descendants(long pid, Set<Long> spared) {
+        return ProcessTree.descendants(pid, spared);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The processes that have connected, and their ancestors. The lock of {@link ClientTraffic} guards it. */
 final class ProcessTable {
@@ -42,6 +43,13 @@ final class ProcessTable {
         return process.ancestors.stream()
                 .filter(ancestor -> ancestor.equals(livingAncestors.get(ancestor.pid())))
                 .findFirst();
+    }
+
+    Set<Long> clientPids() {
+        return byPid.values().stream()
+                .filter(process -> process.client.isPresent())
+                .map(process -> process.description.pid())
+                .collect(Collectors.toSet());
     }
 
     Set<Long> livingPids() {

@@ -107,4 +107,19 @@ class ClientProcessesTest {
             stranger.destroy();
         }
     }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The processes are shell scripts.")
+    void aSparedProcessKeepsItsOwnDescendants() throws IOException {
+        Process root = new ProcessBuilder("sh", "-c", "sh -c 'sleep 600 & echo $$; echo $!; wait' & wait").start();
+        try {
+            long child = Long.parseLong(root.inputReader().readLine());
+            long grandchild = Long.parseLong(root.inputReader().readLine());
+
+            assertThat(ProcessTree.descendants(root.pid(), Set.of(root.pid()))).containsOnly(child, grandchild);
+            assertThat(ProcessTree.descendants(root.pid(), Set.of(child))).isEmpty();
+        } finally {
+            root.descendants().forEach(ProcessHandle::destroy);
+        }
+    }
 }

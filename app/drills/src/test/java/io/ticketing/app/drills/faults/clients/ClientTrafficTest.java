@@ -228,6 +228,38 @@ class ClientTrafficTest {
     }
 
     @Test
+    void descendantsThatAreNoClientsArePausedTooAndResumedFirst() {
+        fake.fork(101, 100);
+        fake.connectBelow(102, 100);
+        fake.grant(ada, "k", 1);
+        int id = traffic.inject(FaultOrder.of(ClientFault.PAUSE, 1));
+        fake.passMillis(1);
+        fake.fork(103, 101, 100);
+        fake.passMillis(9);
+        assertThat(fake.paused).containsOnly(100L, 101L, 103L);
+
+        fake.passMillis(3_990);
+        assertThat(fake.paused).containsOnly(100L);
+        assertThat(traffic.fault(id).state()).isEqualTo(State.ACTIVE);
+        fake.passMillis(300);
+        assertThat(fake.paused).isEmpty();
+        assertThat(traffic.fault(id).state()).isEqualTo(State.OVER);
+    }
+
+    @Test
+    void aHolderThatIsFoundAfterItsGrantIsPausedUntilTheDrillEnds() {
+        fake.fork(301, 300);
+        inject(ClientFault.PAUSE, ClientEvent.NEXT_GRANT);
+        fake.grant(fake.open(300), "k", 1);
+        fake.passMillis(20);
+        assertThat(fake.paused).containsOnly(300L, 301L);
+
+        traffic.undoAll();
+
+        assertThat(fake.paused).isEmpty();
+    }
+
+    @Test
     void aPauseThatComesTooLateTriesTheNextHolder() {
         int id = inject(ClientFault.PAUSE, ClientEvent.NEXT_GRANT);
         work(10);

@@ -61,8 +61,12 @@ public final class FakeTraffic implements Machine {
 
     /** Connects a process that has these ancestors, the parent first. */
     public RelayedConnection connectBelow(int pid, long... lineage) {
-        ancestors.put(pid, Arrays.stream(lineage).boxed().toList());
+        fork(pid, lineage);
         return connect(pid);
+    }
+
+    void fork(int pid, long... lineage) {
+        ancestors.put(pid, Arrays.stream(lineage).boxed().toList());
     }
 
     /** Closes the connection and ends its process. */
@@ -171,6 +175,15 @@ public final class FakeTraffic implements Machine {
     @Override
     public boolean isAlive(long pid) {
         return !ended.contains(pid);
+    }
+
+    @Override
+    public List<Long> descendants(long pid, Set<Long> spared) {
+        return ancestors.keySet().stream()
+                .filter(other -> ancestors.get(other).contains(pid))
+                .map(Integer::longValue)
+                .filter(other -> !spared.contains(other))
+                .toList();
     }
 
     @Override
