@@ -17,18 +17,39 @@ public final class EventText {
                     + ")|(?<number>[1-9]\\d{0,8})(?:st|nd|rd|th)) +)?"
                     + "(?<kind>acquire|grant|release)(?: +of +(?<keys>\\P{Cntrl}+))?",
             Pattern.CASE_INSENSITIVE);
+    private static final String QUOTE = "[\"'`´“”„‘’‚«»‹›]";
+    private static final Pattern QUOTED = Pattern.compile(QUOTE + "(.+)" + QUOTE);
+
+    /** Matches a key that needs no quotes. A lone quote or a pasted invisible character would keep it from matching. */
+    private static final Pattern BARE_KEY = Pattern.compile("(?!" + QUOTE + ")[^\\p{Z}\\p{Cf}]+(?<!" + QUOTE + ")");
 
     private EventText() {}
 
+    /** Returns empty if the text is no event, or if its key is mistyped so that the event would never happen. */
     static Optional<ClientEvent> parse(String text) {
-        Matcher event = EVENT.matcher(text);
+        Matcher event = EVENT.matcher(betweenQuotes(text).orElse(text).replace('\t', ' '));
         if (!event.matches()) {
             return Optional.empty();
         }
+        Optional<String> typed = Optional.ofNullable(event.group("keys"));
+        Optional<KeyPattern> keys = typed.flatMap(EventText::keys);
+        if (typed.isPresent() && keys.isEmpty()) {
+            return Optional.empty();
+        }
         return Optional.of(new ClientEvent(
-                ordinal(event),
-                ClientEvent.Kind.valueOf(event.group("kind").toUpperCase(Locale.ROOT)),
-                Optional.ofNullable(event.group("keys")).map(KeyPattern::new)));
+                ordinal(event), ClientEvent.Kind.valueOf(event.group("kind").toUpperCase(Locale.ROOT)), keys));
+    }
+
+    private static Optional<KeyPattern> keys(String typed) {
+        return betweenQuotes(typed)
+                .or(() -> Optional.of(typed).filter(BARE_KEY.asMatchPredicate()))
+                .filter(key -> !key.contains(" "))
+                .map(KeyPattern::new);
+    }
+
+    private static Optional<String> betweenQuotes(String text) {
+        Matcher quoted = QUOTED.matcher(text);
+        return quoted.matches() ? Optional.of(quoted.group(1)) : Optional.empty();
     }
 
     private static int ordinal(Matcher event) {
@@ -41,7 +62,11 @@ public final class EventText {
     /** Returns the event as a plan spells it. */
     public static String format(ClientEvent event) {
         return ordinal(event.ordinal()) + " " + event.kind().name().toLowerCase(Locale.ROOT)
-                + event.keys().map(keys -> " of " + keys.text()).orElse("");
+                + event.keys().map(keys -> " of " + quotedIfNeeded(keys.text())).orElse("");
+    }
+
+    private static String quotedIfNeeded(String key) {
+        return BARE_KEY.matcher(key).matches() ? key : '"' + key + '"';
     }
 
     private static String ordinal(int number) {

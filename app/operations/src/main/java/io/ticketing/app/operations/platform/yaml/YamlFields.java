@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -33,6 +34,7 @@ public final class YamlFields {
     private final Node node;
     private final YamlProblems problems;
     private final Map<String, Node> values = new LinkedHashMap<>();
+    private final Map<String, Node> nameNodes = new LinkedHashMap<>();
 
     private YamlFields(Node node, YamlProblems problems) {
         this.node = node;
@@ -41,6 +43,8 @@ public final class YamlFields {
 
     /** Parses YAML text. If it is not YAML, an error is recorded, and if it has no content, {@code empty} is. */
     public static Optional<Node> compose(String text, YamlProblems problems, Problem empty) {
+        List<TypedLine> lines = text.lines().map(TypedLine::new).toList();
+        problems.explainFrom(lines);
         try {
             Optional<Node> root = new Compose(LoadSettings.builder().build()).composeString(text);
             if (root.isEmpty()) {
@@ -48,8 +52,11 @@ public final class YamlFields {
             }
             return root;
         } catch (MarkedYamlEngineException notYaml) {
-            int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            problems.add(line, AppProblem.of("scenario.yaml.line", notYaml.getProblem()));
+            new SyntaxDiagnosis(lines, notYaml).reportTo(problems);
+        } catch (ReaderException forbidden) {
+            int character = forbidden.getCodePoint();
+            long line = text.substring(0, text.indexOf(character) + 1).lines().count();
+            problems.add((int) line, AppProblem.of("yaml.invisible", "U+%04X".formatted(character)));
         } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
             // The parser throws NumberFormatException for an escape outside the Unicode range, and StackOverflowError
             // for very deep nesting.
@@ -71,6 +78,7 @@ public final class YamlFields {
 
     private void add(NodeTuple tuple) {
         String name = tuple.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
+        nameNodes.putIfAbsent(name, tuple.getKeyNode());
         if (values.putIfAbsent(name, tuple.getValueNode()) != null) {
             problems.add(tuple.getKeyNode(), AppProblem.of("scenario.twice", name));
         }
@@ -101,9 +109,9 @@ public final class YamlFields {
 
     /** Records an error for every field that is not in {@code names}. */
     public void allowOnly(Collection<String> names) {
-        values.forEach((name, value) -> {
+        nameNodes.forEach((name, nameNode) -> {
             if (!names.contains(name)) {
-                problems.add(value, AppProblem.of("scenario.unknown", name, NameSuggester.hint(name, names)));
+                problems.add(nameNode, AppProblem.of("scenario.unknown", name, NameSuggester.hint(name, names)));
             }
         });
     }

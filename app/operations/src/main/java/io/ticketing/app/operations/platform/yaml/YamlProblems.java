@@ -1,10 +1,13 @@
 package io.ticketing.app.operations.platform.yaml;
 
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** Collects up to 20 errors in the YAML file of one scenario or fault plan. */
 public final class YamlProblems {
@@ -12,6 +15,7 @@ public final class YamlProblems {
 
     private final String file;
     private final Map<YamlProblem, Integer> lines = new LinkedHashMap<>();
+    private List<TypedLine> source = List.of();
 
     public YamlProblems(String file) {
         this.file = file;
@@ -21,8 +25,27 @@ public final class YamlProblems {
         return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
     }
 
+    void explainFrom(List<TypedLine> source) {
+        this.source = source;
+    }
+
+    /** Records an error. A slip can give valid YAML with another meaning, so a slip in the same line is named first. */
     public void add(Node node, Problem problem) {
-        add(lineOf(node), problem);
+        int line = lineOf(node);
+        if (line <= source.size()) {
+            source.get(line - 1)
+                    .slipInStructure()
+                    .or(() -> TypedLine.invisibleIn(problem.toString()))
+                    .or(() -> typographicQuotes(node))
+                    .ifPresent(slip -> add(line, slip));
+        }
+        add(line, problem);
+    }
+
+    private static Optional<Problem> typographicQuotes(Node node) {
+        return node instanceof ScalarNode scalar && scalar.getValue().matches("[“”„‘’‚«»].*")
+                ? Optional.of(AppProblem.of("yaml.quote.typographic"))
+                : Optional.empty();
     }
 
     void add(int line, Problem problem) {
