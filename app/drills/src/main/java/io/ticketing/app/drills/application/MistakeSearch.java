@@ -40,7 +40,9 @@ record MistakeSearch(ApplicationRun run) {
                 .flatMap(client -> client.experience().nodes().stream())
                 .distinct()
                 .toList();
-        if (asked.size() != 1) {
+        // Connections that were only redirected count for a client only if its process is known.
+        if (asked.size() != 1
+                || clients.stream().anyMatch(client -> client.experience().processes() == 0)) {
             return Optional.empty();
         }
         int node = asked.getFirst();

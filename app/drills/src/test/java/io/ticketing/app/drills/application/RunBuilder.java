@@ -78,8 +78,7 @@ final class RunBuilder {
         of(client).waits.add(new Wait(keys, at - 1, OptionalLong.of(at), WaitOutcome.GRANTED));
         of(client)
                 .holds
-                .add(new Hold(
-                        keys, ++token, at, at, nanos(granted + LEASE), time(released), time(gone), takeover, false));
+                .add(new Hold(keys, ++token, at, at, nanos(granted + LEASE), time(released), time(gone), takeover));
         return this;
     }
 

@@ -101,7 +101,7 @@ class PlanReaderTest {
                     {fault: lose-reply, for: 1s}            | remove "for"
                     {fault: lose-reply, node: 1}            | remove "node"
                     {fault: lose-reply, on: 0th grant}      | third grant of account:*
-                    {fault: end-lease, on: release}         | use a grant
+                    {fault: end-lease, on: release}         | cannot start on this event; use
                     """)
     void aMistakeIsReportedWithItsLineAndTheNextStep(String fault, String message) {
         assertThat(problems("faults:\n  - fault: cut\n  - " + fault))

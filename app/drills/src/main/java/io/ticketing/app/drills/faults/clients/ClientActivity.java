@@ -88,7 +88,6 @@ public record ClientActivity(
      * @param releasedNanos when the client first sent a release, which is taken as the end of its work
      * @param goneNanos when the client's process was found to have ended without a release
      * @param takeover the next grant of one of the keys, if it came before the client sent a release
-     * @param wasCutOff whether either side closed the grant's connection before both the release and the lease's end
      */
     public record Hold(
             List<Key> keys,
@@ -98,8 +97,7 @@ public record ClientActivity(
             long leaseEndNanos,
             OptionalLong releasedNanos,
             OptionalLong goneNanos,
-            Optional<Takeover> takeover,
-            boolean wasCutOff) {
+            Optional<Takeover> takeover) {
         /** Returns whether the client sent its release after the lease had ended. */
         public boolean outlastedLease() {
             return releasedNanos.isPresent() && releasedNanos.getAsLong() - leaseEndNanos > 0;

@@ -64,7 +64,6 @@ abstract sealed class Span {
 
         long receivedNanos;
         boolean lost;
-        boolean wasCutOff;
         OptionalLong releasedNanos = OptionalLong.empty();
         OptionalLong goneNanos = OptionalLong.empty();
 
@@ -123,8 +122,7 @@ abstract sealed class Span {
                     releasedNanos,
                     goneNanos,
                     successor.map(next ->
-                            new Takeover(next.key(), next.connection().clientId(), next.token(), next.atNanos())),
-                    wasCutOff);
+                            new Takeover(next.key(), next.connection().clientId(), next.token(), next.atNanos())));
         }
 
         LostGrant asLostGrant() {

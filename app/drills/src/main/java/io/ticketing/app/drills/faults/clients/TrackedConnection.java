@@ -71,7 +71,6 @@ final class TrackedConnection {
         closedNanos = OptionalLong.of(atNanos);
         process.ifPresent(owner -> owner.closedConnection(atNanos));
         replies.abandon(atNanos);
-        holds.forEach(hold -> hold.wasCutOff = hold.isHeldAt(atNanos));
     }
 
     OptionalInt clientId() {

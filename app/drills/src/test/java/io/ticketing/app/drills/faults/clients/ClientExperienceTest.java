@@ -2,7 +2,6 @@ package io.ticketing.app.drills.faults.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Occurrences;
 import io.ticketing.server.relay.RelayedConnection;
@@ -73,18 +72,6 @@ class ClientExperienceTest {
 
         assertThat(fake.experience(1).hardships()).isEmpty();
         assertThat(fake.experience(1).condition()).isEqualTo(Condition.ENDED);
-    }
-
-    @Test
-    void onlyAHoldThatLastsIsCutOff() {
-        fake.grant(ada, "expired", 1);
-        fake.passMillis(4_000);
-        fake.grant(ada, "released", 2);
-        fake.release(ada, "released", 2);
-        fake.grant(ada, "held", 3);
-        fake.close(ada);
-
-        assertThat(fake.client(1).holds()).extracting(Hold::wasCutOff).containsExactly(false, false, true);
     }
 
     @Test
