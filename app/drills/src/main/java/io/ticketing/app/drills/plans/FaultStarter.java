@@ -92,6 +92,9 @@ final class FaultStarter {
             playback.skip(planned, missed(AppProblem.of("plan.nonode", PlanWriter.text(patience))));
             return;
         }
+        if (action.fault() == Fault.SIGKILL) {
+            clients.noteKill(slot.getAsInt());
+        }
         try {
             long startNanos = nodes.inject(action.fault(), slot.getAsInt());
             long dueNanos = startNanos + duration(planned, action).toNanos();

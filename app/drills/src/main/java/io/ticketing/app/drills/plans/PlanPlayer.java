@@ -27,8 +27,6 @@ public final class PlanPlayer {
     /** A lost node stays away until the roll call is over, which takes less than this. */
     private static final Duration UNTIL_UNDONE = Duration.ofDays(1);
 
-    private static final PlannedFault.Start SOON = new PlannedFault.After(Duration.ZERO, Duration.ofMillis(500));
-
     private final FaultPlan plan;
     private final NodeControl nodes;
     private final ClientControl clients;
@@ -161,6 +159,6 @@ public final class PlanPlayer {
     }
 
     private static PlannedFault added(PlannedFault.Action action, Optional<Duration> duration) {
-        return new PlannedFault(action, SOON, Optional.empty(), Optional.empty(), duration);
+        return new PlannedFault(action, PlannedFault.Start.NEXT, Optional.empty(), Optional.empty(), duration);
     }
 }

@@ -69,7 +69,7 @@ final class Roster {
         long sinceNanos = playback.nanos();
         long startNanos = playback.ledNanos();
         Predicate<Client> isPresent = worker -> worker.experience().isServedSince(sinceNanos)
-                || isQueued(worker)
+                || isQueued(worker, sinceNanos)
                 || (worker.experience().condition() == Condition.AWAITS_LOST_REPLY
                         && hasPassed(LOST_REPLY_PATIENCE, startNanos));
         boolean hadLeader = await(workers ->
@@ -115,7 +115,9 @@ final class Roster {
                 hadLeader,
                 idsOf(
                         workers,
-                        worker -> hadFaults && !worker.experience().isServedSince(sinceNanos) && !isQueued(worker)),
+                        worker -> hadFaults
+                                && !worker.experience().isServedSince(sinceNanos)
+                                && !isQueued(worker, sinceNanos)),
                 playback.applicationRuns() ? weakened(workers, sinceNanos) : List.of());
     }
 
@@ -154,11 +156,12 @@ final class Roster {
         return playback.ledNanos() - ledNanos >= time.toNanos();
     }
 
-    private boolean isQueued(Client worker) {
+    /** The time before the call does not count, because the request may have lain at a paused node. */
+    private boolean isQueued(Client worker, long sinceNanos) {
         return worker.experience().condition() == Condition.AWAITS_REPLY
                 && worker.waits().stream()
-                        .anyMatch(wait ->
-                                wait.endNanos().isEmpty() && playback.nanos() - wait.startNanos() >= QUEUED_NANOS);
+                        .anyMatch(wait -> wait.endNanos().isEmpty()
+                                && playback.nanos() - Math.max(sinceNanos, wait.startNanos()) >= QUEUED_NANOS);
     }
 
     private boolean isGivenUp(Client worker) {

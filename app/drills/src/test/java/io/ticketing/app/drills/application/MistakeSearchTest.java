@@ -64,7 +64,7 @@ class MistakeSearchTest {
     void aMigrationAtTheStartIsNoWorker() throws Exception {
         drill.start(1, Flaw.RUNS_ONCE);
         drill.start(2, Flaw.NONE);
-        assertVerdict(drill.play(FAILOVER), ApplicationVerdict.PASSED, "does not show");
+        assertVerdict(drill.play(FAILOVER), ApplicationVerdict.PASSED, "survived a broken connection.");
     }
 
     @Test

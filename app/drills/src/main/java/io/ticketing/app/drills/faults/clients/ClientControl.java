@@ -31,4 +31,7 @@ public interface ClientControl {
 
     /** Returns what has happened so far. It copies the whole record, so call it at most a few times a second. */
     ClientActivity activity();
+
+    /** Records that a node is about to be killed. The relay cannot tell which side closes a connection. */
+    void noteKill(int node);
 }

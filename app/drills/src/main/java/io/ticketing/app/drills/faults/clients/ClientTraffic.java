@@ -123,4 +123,11 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
     public synchronized Duration longestWait() {
         return exchanges.longestWait();
     }
+
+    @Override
+    public synchronized void noteKill(int node) {
+        directory.connections().stream()
+                .filter(connection -> connection.relayed.node() == node)
+                .forEach(connection -> connection.cut(machine.nanos()));
+    }
 }
