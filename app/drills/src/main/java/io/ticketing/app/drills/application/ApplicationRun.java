@@ -119,6 +119,7 @@ public record ApplicationRun(
     boolean hasMissedItsKeys() {
         return faults.stream()
                 .anyMatch(fault -> !fault.exercised()
+                        && setup.plan().faults().contains(fault.planned())
                         && fault.planned().event().flatMap(ClientEvent::keys).isPresent());
     }
 

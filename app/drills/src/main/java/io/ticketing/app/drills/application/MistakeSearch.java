@@ -4,6 +4,7 @@ import io.ticketing.app.drills.application.Mistake.Kind;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
+import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.plans.RollCall;
 import io.ticketing.app.operations.state.NodeState;
@@ -97,7 +98,7 @@ record MistakeSearch(ApplicationRun run) {
         String state;
         if (client.experience().condition() == Condition.AWAITS_LOST_REPLY) {
             state = "It still waits for the reply that was lost. Give its requests a time limit.";
-        } else if (signNanos > last.sinceNanos()) {
+        } else if (client.waitsBetween(last.sinceNanos(), last.untilNanos()).size() > 1) {
             state = "It keeps asking, but not the leader." + ALL_ADDRESSES;
         } else {
             state = "It has been silent since " + new RunFormatter(run).at(signNanos)
@@ -147,8 +148,14 @@ record MistakeSearch(ApplicationRun run) {
 
     private Mistake unreleased(UnreleasedLocks locks) {
         Hold first = locks.holds().getFirst();
-        Optional<PlayedFault> during = lastFault(locks.client(), first.leaseEndNanos())
-                .filter(fault -> fault.endNanos().orElseThrow() >= first.receivedNanos());
+        // Only a refusal can lead to the error path, because every other fault excuses a missing release.
+        Optional<PlayedFault> during = run.faults().stream()
+                .filter(fault -> fault.endNanos().orElse(Long.MIN_VALUE) >= first.receivedNanos()
+                        && fault.startNanos().orElseThrow() <= first.leaseEndNanos()
+                        && fault.client().stream().allMatch(id -> id == locks.client().id()))
+                .findFirst()
+                .filter(fault -> fault.planned().action() instanceof PlannedFault.OnClient action
+                        && action.fault().refusesAcquires());
         return mistake(
                 Kind.UNRELEASED_LOCK,
                 locks.client(),

@@ -10,6 +10,7 @@ import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.plans.RollCall;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternDetector;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -23,40 +24,71 @@ record UnreleasedLocks(Client client, List<Hold> holds) {
     /** Keys with another pattern or lease may be meant to expire. */
     private record LockKind(KeyPattern pattern, long leaseNanos) {}
 
-    static List<UnreleasedLocks> in(ApplicationRun run) {
-        List<UnreleasedLocks> all = run.activity().clients().stream()
-                .map(client -> new UnreleasedLocks(client, client.holds())
-                        .where(hold -> hold.releasedNanos().isEmpty() && couldRelease(client, hold, run)))
-                .filter(locks -> !locks.holds.isEmpty())
-                .toList();
-        if (all.isEmpty()) {
-            return all;
+    /**
+     * How the application treats a kind of lock.
+     *
+     * @param balance how many more of them were released than not
+     * @param longestNanos the longest work that no fault disturbed
+     */
+    private record Habit(int balance, long longestNanos) {
+        static Habit of(Hold hold, long calmUntilNanos) {
+            if (hold.releasedNanos().isEmpty()) {
+                return new Habit(-1, 0);
+            }
+            long releasedNanos = hold.releasedNanos().getAsLong();
+            return new Habit(1, releasedNanos <= calmUntilNanos ? releasedNanos - hold.receivedNanos() : 0);
         }
-        Predicate<Hold> isUsuallyReleased = usuallyReleased(run.activity());
-        return all.stream()
-                .map(locks -> locks.where(isUsuallyReleased).where(hold -> !locks.wasWaitingAtTheEndOf(hold)))
+
+        Habit plus(Habit other) {
+            return new Habit(balance + other.balance, Math.max(longestNanos, other.longestNanos));
+        }
+
+        /** The end of a long lease is too late to judge by, because some fault always comes before it. */
+        long releaseDueNanos(Hold hold) {
+            return longestNanos == 0
+                    ? hold.leaseEndNanos()
+                    : Math.min(hold.leaseEndNanos(), hold.receivedNanos() + 2 * SECOND + 2 * longestNanos);
+        }
+    }
+
+    static List<UnreleasedLocks> in(ApplicationRun run) {
+        Function<Hold, Habit> habits = habits(run);
+        return run.activity().clients().stream()
+                .map(client -> new UnreleasedLocks(
+                        client,
+                        client.holds().stream()
+                                .filter(hold -> hold.releasedNanos().isEmpty()
+                                        && isForgotten(client, hold, habits.apply(hold), run))
+                                .toList()))
                 .filter(locks -> !locks.holds.isEmpty())
                 .toList();
     }
 
-    private UnreleasedLocks where(Predicate<Hold> test) {
-        return new UnreleasedLocks(client, holds.stream().filter(test).toList());
+    private static boolean isForgotten(Client client, Hold hold, Habit habit, ApplicationRun run) {
+        long calmUntilNanos = calmUntil(client, hold, run);
+        return habit.balance() > 0
+                && habit.releaseDueNanos(hold) < calmUntilNanos
+                && !wasWaitingAt(Math.min(calmUntilNanos, hold.leaseEndNanos()), client, hold);
     }
 
-    /** A client may skip the release of a lease that it has outlasted, and cannot release without a leader. */
-    private static boolean couldRelease(Client client, Hold hold, ApplicationRun run) {
+    /** Returns the first instant at which a fault, a change of leader or the drill's end could prevent the release. */
+    private static long calmUntil(Client client, Hold hold, ApplicationRun run) {
         long fromNanos = hold.grantedNanos();
-        long toNanos = hold.leaseEndNanos();
-        return toNanos < run.lastRollCall().map(RollCall::untilNanos).orElse(Long.MIN_VALUE)
-                && hold.receivedNanos() == fromNanos
-                && run.roles().stream()
-                        .anyMatch(span -> span.role() == RoleSpan.NodeRole.LEADER
-                                && span.fromNanos() <= fromNanos
-                                && span.toNanos() >= toNanos)
-                && run.faults().stream()
-                        .noneMatch(fault -> hinders(fault, client)
-                                && fault.startNanos().orElse(Long.MAX_VALUE) <= toNanos
-                                && fault.endNanos().orElseThrow() >= fromNanos);
+        if (hold.receivedNanos() != fromNanos || run.rollCalls().isEmpty()) {
+            return fromNanos;
+        }
+        long untilNanos = fromNanos;
+        for (RoleSpan span : run.roles()) {
+            if (span.role() == RoleSpan.NodeRole.LEADER && span.fromNanos() <= fromNanos) {
+                untilNanos = Math.max(untilNanos, span.toNanos());
+            }
+        }
+        for (PlayedFault fault : run.faults()) {
+            if (fault.endNanos().orElse(Long.MIN_VALUE) >= fromNanos && hinders(fault, client)) {
+                untilNanos = Math.min(untilNanos, fault.startNanos().orElseThrow());
+            }
+        }
+        return Math.min(untilNanos, run.rollCalls().getLast().untilNanos());
     }
 
     private static boolean hinders(PlayedFault fault, Client client) {
@@ -69,30 +101,26 @@ record UnreleasedLocks(Client client, List<Hold> holds) {
         };
     }
 
-    /** Returns whether the client was still asking in vain for a further key when the lease ended. */
-    private boolean wasWaitingAtTheEndOf(Hold hold) {
-        List<Wait> since = client.waits().stream()
-                .filter(wait -> wait.startNanos() >= hold.receivedNanos() && wait.startNanos() < hold.leaseEndNanos())
-                .toList();
+    /** Returns whether the client was still asking in vain for a further key at this instant. */
+    private static boolean wasWaitingAt(long nanos, Client client, Hold hold) {
+        List<Wait> since = client.waitsBetween(hold.receivedNanos(), nanos);
         return !since.isEmpty()
-                && since.getLast().endNanos().orElse(Long.MAX_VALUE) > hold.leaseEndNanos() - SECOND / 2
+                && since.getLast().endNanos().orElse(Long.MAX_VALUE) > nanos - SECOND / 2
                 && since.stream()
                         .allMatch(wait -> wait.keys().equals(since.getFirst().keys())
                                 && !wait.keys().equals(hold.keys()));
     }
 
-    private static Predicate<Hold> usuallyReleased(ClientActivity activity) {
-        List<Hold> all = activity.clients().stream()
-                .flatMap(client -> client.holds().stream())
-                .toList();
-        PatternDetector patterns = new PatternDetector();
-        all.forEach(hold -> patterns.granted(hold.keys().getFirst(), true, hold.grantedNanos()));
+    private static Function<Hold, Habit> habits(ApplicationRun run) {
+        PatternDetector patterns = run.activity().patterns();
         Function<Hold, LockKind> kindOf =
                 hold -> new LockKind(patterns.of(hold.keys().getFirst()), hold.leaseEndNanos() - hold.grantedNanos());
-        Map<LockKind, Integer> balance = all.stream()
-                .collect(Collectors.groupingBy(
-                        kindOf,
-                        Collectors.summingInt(hold -> hold.releasedNanos().isPresent() ? 1 : -1)));
-        return hold -> balance.getOrDefault(kindOf.apply(hold), 0) > 0;
+        Map<LockKind, Habit> habits = new HashMap<>();
+        for (Client client : run.activity().clients()) {
+            for (Hold hold : client.holds()) {
+                habits.merge(kindOf.apply(hold), Habit.of(hold, calmUntil(client, hold, run)), Habit::plus);
+            }
+        }
+        return hold -> habits.getOrDefault(kindOf.apply(hold), new Habit(0, 0));
     }
 }

@@ -120,12 +120,22 @@ record VerdictReason(ApplicationRun run) {
             return firstMistake();
         }
         if (run.hasStalled()) {
-            return "No client got a lock after the last fault that hit, so the application may hang."
-                    + " It must keep taking locks until the drill stops it.";
+            return whyStalled();
         }
         return run.hasMissedItsKeys()
                 ? "A fault did not hit the keys that the plan names for it. The list of faults has the reason."
                 : "The plan could not be played to its end." + untested();
+    }
+
+    private String whyStalled() {
+        return "No client got a lock after the last fault that hit"
+                + run.activity().clients().stream()
+                        .flatMap(client -> client.lostGrants().stream())
+                        .filter(lost -> lost.leaseEndNanos() > run.endNanos())
+                        .findFirst()
+                        .map(lost -> ". A lost grant still locked " + RunFormatter.keys(lost.keys())
+                                + " at the end, so repeat the drill with a shorter lease.")
+                        .orElse(", so the application may hang. It must keep taking locks until the drill stops it.");
     }
 
     private String crash() {

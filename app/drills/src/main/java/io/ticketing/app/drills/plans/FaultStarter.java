@@ -40,7 +40,6 @@ final class FaultStarter {
 
     /** Waits for the fault's turn and its event, and injects it. The plan began at {@code originNanos}. */
     void play(PlannedFault planned, long originNanos) throws IOException, InterruptedException {
-
         // Each fault draws the same amount of randomness, so that earlier faults do not change its choices.
         double delayChoice = random.nextDouble();
         double nodeChoice = random.nextDouble();

@@ -2,9 +2,11 @@ package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.clients.ClientControl;
+import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.Hardship;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -26,6 +28,9 @@ public final class PlanPlayer {
 
     /** A lost node stays away until the roll call is over, which takes less than this. */
     private static final Duration UNTIL_UNDONE = Duration.ofDays(1);
+
+    /** The wait for a key is short, because the application may have needed it only at its start. */
+    private static final Duration SPARED_KEY_PATIENCE = Duration.ofSeconds(10);
 
     private final FaultPlan plan;
     private final NodeControl nodes;
@@ -78,6 +83,7 @@ public final class PlanPlayer {
             play(fault);
         }
         if (plan.isThorough()) {
+            timeOutSparedKeys();
             for (Hardship hardship : Hardship.values()) {
                 bringAbout(hardship);
             }
@@ -98,6 +104,19 @@ public final class PlanPlayer {
         if (plan.isThorough()) {
             playback.awaitQuiet();
             roster.call(OptionalInt.empty());
+        }
+    }
+
+    private void timeOutSparedKeys() throws IOException, InterruptedException {
+        for (KeyPattern keys : SparedKeys.in(clients.activity())) {
+            if (!roster.hasStandstill()) {
+                play(new PlannedFault(
+                        new PlannedFault.OnClient(ClientFault.TIME_OUT, OptionalInt.empty()),
+                        PlannedFault.Start.NEXT,
+                        Optional.of(new ClientEvent(1, ClientEvent.Kind.ACQUIRE, Optional.of(keys))),
+                        Optional.of(SPARED_KEY_PATIENCE),
+                        Optional.empty()));
+            }
         }
     }
 

@@ -29,6 +29,9 @@ final class Roster {
 
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
+    /** Many applications sleep for up to 30 s after an error. */
+    private static final Duration BACK_OFF_PATIENCE = Duration.ofSeconds(35);
+
     /** A node that keeps a request for this long has queued it. */
     private static final long QUEUED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -123,13 +126,16 @@ final class Roster {
 
     /** Waits until the workers are complete or have had their time. Returns false if the cluster denied them that time. */
     private boolean await(Predicate<List<Client>> areComplete) throws IOException, InterruptedException {
+        long sinceNanos = playback.nanos();
         long startNanos = playback.ledNanos();
         Duration patience = patience();
-        long deadlineNanos =
-                playback.nanos() + patience.plus(Playback.MAX_OUTAGE).toNanos();
-        while (playback.applicationRuns() && !hasPassed(patience, startNanos)) {
-            if (playback.leader().isPresent()
-                    && areComplete.test(clients.activity().workers())) {
+        long deadlineNanos = sinceNanos + patience.plus(Playback.MAX_OUTAGE).toNanos();
+        while (playback.applicationRuns()) {
+            List<Client> workers = clients.activity().workers();
+            boolean isTimeUp = hasPassed(patience, startNanos)
+                    && (hasPassed(BACK_OFF_PATIENCE, startNanos)
+                            || workers.stream().noneMatch(worker -> mayBackOff(worker, sinceNanos)));
+            if (isTimeUp || (playback.leader().isPresent() && areComplete.test(workers))) {
                 return true;
             }
             if (playback.nanos() - deadlineNanos >= 0) {
@@ -138,6 +144,12 @@ final class Roster {
             playback.pass(POLL);
         }
         return true;
+    }
+
+    private boolean mayBackOff(Client worker, long sinceNanos) {
+        return worker.experience().condition() == Condition.SILENT
+                && !worker.experience().isServedSince(sinceNanos)
+                && !isGivenUp(worker);
     }
 
     /** A worker may first sit out the wait that it asked for, and may seldom need a lock. */

@@ -24,17 +24,17 @@ import java.util.function.IntPredicate;
 
 /** Plays a plan in virtual time, on three nodes of which the next one takes over when the leader has a fault. */
 final class FakeDrill implements NodeControl, PlanClock {
+    final FakeTraffic traffic = new FakeTraffic();
     final Set<Integer> down = new HashSet<>();
     Duration election = Duration.ofSeconds(1);
 
-    private final FakeTraffic traffic = new FakeTraffic();
     private final List<RoleSpan> terms = new ArrayList<>();
     private int leader;
     private long electedNanos;
 
     /** Starts a thread in the process with this id. */
-    void start(int pid, Flaw flaw) {
-        var _ = new FakeWorker(traffic, pid, flaw, this::leader);
+    FakeWorker start(int pid, Flaw flaw) {
+        return new FakeWorker(traffic, pid, flaw, this::leader);
     }
 
     /** Starts a process that finds only the leaders which pass this test. */
@@ -82,6 +82,8 @@ final class FakeDrill implements NodeControl, PlanClock {
 
     @Override
     public long inject(Fault fault, int slot) {
+        // Otherwise, a request just before the fault could bear the same time, and count as served after it.
+        sleep(Duration.ofMillis(1));
         if (fault.halts()) {
             down.add(slot);
         }

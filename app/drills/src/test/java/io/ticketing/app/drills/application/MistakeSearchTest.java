@@ -1,9 +1,13 @@
 package io.ticketing.app.drills.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.ticketing.app.drills.faults.clients.FakeWorker;
 import io.ticketing.app.drills.faults.clients.FakeWorker.Flaw;
 import io.ticketing.app.drills.plans.PlanReader;
+import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.server.relay.RelayedConnection;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -60,6 +64,61 @@ class MistakeSearchTest {
         assertVerdict(drill.play(PlanReader.builtIn()), verdict, text);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, PASSED, survived",
+        "HANGS_ON_BUSY, INCOMPLETE, after fault 4 (busy)",
+        "CRASHES_ON_TIME_OUT, INCOMPLETE, Its process ended"
+    })
+    void aStandbyThatNeverGetsTheLockMustComeBackToo(Flaw flaw, ApplicationVerdict verdict, String text)
+            throws Exception {
+        drill.start(1, flaw).standBy(drill.start(2, Flaw.NONE));
+        assertVerdict(drill.play(PlanReader.builtIn()), verdict, text);
+    }
+
+    @Test
+    void aLongBackOffIsNoHang() throws Exception {
+        drill.start(1, Flaw.BACKS_OFF_FOR_30_SECONDS);
+        assertVerdict(drill.play(PlanReader.builtIn()), ApplicationVerdict.PASSED, "the loss of n0, n1 and n2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NESTS, 2, PASSED, survived",
+        "NESTS, 60, PASSED, survived",
+        "NESTS_WITHOUT_FINALLY, 2, INCOMPLETE, never released it after fault 8 (time-out)",
+        "NESTS_WITHOUT_FINALLY, 60, INCOMPLETE, never released it after fault 8 (time-out)"
+    })
+    void anInnerLockTimesOutToo(Flaw flaw, int leaseSeconds, ApplicationVerdict verdict, String text) throws Exception {
+        drill.start(1, flaw).useLease(leaseSeconds);
+        assertVerdict(drill.play(PlanReader.builtIn()), verdict, text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"grant, 3", "grant of seen:*, 61"})
+    void aPauseAimsAtAMarkerOnlyIfThePlanNamesIt(String event, int maxSeconds) throws Exception {
+        drill.start(1, Flaw.SETS_A_MARKER_FIRST);
+        ApplicationRun run = drill.play("{fault: pause-client, after: 3s, on: '" + event + "'}");
+        assertVerdict(run, ApplicationVerdict.PASSED, "a lease that ended");
+        PlayedFault pause = run.faults().getFirst();
+        long nanos = pause.endNanos().orElseThrow() - pause.startNanos().orElseThrow();
+        assertThat(nanos / 1e9).isBetween(maxSeconds - 1.0, (double) maxSeconds);
+    }
+
+    @Test
+    void aStandstillBehindALostGrantIsNoHang() throws Exception {
+        FakeWorker worker = drill.start(1, Flaw.NONE);
+        worker.useLease(3600);
+        drill.traffic.schedule(Duration.ofSeconds(5), () -> worker.standBy(worker));
+        assertVerdict(drill.play("{fault: lose-reply, after: 3s}"), ApplicationVerdict.INCOMPLETE, "shorter lease");
+    }
+
+    @Test
+    void aWorkerWhoseLastSignIsAReleaseIsSilent() throws Exception {
+        drill.start(1, _ -> drill.nanos() < Duration.ofSeconds(3).toNanos());
+        assertVerdict(drill.play("{fault: pause, node: 2, after: 2s, for: 1s}"), ApplicationVerdict.INCOMPLETE, "silent");
+    }
+
     @Test
     void aMigrationAtTheStartIsNoWorker() throws Exception {
         drill.start(1, Flaw.RUNS_ONCE);
@@ -98,6 +157,23 @@ class MistakeSearchTest {
                 drill.play(FAILOVER + ", {fault: lose-reply, on: grant of saet}"),
                 ApplicationVerdict.INCOMPLETE,
                 "did not hit the keys");
+    }
+
+    @Test
+    void aFullRecordWithManyUnreleasedLocksIsReportedQuickly() throws Exception {
+        RelayedConnection connection = drill.traffic.connect(1);
+        for (int token = 1; token <= 49_000; token++) {
+            String key = "seat:" + token % 9_000;
+            drill.traffic.grant(connection, key, token);
+            drill.sleep(Duration.ofMillis(1));
+            if (token % 5 > 1) {
+                drill.traffic.release(connection, key, token);
+            }
+        }
+        drill.start(1, Flaw.NONE);
+        ApplicationRun run = drill.play(FAILOVER);
+        assertTimeoutPreemptively(
+                Duration.ofSeconds(20), () -> assertVerdict(run, ApplicationVerdict.INCOMPLETE, "never released"));
     }
 
     private static void assertVerdict(ApplicationRun run, ApplicationVerdict verdict, String... texts) {

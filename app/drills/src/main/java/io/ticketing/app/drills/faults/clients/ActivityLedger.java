@@ -24,6 +24,8 @@ final class ActivityLedger {
     private static final int MAX_NOTABLE = 10_000;
     private static final int MAX_RELEASED = 10_000;
 
+    final Markers markers = new Markers();
+
     private final Deque<Span> recent = new ArrayDeque<>();
     /** The spans that are too old to be recent, but matter for a verdict. */
     private final Deque<Span> notable = new ArrayDeque<>();
@@ -53,6 +55,7 @@ final class ActivityLedger {
                 previous.takenOverBy(hold, key);
             }
         }
+        markers.granted(hold);
         unreleasedByToken.put(token, hold);
         hold.connection.holds.add(hold);
         add(hold, atNanos);
@@ -69,6 +72,7 @@ final class ActivityLedger {
         // A script may acquire with one process and release with another, and works until then.
         hold.goneNanos = OptionalLong.empty();
         forget(hold, atNanos);
+        markers.released(hold, atNanos);
         released.put(token, hold);
         if (released.size() > MAX_RELEASED) {
             released.pollFirstEntry();

@@ -55,6 +55,13 @@ final class ArmedFault {
         return order.client().stream().allMatch(connection::belongsTo) && event.matches(kind, keys);
     }
 
+    /** The end of a marker's lease does no harm, so a fault that has the choice waits for a lock. */
+    boolean skipsMarkers() {
+        return (order.fault() == ClientFault.PAUSE || order.fault() == ClientFault.END_LEASE)
+                && order.client().isEmpty()
+                && event.keys().isEmpty();
+    }
+
     void hit(TrackedConnection connection, long fromNanos, long untilNanos) {
         victim = Optional.of(connection);
         start(fromNanos, untilNanos);

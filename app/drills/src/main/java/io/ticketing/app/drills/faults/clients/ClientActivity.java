@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.faults.clients;
 
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternDetector;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public record ClientActivity(
      * @param program the file name of the process's program, such as {@code python3}; empty text if it is unknown
      * @param pid the pid of its newest process
      * @param connected whether the client has an open connection
+     * @param waits the waits in the order of their starts
      */
     public record Client(
             int id,
@@ -47,6 +49,25 @@ public record ClientActivity(
             waits = List.copyOf(waits);
             holds = List.copyOf(holds);
             lostGrants = List.copyOf(lostGrants);
+        }
+
+        /** Returns the waits that began in this period, which excludes its end. */
+        public List<Wait> waitsBetween(long fromNanos, long toNanos) {
+            return waits.subList(waitsBefore(fromNanos), waitsBefore(Math.max(fromNanos, toNanos)));
+        }
+
+        private int waitsBefore(long nanos) {
+            int low = 0;
+            int high = waits.size();
+            while (low < high) {
+                int middle = (low + high) >>> 1;
+                if (waits.get(middle).startNanos() < nanos) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            return low;
         }
 
         /** Returns the instants at which grants reached the client, in their order. */
@@ -125,6 +146,15 @@ public record ClientActivity(
                 .toList();
     }
 
+    /** Returns a detector that has learnt the patterns of the granted keys. */
+    public PatternDetector patterns() {
+        PatternDetector patterns = new PatternDetector();
+        clients.stream()
+                .flatMap(client -> client.holds().stream())
+                .forEach(hold -> patterns.granted(hold.keys().getFirst(), true, hold.grantedNanos()));
+        return patterns;
+    }
+
     /** Returns the clients that this hardship has reached. */
     public List<Client> whoMet(Hardship hardship) {
         return clients.stream()
@@ -132,13 +162,25 @@ public record ClientActivity(
                 .toList();
     }
 
-    /** Returns the clients that have worked, and can be expected to go on. */
+    /** Returns the clients that have worked or stood by, and can be expected to go on. */
     public List<Client> workers() {
         return clients.stream()
-                .filter(client -> client.experience().grants() > 0
-                        && client.experience().condition() != ClientExperience.Condition.SUCCEEDED
-                        && !isOneOff(client))
+                .filter(client -> client.experience().condition() != ClientExperience.Condition.SUCCEEDED)
+                .filter(client -> client.experience().grants() > 0 ? !isOneOff(client) : isStandby(client))
                 .toList();
+    }
+
+    /** A client that lost the race for a migration is no standby, because its key is not granted again and again. */
+    private boolean isStandby(Client client) {
+        if (!client.experience().hardships().containsKey(Hardship.TIMED_OUT)) {
+            return false;
+        }
+        return client.waits().stream().limit(1).anyMatch(first -> clients.stream()
+                .anyMatch(other -> other.holds().stream()
+                        .filter(hold -> hold.keys().equals(first.keys()))
+                        .skip(1)
+                        .findAny()
+                        .isPresent()));
     }
 
     /** A step such as a migration takes a key of its own once, and releases it. */

@@ -33,7 +33,7 @@ public enum ClientFault {
         return this == DELAY_REPLY || this == PAUSE || this == TIME_OUT || this == BUSY;
     }
 
-    boolean refusesAcquires() {
+    public boolean refusesAcquires() {
         return this == TIME_OUT || this == BUSY;
     }
 

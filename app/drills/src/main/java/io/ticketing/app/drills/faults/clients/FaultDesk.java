@@ -136,6 +136,7 @@ final class FaultDesk {
             }
         }
         return startedBy(hold.connection, ClientEvent.Kind.GRANT, hold.keys)
+                .filter(fault -> !(fault.skipsMarkers() && ledger.markers.includes(hold)))
                 .map(fault -> hitGrant(fault, hold, waitEndNanos))
                 .orElse(ReplyGate.PASS);
     }
@@ -165,7 +166,7 @@ final class FaultDesk {
             case TIME_OUT, BUSY -> ReplyGate.PASS;
             case END_LEASE -> holdBack(fault, hold, waitEndNanos);
             case PAUSE -> {
-                aimPause(fault, hold, FaultTiming.midWork(typicalWork(hold), lease(hold)));
+                aimPause(fault, hold, FaultTiming.midWork(typicalWork(hold), hold.lease()));
                 yield ReplyGate.PASS;
             }
         };
@@ -186,11 +187,11 @@ final class FaultDesk {
         if (refusesLease(fault, hold)) {
             return ReplyGate.PASS;
         }
-        Duration delay = FaultTiming.holdBack(typicalWork(hold), lease(hold));
+        Duration delay = FaultTiming.holdBack(typicalWork(hold), hold.lease());
         long deliveryNanos = hold.grantedNanos + delay.toNanos();
         if (deliveryNanos - waitEndNanos > CLIENT_GRACE.toNanos()) {
             fault.obstacle =
-                    Optional.of(AppProblem.of("client.impatient", lease(hold).toSeconds()));
+                    Optional.of(AppProblem.of("client.impatient", hold.lease().toSeconds()));
             return ReplyGate.PASS;
         }
         rendezvous.add(new Rendezvous(hold.keys, deliveryNanos));
@@ -205,16 +206,12 @@ final class FaultDesk {
     }
 
     private static boolean refusesLease(ArmedFault fault, Span.Holding hold) {
-        boolean tooLong = lease(hold).compareTo(FaultTiming.MAX_LEASE) > 0;
+        boolean tooLong = hold.lease().compareTo(FaultTiming.MAX_LEASE) > 0;
         if (tooLong) {
             fault.obstacle = Optional.of(
-                    AppProblem.of("client.longlease", lease(hold).toSeconds(), FaultTiming.MAX_LEASE.toSeconds()));
+                    AppProblem.of("client.longlease", hold.lease().toSeconds(), FaultTiming.MAX_LEASE.toSeconds()));
         }
         return tooLong;
-    }
-
-    private static Duration lease(Span.Holding hold) {
-        return Duration.ofNanos(hold.leaseEndNanos - hold.grantedNanos);
     }
 
     /** A client that has not released a lock yet is assumed to work as long as the others. */

@@ -6,6 +6,7 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Takeover;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -77,6 +78,10 @@ abstract sealed class Span {
             this.grantedNanos = grantedNanos;
             this.leaseEndNanos = leaseEndNanos;
             this.receivedNanos = grantedNanos;
+        }
+
+        Duration lease() {
+            return Duration.ofNanos(leaseEndNanos - grantedNanos);
         }
 
         void takenOverBy(Holding next, Key key) {

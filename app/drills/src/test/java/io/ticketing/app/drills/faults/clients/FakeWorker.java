@@ -10,6 +10,7 @@ import io.ticketing.server.relay.ReplyGate;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** A thread of an application in virtual time. It takes a key of its own again and again, and works for 0.4 s. */
@@ -22,7 +23,9 @@ public final class FakeWorker {
     private final int pid;
     private final Flaw flaw;
     private final Supplier<OptionalInt> reachableLeader;
-    private final String key = "seat:" + IDS.incrementAndGet();
+    private String key = "seat:" + IDS.incrementAndGet();
+    private int leaseSeconds = 2;
+    private boolean isStandby;
     private RelayedConnection connection;
     private int rounds;
 
@@ -33,7 +36,11 @@ public final class FakeWorker {
         HANGS_ON_BUSY,
         HANGS_AFTER_FAILOVER,
         FORGETS_A_RELEASE,
-        RUNS_ONCE
+        RUNS_ONCE,
+        BACKS_OFF_FOR_30_SECONDS,
+        SETS_A_MARKER_FIRST,
+        NESTS,
+        NESTS_WITHOUT_FINALLY
     }
 
     public FakeWorker(FakeTraffic fake, int pid, Flaw flaw, Supplier<OptionalInt> reachableLeader) {
@@ -45,6 +52,16 @@ public final class FakeWorker {
         fake.schedule(RETRY, this::acquire);
     }
 
+    public void useLease(int seconds) {
+        leaseSeconds = seconds;
+    }
+
+    /** Makes it ask for the other worker's key, always in vain. */
+    public void standBy(FakeWorker active) {
+        key = active.key;
+        isStandby = true;
+    }
+
     private void acquire() {
         OptionalInt leader = reachableLeader.get();
         if (leader.isEmpty()) {
@@ -54,21 +71,48 @@ public final class FakeWorker {
         if (leader.getAsInt() != connection.node()) {
             reconnect(leader.getAsInt());
         }
+        LongConsumer work = token -> fake.schedule(WORK, () -> release(token));
+        switch (flaw) {
+            case SETS_A_MARKER_FIRST ->
+                ask("seen:" + IDS.incrementAndGet(), 60, _ -> ask(key, leaseSeconds, work, () -> {}), () -> {});
+            case NESTS, NESTS_WITHOUT_FINALLY -> ask(key, leaseSeconds, token -> nest(token, work), () -> {});
+            default -> ask(key, leaseSeconds, work, () -> {});
+        }
+    }
+
+    private void nest(long outer, LongConsumer work) {
+        LongConsumer onGrant = inner -> {
+            fake.release(connection, "printer", inner);
+            work.accept(outer);
+        };
+        ask("printer", leaseSeconds, onGrant, () -> {
+            if (flaw == Flaw.NESTS) {
+                fake.release(connection, key, outer);
+            }
+            key = "seat:" + IDS.incrementAndGet();
+        });
+    }
+
+    private void ask(String wanted, int seconds, LongConsumer onGrant, Runnable cleanUp) {
         long token = IDS.incrementAndGet();
-        var request = new RelayedRequest.Acquire(token, KeySet.of(Key.of(key)), token, 10, 2, fake.nanos());
+        var request = new RelayedRequest.Acquire(token, KeySet.of(Key.of(wanted)), token, 10, seconds, fake.nanos());
         fake.traffic
                 .screen(connection, request)
                 .ifPresentOrElse(
-                        refusal -> fake.schedule(refusal.delay(), () -> refused(refusal.outcome())),
-                        () -> granted(request, token));
+                        refusal -> fake.schedule(refusal.delay(), () -> {
+                            cleanUp.run();
+                            refused(refusal.outcome());
+                        }),
+                        () -> forwarded(request, token, onGrant));
     }
 
-    private void granted(RelayedRequest request, long token) {
+    private void forwarded(RelayedRequest request, long token, LongConsumer onGrant) {
         fake.traffic.requested(connection, request);
-        switch (fake.traffic.decide(
-                connection, new RelayedReply.Answer(request, Outcome.GRANTED, token, fake.nanos()))) {
-            case ReplyGate.Pass _ -> fake.schedule(WORK, () -> release(token));
-            case ReplyGate.Delay delay -> fake.schedule(delay.time().plus(WORK), () -> release(token));
+        Outcome outcome = isStandby ? Outcome.TIMED_OUT : Outcome.GRANTED;
+        switch (fake.traffic.decide(connection, new RelayedReply.Answer(request, outcome, token, fake.nanos()))) {
+            case ReplyGate.Pass _ when isStandby -> fake.schedule(WORK, () -> refused(outcome));
+            case ReplyGate.Pass _ -> onGrant.accept(token);
+            case ReplyGate.Delay delay -> fake.schedule(delay.time(), () -> onGrant.accept(token));
             case ReplyGate.Drop _, ReplyGate.Cut _ ->
                 fake.schedule(Duration.ofSeconds(15), () -> {
                     reconnect(connection.node());
@@ -81,6 +125,8 @@ public final class FakeWorker {
         if (flaw == Flaw.CRASHES_ON_TIME_OUT && outcome == Outcome.TIMED_OUT) {
             fake.ended.add((long) pid);
             fake.close(connection);
+        } else if (flaw == Flaw.BACKS_OFF_FOR_30_SECONDS) {
+            fake.schedule(Duration.ofSeconds(30), this::acquire);
         } else if (flaw != Flaw.HANGS_ON_BUSY || outcome != Outcome.BUSY) {
             fake.schedule(RETRY, this::acquire);
         }
