@@ -152,7 +152,8 @@ record MistakeSearch(ApplicationRun run) {
         Optional<PlayedFault> during = run.faults().stream()
                 .filter(fault -> fault.endNanos().orElse(Long.MIN_VALUE) >= first.receivedNanos()
                         && fault.startNanos().orElseThrow() <= first.leaseEndNanos()
-                        && fault.client().stream().allMatch(id -> id == locks.client().id()))
+                        && fault.client().stream()
+                                .allMatch(id -> id == locks.client().id()))
                 .findFirst()
                 .filter(fault -> fault.planned().action() instanceof PlannedFault.OnClient action
                         && action.fault().refusesAcquires());

@@ -49,9 +49,8 @@ record Overrun(Client client, Hold hold, long untilNanos) {
 
     private static Map<Key, NavigableSet<Long>> acquiresOfUnreleasedKeys(Client client) {
         Map<Key, NavigableSet<Long>> acquires = new HashMap<>();
-        client.holds().stream()
-                .filter(hold -> hold.releasedNanos().isEmpty())
-                .forEach(hold -> hold.keys().forEach(key -> acquires.put(key, new TreeSet<>())));
+        client.holds().stream().filter(hold -> hold.releasedNanos().isEmpty()).forEach(hold -> hold.keys()
+                .forEach(key -> acquires.put(key, new TreeSet<>())));
         for (Wait wait : client.waits()) {
             for (Key key : wait.keys()) {
                 NavigableSet<Long> times = acquires.get(key);

@@ -1,21 +1,17 @@
 package io.ticketing.app.drills.application;
 
-import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
-import io.ticketing.app.drills.plans.RollCall;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternDetector;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** The locks that a client could have released and did not, although the application usually releases their kind. */
 record UnreleasedLocks(Client client, List<Hold> holds) {

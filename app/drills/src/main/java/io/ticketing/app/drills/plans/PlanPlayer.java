@@ -29,6 +29,9 @@ public final class PlanPlayer {
     /** A lost node stays away until the roll call is over, which takes less than this. */
     private static final Duration UNTIL_UNDONE = Duration.ofDays(1);
 
+    /** A killed node counts as running until its reports are missed. Another kill before then would cost the majority. */
+    private static final Duration UNTIL_MISSED = Duration.ofSeconds(1);
+
     /** The wait for a key is short, because the application may have needed it only at its start. */
     private static final Duration SPARED_KEY_PATIENCE = Duration.ofSeconds(10);
 
@@ -175,6 +178,7 @@ public final class PlanPlayer {
             roster.call(OptionalInt.of(node));
         }
         playback.endAll();
+        playback.pass(UNTIL_MISSED);
     }
 
     private static PlannedFault added(PlannedFault.Action action, Optional<Duration> duration) {

@@ -77,6 +77,17 @@ class MistakeSearchTest {
     }
 
     @Test
+    void theNextKillWaitsUntilTheLastOneHasBeenNoticed() throws Exception {
+        drill.start(1, Flaw.NONE);
+        drill.election = Duration.ofMillis(100);
+        List<PlayedFault> newestFirst =
+                drill.play(PlanReader.builtIn()).faults().reversed();
+        long gapNanos = newestFirst.get(0).startNanos().orElseThrow()
+                - newestFirst.get(1).startNanos().orElseThrow();
+        assertThat(Duration.ofNanos(gapNanos)).isGreaterThan(Duration.ofSeconds(1));
+    }
+
+    @Test
     void aLongBackOffIsNoHang() throws Exception {
         drill.start(1, Flaw.BACKS_OFF_FOR_30_SECONDS);
         assertVerdict(drill.play(PlanReader.builtIn()), ApplicationVerdict.PASSED, "the loss of n0, n1 and n2");
@@ -116,7 +127,8 @@ class MistakeSearchTest {
     @Test
     void aWorkerWhoseLastSignIsAReleaseIsSilent() throws Exception {
         drill.start(1, _ -> drill.nanos() < Duration.ofSeconds(3).toNanos());
-        assertVerdict(drill.play("{fault: pause, node: 2, after: 2s, for: 1s}"), ApplicationVerdict.INCOMPLETE, "silent");
+        assertVerdict(
+                drill.play("{fault: pause, node: 2, after: 2s, for: 1s}"), ApplicationVerdict.INCOMPLETE, "silent");
     }
 
     @Test

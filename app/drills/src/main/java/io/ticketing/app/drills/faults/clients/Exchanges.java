@@ -72,7 +72,7 @@ final class Exchanges {
             connection.releasedFor = hold.connection.client;
             hold.connection.tally().requested(release);
             hold.connection.tally().connected(connection.relayed.node());
-            connection.replies.expect(new OpenRequest.Release(release, hold.connection, ended.isEmpty()));
+            connection.replies.expect(new OpenRequest.Release(release, hold));
             activeAt(release.atNanos());
         });
     }
@@ -113,7 +113,8 @@ final class Exchanges {
     private Verdict releaseAnswered(
             TrackedConnection connection, OpenRequest.Release release, RelayedReply.Answer answer) {
         Verdict verdict = ReplyGate.PASS;
-        if (!release.isRetry()) {
+        if (!release.hold().isReleaseAnswered) {
+            release.hold().isReleaseAnswered = true;
             List<Key> keys = release.request().keys().keys();
             happened(ClientEvent.Kind.RELEASE, keys, answer.atNanos());
             verdict = desk.onRelease(connection, keys);

@@ -18,5 +18,10 @@ sealed interface OpenRequest {
     }
 
     /** The release of a granted lock. It counts for the holder, even if another process sends it. */
-    record Release(RelayedRequest.Release request, TrackedConnection asker, boolean isRetry) implements OpenRequest {}
+    record Release(RelayedRequest.Release request, Span.Holding hold) implements OpenRequest {
+        @Override
+        public TrackedConnection asker() {
+            return hold.connection;
+        }
+    }
 }

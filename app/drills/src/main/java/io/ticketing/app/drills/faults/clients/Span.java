@@ -65,6 +65,9 @@ abstract sealed class Span {
 
         long receivedNanos;
         boolean lost;
+        /** Only the first answer to a release is an event. A redirect is no answer. */
+        boolean isReleaseAnswered;
+
         OptionalLong releasedNanos = OptionalLong.empty();
         OptionalLong goneNanos = OptionalLong.empty();
 

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Occurrences;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.server.relay.RelayedConnection;
 import io.ticketing.server.relay.RelayedReply.Outcome;
+import io.ticketing.server.relay.RelayedRequest;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class ClientExperienceTest {
@@ -31,6 +36,21 @@ class ClientExperienceTest {
         assertThat(fake.experience(1).servedNanos()).hasValue(1_000_000_000);
         assertThat(fake.experience(1).hardships()).isEqualTo(Map.of(Hardship.TIMED_OUT, onceAt(2_000)));
         assertThat(fake.experience(1).condition()).isEqualTo(Condition.SILENT);
+    }
+
+    @Test
+    void aReleaseThatWentToAFollowerFirstCanBeCut() {
+        fake.grant(ada, "a", 1);
+        ClientEvent release = new ClientEvent(1, ClientEvent.Kind.RELEASE, Optional.empty());
+        fake.traffic.inject(new FaultOrder(
+                ClientFault.CUT_CONNECTION, OptionalInt.empty(), Optional.of(release), Optional.empty()));
+        RelayedConnection follower = fake.connect(100);
+        fake.traffic.requested(follower, new RelayedRequest.Release(99, KeySet.of(Key.of("a")), 1, fake.nanos()));
+        fake.close(follower);
+
+        fake.release(ada, "a", 1);
+
+        assertThat(fake.experience(1).hardships()).containsOnlyKeys(Hardship.BROKEN_CONNECTION);
     }
 
     @Test
