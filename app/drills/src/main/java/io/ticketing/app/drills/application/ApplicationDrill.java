@@ -7,6 +7,7 @@ import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.LocalFaults;
 import io.ticketing.app.drills.faults.clients.ApplicationClients;
+import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.NodeControl;
 import io.ticketing.app.drills.plans.PlanClock;
@@ -136,6 +137,9 @@ public final class ApplicationDrill {
                             application::isRunning,
                             progress::onFault)
                     .play();
+            // Once the application is stopped, a worker that hung looks like one that has ended.
+            ClientActivity activity = clients.activity();
+            long endNanos = System.nanoTime();
             CommandResult command = application.finish();
             cluster.plan().slots().forEach(slot -> cluster.node(slot)
                     .failure()
@@ -146,11 +150,11 @@ public final class ApplicationDrill {
                     new ApplicationRun.Setup(request.planName(), request.plan(), request.seed(), roles.version()),
                     startedAt,
                     startNanos,
-                    System.nanoTime(),
+                    endNanos,
                     played.faults(),
                     played.rollCalls(),
                     roles.spans(),
-                    clients.activity(),
+                    activity,
                     history.check(),
                     command,
                     check(variables));

@@ -8,6 +8,7 @@ import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.plans.RollCall;
 import io.ticketing.app.operations.state.NodeState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -31,6 +32,8 @@ record MistakeSearch(ApplicationRun run) {
         return onlyOneNode().map(List::of).orElseGet(() -> Stream.concat(
                         run.activity().clients().stream().flatMap(client -> ofWorker(client).stream()),
                         UnreleasedLocks.in(run).stream().map(this::unreleased))
+                .sorted(Comparator.comparingInt(
+                        mistake -> mistake.after().map(run.faults()::indexOf).orElse(Integer.MAX_VALUE)))
                 .toList());
     }
 
@@ -54,8 +57,8 @@ record MistakeSearch(ApplicationRun run) {
         boolean wasInNeed = run.activity().grants() == 0
                 || (after.filter(PlayedFault::exercised).isPresent()
                         && clients.stream()
-                                .anyMatch(client -> client.experience().condition() != Condition.ENDED
-                                        || client.experience().processes() > 1));
+                                .anyMatch(client ->
+                                        !hasEnded(client) || client.experience().processes() > 1));
         return wasInNeed && othersLedNanos >= TIME_TO_SWITCH_NANOS
                 ? Optional.of(new Mistake(
                         Kind.NEEDS_ONE_NODE,
@@ -87,7 +90,7 @@ record MistakeSearch(ApplicationRun run) {
         long signNanos = lastSignOf(client);
         Optional<PlayedFault> after = lastFault(client, Math.min(signNanos, missedNanos));
         String start = RunFormatter.name(client) + " was not served again" + afterText(after) + ". ";
-        if (client.experience().condition() == Condition.ENDED) {
+        if (hasEnded(client)) {
             return mistake(
                     Kind.WORKER_ENDED,
                     client,
@@ -105,6 +108,12 @@ record MistakeSearch(ApplicationRun run) {
                     + ", so it may hang, or not find the leader.";
         }
         return mistake(Kind.WORKER_STUCK, client, after, start + state);
+    }
+
+    /** The end of a process is noticed with a delay, and the run is over as soon as the command has exited. */
+    private boolean hasEnded(Client client) {
+        return client.experience().condition() == Condition.ENDED
+                || run.command().ending() == CommandResult.Ending.EXITED;
     }
 
     private long lastSignOf(Client client) {

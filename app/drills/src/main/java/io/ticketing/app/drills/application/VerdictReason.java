@@ -89,7 +89,9 @@ record VerdictReason(ApplicationRun run) {
                 .filter(hardship -> hardship != Hardship.TAKEN_OVER)
                 .map(VerdictReason::name)
                 .toList();
-        return (suspects.contains(Hardship.TAKEN_OVER) ? " Make sure that the resource checks the fencing token." : "")
+        return (suspects.contains(Hardship.TAKEN_OVER)
+                        ? " That is safe only if the resource checks the fencing token."
+                        : "")
                 + (refusals.isEmpty()
                         ? ""
                         : " After " + listed(refusals, "and after")
@@ -113,8 +115,8 @@ record VerdictReason(ApplicationRun run) {
                     + firstMistake();
         }
         if (run.hasEndedEarly()) {
-            return "The application ended before all faults had hit it. Let it run until the drill stops it."
-                    + firstMistake();
+            return firstMistake()
+                    + " The application ended before all faults had hit it. Let it run until the drill stops it.";
         }
         if (!run.mistakes().isEmpty()) {
             return firstMistake();
