@@ -4,6 +4,7 @@ import io.ticketing.app.drills.application.ClientLanes;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
+import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
@@ -25,39 +26,49 @@ final class ApplicationTimeline {
     private final Texts texts = Texts.forPackageOf(ApplicationTimeline.class);
     private final Standstills standstills = new Standstills();
     private ShownClients shown = ShownClients.NONE;
+    private List<Client> workers = List.of();
     private List<Integer> missing = List.of();
     private Optional<Long> lastFaultNanos = Optional.empty();
+    private long updatedNanos;
 
+    @SuppressWarnings("ReferenceEquality") // Most ticks get the same snapshot, and it is too large to compare.
     void update(ClientActivity activity, Collection<Injection> ofNodes, Duration span, long nowNanos) {
         FaultTimes faults = FaultTimes.of(ofNodes, activity.faults());
         lastFaultNanos = faults.lastStart();
-        standstills.update(activity, faults, nowNanos);
-        missing = activity.clients().stream()
+        updatedNanos = nowNanos;
+        if (activity != shown.activity()) {
+            workers = activity.workers();
+            standstills.accept(activity, faults);
+        }
+        standstills.advance(faults, nowNanos);
+        missing = workers.stream()
                 .filter(client -> isMissing(client, FaultTimes.of(ofNodes, activity.faultsOf(client.id())), nowNanos))
                 .map(Client::id)
                 .toList();
         shown = shown.next(activity, missing, nowNanos - span.toNanos());
     }
 
-    /** Returns whether a client was at work when a fault came, and is overdue. An ended one is forgotten in time. */
+    /** Returns whether a worker was at work when a fault came, and is overdue. An ended one is forgotten in time. */
     private static boolean isMissing(Client client, FaultTimes faults, long nowNanos) {
         ClientExperience experience = client.experience();
-        if (experience.grants() == 0
-                || experience.servedNanos().isEmpty()
-                || experience.condition() == Condition.SUCCEEDED) {
+        if (experience.servedNanos().isEmpty()) {
             return false;
         }
         long servedNanos = experience.servedNanos().getAsLong();
         long workedNanos = client.holds().isEmpty()
                 ? servedNanos
                 : Math.max(servedNanos, Standstills.workEndNanos(client.holds().getLast()));
-        long patienceNanos = Math.max(MIN_ABSENCE_NANOS, Standstills.patienceNanos(client.holds()));
+        long patienceNanos = patienceAfter(client.holds());
         long activeNanos = Math.max(workedNanos, experience.lastRequestNanos().orElse(workedNanos));
         boolean isForgotten =
                 experience.condition() == Condition.ENDED && nowNanos - activeNanos > ClusterTimeline.KEPT_NANOS;
         return !isForgotten
                 && nowNanos - workedNanos > patienceNanos
                 && faults.affect(servedNanos, activeNanos + patienceNanos);
+    }
+
+    private static long patienceAfter(List<Hold> holds) {
+        return Math.max(MIN_ABSENCE_NANOS, Standstills.patienceNanos(holds));
     }
 
     ShownClients shown() {
@@ -76,12 +87,15 @@ final class ApplicationTimeline {
 
     private ClientLanes.Lane lane(int row, Client client) {
         List<InjectedFault> faults = shown.activity().faultsOf(client.id());
-        Optional<InjectedFault> open =
-                faults.reversed().stream().filter(ShownClients::isOpen).findFirst();
+        boolean isMissing = missing.contains(client.id());
+        // A fault may wait for a missing client for ever, so it must not hide that the client is missing.
+        Optional<InjectedFault> open = faults.reversed().stream()
+                .filter(fault -> ShownClients.isOpen(fault) && (fault.hit() || !isMissing))
+                .findFirst();
         if (open.isPresent()) {
             return new ClientLanes.Lane(row, client, describe(open.get()), ThemeColour.WAITING);
         }
-        if (missing.contains(client.id())) {
+        if (isMissing) {
             return new ClientLanes.Lane(row, client, texts.text("client.missing"), ThemeColour.ALARM);
         }
         return new ClientLanes.Lane(row, client, calmNote(client, faults), ThemeColour.MUTED);
@@ -134,8 +148,26 @@ final class ApplicationTimeline {
                     StatusLine.Health.WARNING,
                     texts.text("application.stood", longest.get().seconds()));
         }
-        if (missing.size() == shown.byRow().size()) {
-            return new Headline(StatusLine.Health.ALARM, texts.text("application.stopped"));
+        if (!missing.isEmpty()) {
+            return new Headline(
+                    StatusLine.Health.ALARM,
+                    texts.text(missing.size() == workers.size() ? "application.stopped" : "application.weakened"));
+        }
+        return withoutKnownHarm();
+    }
+
+    /** Only a recent grant shows that the application works. Without one, it may be idle, but it may also hang. */
+    private Headline withoutKnownHarm() {
+        List<Hold> holds = standstills.newestHolds();
+        if (holds.isEmpty()) {
+            return new Headline(StatusLine.Health.UNKNOWN, texts.text("application.unserved"));
+        }
+        long grantNanos = holds.getLast().receivedNanos();
+        if (grantNanos <= lastFaultNanos.orElse(Long.MIN_VALUE)) {
+            return new Headline(StatusLine.Health.UNKNOWN, texts.text("application.untried"));
+        }
+        if (updatedNanos - grantNanos > patienceAfter(holds)) {
+            return new Headline(StatusLine.Health.UNKNOWN, texts.text("application.idle"));
         }
         return new Headline(
                 StatusLine.Health.GOOD,

@@ -221,7 +221,17 @@ public final class ClusterView extends BorderPane implements View {
         }
     }
 
+    /** This also runs while another view is open, because the relay soon drops the holds that show a standstill. */
+    private void followApplication(long nowNanos) {
+        application.update(
+                lab().map(Lab::application).orElse(ApplicationStatus.NONE).activity(),
+                lab().map(Lab::status).orElse(LabStatus.NONE).injections(),
+                lanes.span(),
+                nowNanos);
+    }
+
     private void followDrills(long nowNanos) {
+        followApplication(nowNanos);
         Optional<DrillProgress> drill = drills.flatMap(DrillViewModel::running);
         timeline.setLoaded(
                 lab().isPresent()
@@ -249,11 +259,6 @@ public final class ClusterView extends BorderPane implements View {
         nodes.setExitReasons(status.exitReasons());
         InjectedFaults faults = injectedFaults();
         nodes.setFaulted(slot -> !faults.of(slot).isEmpty());
-        application.update(
-                lab().map(Lab::application).orElse(ApplicationStatus.NONE).activity(),
-                status.injections(),
-                lanes.span(),
-                nowNanos);
         if (server.isVisible()) {
             server.show(state.nodes().all().getFirst(), now.get());
         }

@@ -35,18 +35,35 @@ final class Standstills {
     private Optional<Downtime> ongoing = Optional.empty();
     private long examinedNanos = Long.MIN_VALUE;
 
-    void update(ClientActivity activity, FaultTimes faults, long nowNanos) {
+    /** The newest holds, which give the rhythm. A snapshot can have too many to sort them on the JavaFX thread. */
+    private List<Hold> newest = List.of();
+
+    /** The waits that can be part of a standstill that has not been found yet. */
+    private List<Wait> newWaits = List.of();
+
+    private boolean isAnyRunning;
+
+    /** Finds the standstills that the new grants in this snapshot have ended. */
+    void accept(ClientActivity activity, FaultTimes faults) {
         List<Hold> holds = recentHolds(activity);
+        newWaits = waits(activity)
+                .filter(wait -> wait.endNanos().orElse(Long.MAX_VALUE) > examinedNanos)
+                .toList();
         for (int next = 0; next < holds.size(); next++) {
             long atNanos = holds.get(next).receivedNanos();
             if (atNanos > examinedNanos) {
-                after(holds.subList(0, next), atNanos, activity, faults).ifPresent(ended::add);
+                after(holds.subList(0, next), atNanos, faults).ifPresent(ended::add);
                 examinedNanos = atNanos;
             }
         }
         ended.subList(0, Math.max(0, ended.size() - MAX_KEPT)).clear();
-        ongoing = activity.clients().stream().anyMatch(Standstills::isRunning)
-                ? after(holds, nowNanos, activity, faults).filter(each -> each.toNanos() == nowNanos)
+        newest = List.copyOf(holds.subList(Math.max(0, holds.size() - MAX_INTERVALS - 1), holds.size()));
+        isAnyRunning = activity.clients().stream().anyMatch(Standstills::isRunning);
+    }
+
+    void advance(FaultTimes faults, long nowNanos) {
+        ongoing = isAnyRunning
+                ? after(newest, nowNanos, faults).filter(each -> each.toNanos() == nowNanos)
                 : Optional.empty();
     }
 
@@ -58,14 +75,17 @@ final class Standstills {
     }
 
     /** Leaves out the time of which the relay has kept only single holds, because the gaps between those are not real. */
-    private static List<Hold> recentHolds(ClientActivity activity) {
-        long sinceNanos = activity.omitted() == 0
+    private List<Hold> recentHolds(ClientActivity activity) {
+        long completeNanos = activity.omitted() == 0
                 ? Long.MIN_VALUE
                 : waits(activity)
                         .filter(wait -> wait.endNanos().isPresent())
                         .mapToLong(Wait::startNanos)
                         .min()
                         .orElse(Long.MIN_VALUE);
+        long sinceNanos = newest.isEmpty()
+                ? completeNanos
+                : Math.max(completeNanos, newest.getFirst().receivedNanos());
         return activity.clients().stream()
                 .flatMap(client -> client.holds().stream())
                 .filter(hold -> hold.receivedNanos() >= sinceNanos)
@@ -77,10 +97,9 @@ final class Standstills {
         return activity.clients().stream().flatMap(client -> client.waits().stream());
     }
 
-    private static Optional<Downtime> after(
-            List<Hold> holds, long toNanos, ClientActivity activity, FaultTimes faults) {
+    private Optional<Downtime> after(List<Hold> holds, long toNanos, FaultTimes faults) {
         if (holds.isEmpty()) {
-            return unserved(activity, Long.MIN_VALUE, toNanos);
+            return unserved(Long.MIN_VALUE, toNanos);
         }
         Hold last = holds.getLast();
         if (toNanos - last.receivedNanos() <= MIN_NANOS) {
@@ -90,12 +109,12 @@ final class Standstills {
         if (holds.size() > MIN_INTERVALS && toNanos > dueNanos && faults.affect(last.receivedNanos(), dueNanos)) {
             return Optional.of(new Downtime(Downtime.Kind.GRANT, last.receivedNanos(), toNanos));
         }
-        return unserved(activity, Math.max(last.receivedNanos(), workEndNanos(last)), toNanos);
+        return unserved(Math.max(last.receivedNanos(), workEndNanos(last)), toNanos);
     }
 
     /** Returns the part of a period in which clients asked for a lock. A short pause before a retry does not end it. */
-    private static Optional<Downtime> unserved(ClientActivity activity, long fromNanos, long toNanos) {
-        LongSummaryStatistics asked = waits(activity)
+    private Optional<Downtime> unserved(long fromNanos, long toNanos) {
+        LongSummaryStatistics asked = newWaits.stream()
                 .filter(wait -> wait.startNanos() < toNanos && wait.endNanos().orElse(toNanos) > fromNanos)
                 .flatMapToLong(wait -> LongStream.of(
                         Math.max(fromNanos, wait.startNanos()),
@@ -122,6 +141,10 @@ final class Standstills {
                 .sorted()
                 .toArray();
         return intervals.length == 0 ? 0 : 2 * intervals[intervals.length * 3 / 4];
+    }
+
+    List<Hold> newestHolds() {
+        return newest;
     }
 
     Optional<Downtime> ongoing() {

@@ -1,21 +1,27 @@
 package io.ticketing.app.console.views.cluster;
 
 import static io.ticketing.app.drills.run.ApplicationSnapshots.activity;
+import static io.ticketing.app.drills.run.ApplicationSnapshots.client;
+import static io.ticketing.app.drills.run.ApplicationSnapshots.fault;
 import static io.ticketing.app.drills.run.ApplicationSnapshots.served;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drills.application.ClientLanes;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
 import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
+import io.ticketing.app.drills.faults.clients.ClientFault;
+import io.ticketing.app.drills.faults.clients.InjectedFault;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ApplicationTimelineTest {
@@ -41,8 +47,52 @@ class ApplicationTimelineTest {
     }
 
     @Test
-    void anApplicationThatWasIdleBeforeTheFaultIsUnharmed() {
-        assertThat(at(30, served(1, Condition.SILENT, 1, 2, 3, 4))).isEqualTo(UNHARMED);
+    void onlyARecentGrantAfterTheFaultEarnsTheGoodMark() {
+        assertThat(at(11, client(1, true))).endsWith("has not received a lock yet.");
+        assertThat(health()).isEqualTo(StatusLine.Health.UNKNOWN);
+        assertThat(at(30, served(1, Condition.SILENT, 1, 2, 3, 4)))
+                .endsWith("has not received a lock since the last fault began.");
+        assertThat(health()).isEqualTo(StatusLine.Health.UNKNOWN);
+        assertThat(at(33, served(1, Condition.SILENT, 1, 2, 3, 4, 31, 32))).isEqualTo(UNHARMED);
+        assertThat(health()).isEqualTo(StatusLine.Health.GOOD);
+        assertThat(at(40, served(1, Condition.SILENT, 1, 2, 3, 4, 31, 32))).endsWith("has not received a lock lately.");
+        assertThat(health()).isEqualTo(StatusLine.Health.UNKNOWN);
+    }
+
+    @Test
+    void aStandstillAfterManyGrantsGrowsWithoutANewSnapshot() {
+        double[] seconds =
+                IntStream.rangeClosed(1, 100).mapToDouble(at -> at / 10.0).toArray();
+        at(10, served(1, Condition.SILENT, seconds));
+        ClientActivity same = activity(List.of(served(1, Condition.AWAITS_REPLY, seconds)));
+        assertThat(at(12, same)).endsWith("standing still for 2.0 s.");
+        assertThat(at(13, same)).endsWith("standing still for 3.0 s.");
+    }
+
+    @Test
+    void aOneOffStepIsNotExpectedBack() {
+        assertThat(at(30, served(1, Condition.SILENT, 29, 30), served(2, Condition.ENDED, 9)))
+                .isEqualTo(UNHARMED);
+    }
+
+    @Test
+    void aWorkerWithoutALaneStillCounts() {
+        Client[] clients = IntStream.rangeClosed(1, ShownClients.MAX_CLIENTS + 1)
+                .mapToObj(id -> id <= ShownClients.MAX_CLIENTS
+                        ? served(id, Condition.SILENT, 9, 10)
+                        : served(id, Condition.SILENT, 11, 12, 13, 14))
+                .toArray(Client[]::new);
+        assertThat(at(14, clients)).startsWith("A part of your application has stopped working.");
+    }
+
+    @Test
+    void aWaitingFaultDoesNotHideThatItsClientIsMissing() {
+        at(
+                30,
+                activity(
+                        List.of(served(1, Condition.ENDED, 9, 10)),
+                        fault(1, ClientFault.BUSY, 1, InjectedFault.State.WAITING)));
+        assertThat(timeline.lanes()).extracting(ClientLanes.Lane::note).containsExactly("Has not come back");
     }
 
     @Test
@@ -72,8 +122,16 @@ class ApplicationTimelineTest {
                 .containsExactly("PID 4001", "Has not come back", "Has not come back", "PID 4004");
     }
 
+    private StatusLine.Health health() {
+        return timeline.headline().orElseThrow().health();
+    }
+
     private String at(int second, Client... clients) {
-        timeline.update(activity(List.of(clients)), List.of(PAUSE), Duration.ofSeconds(30), second * SECOND);
+        return at(second, activity(List.of(clients)));
+    }
+
+    private String at(int second, ClientActivity activity) {
+        timeline.update(activity, List.of(PAUSE), Duration.ofSeconds(30), second * SECOND);
         return timeline.headline().orElseThrow().text();
     }
 }

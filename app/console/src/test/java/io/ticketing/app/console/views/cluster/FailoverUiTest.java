@@ -280,10 +280,12 @@ class FailoverUiTest {
     @Test
     void anIsolatedNodeIsNotGreenAlthoughTheConsoleReachesIt() {
         connectToLab();
-        showClients(1);
+        showApplication(List.of(ApplicationSnapshots.served(1, Condition.SILENT, now.get() / 1e9)));
         assertThat(robot.lookup(".lanes-pane .mark-good").queryAll()).hasSize(2);
         lab(Set.of(Fault.CUT_PEERS), List.of(new Injection(Fault.CUT_PEERS, 0, now.get())), List.of());
         pass(80, 0, 5, 0, 1, 2);
+        showApplication(List.of(ApplicationSnapshots.served(1, Condition.SILENT, now.get() / 1e9)));
+        assertThat(text("#cluster-headline")).contains("has not stood still");
         assertThat(text("#cluster-subline")).endsWith("2 of 3 nodes work normally. Active: Isolate from nodes (n0).");
         assertThat(robot.lookup(".lanes-pane .mark-good").queryAll()).isEmpty();
         assertThat(drawn("cluster-lanes")).contains("Leader with a fault");
