@@ -88,7 +88,7 @@ final class LabUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void onlyAClientOfTheShownAddressesIsListedAndItsFaultIsRecorded() {
+    void onlyAClientOfTheShownAddressesIsListedAndItsFaultsHitAndAreRecorded() {
         startNodes(3);
         List<HostPort> addresses = Stream.of(awaitText("#lab-addresses", ",").split(","))
                 .map(address -> HostPort.parse(address, 0))
@@ -103,14 +103,31 @@ final class LabUiTest extends ConsoleTestBase {
             await().atMost(PATIENCE).until(() -> isGranted(client));
             awaitFirstClient("Has hit");
             awaitText("#plan-count", "1 fault recorded");
+
+            choose("fault-time-out-1");
+            awaitFirstClient("Next acquire: Time out");
+            assertThat(acquireFreeKey(client)).isInstanceOf(AcquireOutcome.TimedOut.class);
+            awaitFirstClient("Has hit: Time out");
+
+            choose("fault-busy-1");
+            awaitFirstClient("Next acquire: Answer busy");
+            assertThat(acquireFreeKey(client)).isInstanceOf(AcquireOutcome.Busy.class);
+            awaitFirstClient("Active: Answer busy");
+            choose("fault-busy-1");
+            awaitFirstClient("Has hit: Answer busy");
+            assertThat(isGranted(client)).isTrue();
         }
         press("#plan-forget");
         awaitText("#plan-count", "0 faults recorded");
     }
 
     private static boolean isGranted(TicketingClient client) {
+        return acquireFreeKey(client) instanceof AcquireOutcome.Granted;
+    }
+
+    private static AcquireOutcome acquireFreeKey(TicketingClient client) {
         KeySet keys = KeySet.of(Key.of("account:" + System.nanoTime()));
-        return client.acquire(new AcquireRequest(keys, 10, 10, 1)).join() instanceof AcquireOutcome.Granted;
+        return client.acquire(new AcquireRequest(keys, 10, 10, 1)).join();
     }
 
     /** Takes the manual's picture of a cluster. Only this module's tests can start nodes as processes. */
