@@ -19,6 +19,7 @@ public final class EventText {
             Pattern.CASE_INSENSITIVE);
     private static final String QUOTE = "[\"'`´“”„‘’‚«»‹›]";
     private static final Pattern QUOTED = Pattern.compile(QUOTE + "(.+)" + QUOTE);
+    private static final Pattern BETWEEN_QUOTED_KEYS = Pattern.compile(QUOTE + "[,;|/]" + QUOTE);
 
     /** Matches a key that needs no quotes. A lone quote or a pasted invisible character would keep it from matching. */
     private static final Pattern BARE_KEY = Pattern.compile("(?!" + QUOTE + ")[^\\p{Z}\\p{Cf}]+(?<!" + QUOTE + ")");
@@ -42,6 +43,7 @@ public final class EventText {
 
     private static Optional<KeyPattern> keys(String typed) {
         return betweenQuotes(typed)
+                .filter(BETWEEN_QUOTED_KEYS.asPredicate().negate())
                 .or(() -> Optional.of(typed).filter(BARE_KEY.asMatchPredicate()))
                 .filter(key -> !key.contains(" "))
                 .map(KeyPattern::new);

@@ -20,6 +20,7 @@ record TypedLine(String text) {
     private static final Pattern BEFORE_VALUE = Pattern.compile("^[^:#\"']*+(?::[\\p{Z}\\p{Cf}]*+)?");
     private static final Pattern TAB_INDENT = Pattern.compile("^[ -]*+\\t");
     private static final Pattern OTHER_DASH = Pattern.compile("^ *+([–—−‐‑•*]) ");
+    private static final Pattern OTHER_COMMENT = Pattern.compile("^ *+(//|/\\*|;) ");
     private static final Pattern TIGHT_DASH = Pattern.compile("^ *+-[\\p{L}{\\[]");
     private static final Pattern WIDE_COLON = Pattern.compile("(?:" + LEAD + "|[{,] *+)" + NAME + " *+：");
     private static final Pattern TIGHT_COLON =
@@ -27,6 +28,7 @@ record TypedLine(String text) {
     private static final Pattern TIGHT_COLON_IN_BRACES =
             Pattern.compile("\\{(?:[^{}\\[\\]\"']*,)? *+(" + NAME + "):(?![^\\s,}]*: )[^\\s,}]");
     private static final Pattern FIELD = Pattern.compile(LEAD + "[^\\s\"'\\[{]+? *+:(?: ++|$)");
+    private static final Pattern HASH_VALUE = Pattern.compile(LEAD + NAME + ": ++#\\S");
     private static final Pattern ITEM = Pattern.compile("^ *+(?:-(?: ++|$))++");
 
     /** Names the first character of the text that looks like a space, or like nothing. */
@@ -46,11 +48,17 @@ record TypedLine(String text) {
                 .flatMap(start -> invisibleIn(start.group()))
                 .or(() -> find(TAB_INDENT).map(_ -> AppProblem.of("yaml.tab")))
                 .or(() -> find(OTHER_DASH).map(dash -> AppProblem.of("yaml.dash.other", dash.group(1))))
+                .or(() -> find(OTHER_COMMENT).map(sign -> AppProblem.of("yaml.comment", sign.group(1))))
                 .or(() -> find(TIGHT_DASH).map(_ -> AppProblem.of("yaml.dash.tight")))
                 .or(() -> find(WIDE_COLON).map(_ -> AppProblem.of("yaml.colon.wide")))
                 .or(() -> find(TIGHT_COLON)
                         .or(() -> find(TIGHT_COLON_IN_BRACES))
                         .map(name -> AppProblem.of("yaml.colon.tight", name.group(1))));
+    }
+
+    /** Recognises a value such as {@code #3}, which leaves its field empty. */
+    Optional<Problem> valueTakenForComment() {
+        return find(HASH_VALUE).map(_ -> AppProblem.of("yaml.reserved", "#"));
     }
 
     boolean beginsInvisibly() {

@@ -33,13 +33,18 @@ public final class YamlProblems {
     public void add(Node node, Problem problem) {
         int line = lineOf(node);
         if (line <= source.size()) {
-            source.get(line - 1)
-                    .slipInStructure()
+            TypedLine typed = source.get(line - 1);
+            typed.slipInStructure()
                     .or(() -> TypedLine.invisibleIn(problem.toString()))
                     .or(() -> typographicQuotes(node))
+                    .or(() -> isEmpty(node) ? typed.valueTakenForComment() : Optional.empty())
                     .ifPresent(slip -> add(line, slip));
         }
         add(line, problem);
+    }
+
+    private static boolean isEmpty(Node node) {
+        return node instanceof ScalarNode scalar && scalar.getValue().isEmpty();
     }
 
     private static Optional<Problem> typographicQuotes(Node node) {
