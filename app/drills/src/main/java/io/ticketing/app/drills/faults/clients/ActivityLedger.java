@@ -126,6 +126,7 @@ final class ActivityLedger {
                 .forEach(span -> span.connection.client.ifPresent(
                         client -> lanes.get(client.id() - 1).add(span, nowNanos)));
         unreleased()
+                .filter(hold -> !markers.includes(hold))
                 .forEach(hold -> hold.connection.client.ifPresent(
                         client -> hold.addHardshipsTo(lanes.get(client.id() - 1).tally(), nowNanos)));
         List<Client> clients =
