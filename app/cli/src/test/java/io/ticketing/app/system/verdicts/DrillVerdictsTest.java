@@ -35,7 +35,7 @@ class DrillVerdictsTest {
             new Variant(PYTHON, "crash-on-busy", hasMistakeAfter("worker-ended", "busy")),
             new Variant(PYTHON, "crash-on-refused-release", hasMistakeAfter("worker-ended", "pause-client")),
             new Variant(PYTHON, "hang-on-error", hasMistakeAfter("worker-stuck", "time-out")),
-            new Variant(PYTHON, "first-address", needsOneNode()),
+            new Variant(PYTHON, "first-address", DrillVerdictsTest::needsOneNode),
             new Variant(PYTHON, "nested-correct", passes()),
             new Variant(PYTHON, "nested-missing-release", hasMistake("unreleased-lock")),
             new Variant(JAVA, "correct", passes()),
@@ -48,7 +48,7 @@ class DrillVerdictsTest {
             new Variant(SHELL, "correct", passes()),
             new Variant(SHELL, "no-fencing", failsFromLateWrites()),
             new Variant(SHELL, "set-e", hasMistake("worker-ended")),
-            new Variant(SHELL, "first-address", needsOneNode()));
+            new Variant(SHELL, "first-address", DrillVerdictsTest::needsOneNode));
 
     record Variant(BoxOffice application, String mode, Consumer<Result> expectation) {
         @Override
@@ -115,14 +115,10 @@ class DrillVerdictsTest {
     }
 
     /** Unless its one node happens to lead at first, the application sells nothing, and so fails its check too. */
-    private static Consumer<Result> needsOneNode() {
-        return result -> {
-            assertThat(result.exitCode()).isIn(11, 13);
-            assertThat(result.report()
-                            .requiredAt("/application/mistakes/0/kind")
-                            .asString())
-                    .isEqualTo("needs-one-node");
-        };
+    private static void needsOneNode(Result result) {
+        assertThat(result.exitCode()).isIn(11, 13);
+        assertThat(result.report().requiredAt("/application/mistakes/0/kind").asString())
+                .isEqualTo("needs-one-node");
     }
 
     private static Consumer<Result> hasMistakeAfter(String kind, String fault) {
