@@ -30,14 +30,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javafx.event.EventType;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.robot.Robot;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -125,16 +126,16 @@ class OverviewUiTest extends ConsoleTestBase {
         Node map = robot.lookup("#heat-canvas").query();
         Labeled words = robot.lookup("#heat-reading").queryLabeled();
         await().until(() -> onFx(words::getText).startsWith("Click a cell"));
-        // This cell is in the fourth row, about 45 seconds ago.
-        Point2D cell = onFx(() -> map.localToScreen(0.88 * map.getLayoutBounds().getWidth(), 113));
         AtomicReference<String> reading = new AtomicReference<>("");
-        robot.interact(() -> {
-            map.addEventFilter(MouseEvent.MOUSE_CLICKED, _ -> reading.set(words.getText()));
-            new Robot().mouseMove(cell);
-        });
-        await().until(() -> onFx(words::getText), text -> text.contains("payment:settle"));
+        await().until(() -> onFx(() -> {
+            fireAtCell(map, MouseEvent.MOUSE_MOVED);
+            return words.getText().contains("payment:settle");
+        }));
 
-        robot.clickOn(cell);
+        robot.interact(() -> {
+            reading.set(words.getText());
+            fireAtCell(map, MouseEvent.MOUSE_CLICKED);
+        });
 
         ConsoleWindow past = await().until(() -> robot.lookup(".past").<ConsoleWindow>query(), Node::isVisible);
         Key key = Key.of("payment:settle");
@@ -362,5 +363,29 @@ class OverviewUiTest extends ConsoleTestBase {
         }
         console.open("overview");
         Screenshots.take("wall-" + suffix, openWall());
+    }
+
+    /** Aims at the fourth row, about 45 seconds ago. A real pointer would miss it if the layout changed meanwhile. */
+    private static void fireAtCell(Node map, EventType<MouseEvent> type) {
+        Point2D at = map.localToScene(0.88 * map.getLayoutBounds().getWidth(), 113);
+        map.fireEvent(new MouseEvent(
+                type,
+                at.getX(),
+                at.getY(),
+                0,
+                0,
+                MouseButton.PRIMARY,
+                1,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                true,
+                null));
     }
 }
