@@ -42,6 +42,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TableView;
 import org.junit.jupiter.api.Tag;
@@ -111,7 +112,8 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
 
         showADrillResult();
         check("drill");
-        robot.clickOn("#drill-form");
+        // The largest window extends beyond the virtual screen, where the pointer cannot go.
+        robot.interact(robot.lookup("#drill-form").queryAs(ButtonBase.class)::fire);
         check("form");
         assertThat(robot.lookup("#plan-save").queryLabeled().getText())
                 .isEqualTo(language == Language.GERMAN ? "Als Plan speichern…" : "Save as plan…");
