@@ -36,6 +36,9 @@ final class IdleBenchmark {
     private static final int HOLD_MILLIS = 500;
     private static final int LEASE_SECONDS = 30;
     private static final Duration SETTLE = Duration.ofSeconds(3);
+    private static final Duration VISIT = Duration.ofSeconds(1);
+    private static final List<String> OTHER_VIEWS = List.of(
+            "patterns", "blocking", "timeline", "cluster", "actions", "learn", "recordings", "names", "connect");
     private static final Duration WATCH_STEP = Duration.ofMinutes(5);
 
     private final OwnerSource owners = new OwnerSource(new Random(1));
@@ -83,7 +86,16 @@ final class IdleBenchmark {
         measure("Overview, 10 locks a second", each);
         console.send("keys");
         measure("Keys, 10 locks a second", each);
+        console.send(MeasuredWindow.SELECT + "orders:0");
+        measure("Keys with details, the same", each);
+        console.send("events");
+        measure("Events, the same", each);
+        for (String view : OTHER_VIEWS) {
+            console.send(view);
+            Thread.sleep(VISIT);
+        }
         console.send("overview");
+        measure("Overview, after every view", each);
 
         for (long step = 1; step <= afterwards.dividedBy(WATCH_STEP); step++) {
             measure("Overview, " + step * WATCH_STEP.toMinutes() + " minutes later", WATCH_STEP);

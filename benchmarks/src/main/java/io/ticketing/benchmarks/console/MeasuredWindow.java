@@ -2,6 +2,7 @@ package io.ticketing.benchmarks.console;
 
 import io.ticketing.app.boot.Main;
 import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.protocol.Key;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +15,12 @@ import javafx.stage.Window;
 
 /**
  * The process that {@link IdleBenchmark} measures. It runs the program with the given arguments or, without arguments,
- * shows an empty window of the same size. Each line on its standard input is a command: {@link #MINIMISE}
- * or the id of a view to open. The process exits when that input is closed.
+ * shows an empty window of the same size. Each line on its standard input is a command: {@link #MINIMISE},
+ * {@link #SELECT} with a key, or the id of a view to open. The process exits when that input is closed.
  */
 public final class MeasuredWindow {
     static final String MINIMISE = "minimise";
+    static final String SELECT = "select ";
 
     /** The line that the process prints when its window is open, and after each command. */
     static final String DONE = "done";
@@ -64,6 +66,8 @@ public final class MeasuredWindow {
         Stage stage = (Stage) Window.getWindows().getFirst();
         if (command.equals(MINIMISE)) {
             stage.setIconified(true);
+        } else if (command.startsWith(SELECT)) {
+            ((ConsoleWindow) stage.getScene().getRoot()).show(Key.of(command.substring(SELECT.length())));
         } else {
             ((ConsoleWindow) stage.getScene().getRoot()).open(command);
         }
