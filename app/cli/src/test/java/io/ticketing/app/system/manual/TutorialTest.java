@@ -117,7 +117,7 @@ final class TutorialTest {
         String shown = next("text");
         String title = shown.substring(0, shown.indexOf(", since"));
         await().atMost(RunningCommand.TIMEOUT)
-                .untilAsserted(() -> assertThat(shell.run(command)).contains(title, lineWith("--token", shown)));
+                .untilAsserted(() -> assertThat(shell.run(command)).contains(title, lineWith("What to do", shown)));
     }
 
     private void forceRelease() throws IOException, InterruptedException {
