@@ -6,6 +6,7 @@ import io.ticketing.app.operations.columns.Column;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.output.export.Cell;
+import io.ticketing.app.operations.platform.words.DistinctCuts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.observer.ClientAddress;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Formats a table of keys, with the columns of {@link KeyColumns}, as lines for a terminal. */
 final class KeyTable {
@@ -30,6 +32,7 @@ final class KeyTable {
 
     private final Map<Column<ReportedKey>, Integer> widths = new LinkedHashMap<>();
     private final boolean cuts;
+    private Map<String, String> cutKeys = Map.of();
 
     private KeyTable(boolean cuts) {
         this.cuts = cuts;
@@ -58,8 +61,17 @@ final class KeyTable {
         }
         table.addNames(keys, lookup, columns);
         int room = columns - table.width() + keyColumns;
-        table.fit(KEY, keys, Math.clamp(room, MIN_KEY_COLUMNS, KEY_COLUMNS), room);
+        table.cutKeys = cut(keys, table.fit(KEY, keys, Math.clamp(room, MIN_KEY_COLUMNS, KEY_COLUMNS), room));
         return table;
+    }
+
+    private static Map<String, String> cut(List<ReportedKey> keys, int width) {
+        return DistinctCuts.of(keys.stream()
+                .map(key -> KEY.printedText(key, 0))
+                .filter(text -> TerminalText.width(text) > width)
+                .distinct()
+                .collect(Collectors.toMap(
+                        text -> text, text -> TerminalText.left(text, width).stripTrailing())));
     }
 
     /**
@@ -111,7 +123,7 @@ final class KeyTable {
         if (atRight) {
             return " ".repeat(Math.max(0, width - text.length())) + text;
         }
-        return cuts ? TerminalText.left(text, width) : TerminalText.padded(text, width);
+        return cuts ? TerminalText.left(cutKeys.getOrDefault(text, text), width) : TerminalText.padded(text, width);
     }
 
     private static final class ServiceColumns extends Columns<ReportedKey> {

@@ -5,11 +5,14 @@ final class TickPace {
     /** The interval during an animation and after input. */
     static final long SMOOTH_NANOS = 50_000_000L;
 
-    /** The interval while a countdown is on the screen. Countdowns show tenths of a second. */
+    /** The interval while a countdown shows tenths of a second. */
     static final long COUNTDOWN_NANOS = 100_000_000L;
 
     /** The interval while the window only shows values that change about once per second. */
     static final long CALM_NANOS = 250_000_000L;
+
+    /** The interval of new data while the user only watches. Rows that move more often cannot be read. */
+    static final long CALM_DATA_NANOS = 500_000_000L;
 
     /** The interval while the window is minimised, and so the longest delay of a notification. */
     static final long HIDDEN_NANOS = 1_000_000_000L;
@@ -50,8 +53,10 @@ final class TickPace {
 
     /** Returns the time between two ticks. */
     long intervalNanos(long nowNanos) {
-        long forData = dataIntervalNanos(nowNanos);
-        return isOnScreen && countdownEndNanos - nowNanos > 0 ? Math.min(forData, COUNTDOWN_NANOS) : forData;
+        if (!isOnScreen) {
+            return HIDDEN_NANOS;
+        }
+        return Math.min(dataIntervalNanos(nowNanos), countdownEndNanos - nowNanos > 0 ? COUNTDOWN_NANOS : CALM_NANOS);
     }
 
     /** Returns the least time between two updates of the data. A countdown needs no new data to move. */
@@ -59,6 +64,6 @@ final class TickPace {
         if (!isOnScreen) {
             return HIDDEN_NANOS;
         }
-        return hurryEndNanos - nowNanos > 0 ? SMOOTH_NANOS : CALM_NANOS;
+        return hurryEndNanos - nowNanos > 0 ? SMOOTH_NANOS : CALM_DATA_NANOS;
     }
 }

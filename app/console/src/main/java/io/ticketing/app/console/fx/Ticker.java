@@ -3,13 +3,16 @@ package io.ticketing.app.console.fx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import javafx.event.EventType;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.input.InputEvent;
+import javafx.scene.input.MouseEvent;
 import javafx.stage.Stage;
 
 /**
@@ -18,6 +21,10 @@ import javafx.stage.Stage;
  * something. Use it only on the JavaFX thread.
  */
 public final class Ticker {
+    /** These events are no sign of a user, because they also occur when rows move under a resting pointer. */
+    private static final Set<EventType<?>> CROSSINGS =
+            Set.of(MouseEvent.MOUSE_ENTERED_TARGET, MouseEvent.MOUSE_EXITED_TARGET);
+
     private final LongSupplier shownNanos;
     private final TickPace pace = new TickPace(System.nanoTime());
     private final List<LongConsumer> whileHidden = new ArrayList<>();
@@ -66,7 +73,11 @@ public final class Ticker {
     /** Adapts the rate to the scene: to whether it is on the screen, to its moving parts and to the user's input. */
     public void follow(Scene scene) {
         scene.getProperties().put(Ticker.class, this);
-        scene.addEventFilter(InputEvent.ANY, _ -> hurry(TickPace.AFTER_INPUT_NANOS));
+        scene.addEventFilter(InputEvent.ANY, event -> {
+            if (!CROSSINGS.contains(event.getEventType())) {
+                hurry(TickPace.AFTER_INPUT_NANOS);
+            }
+        });
         scene.widthProperty().addListener((_, _, _) -> hurry(TickPace.AFTER_INPUT_NANOS));
         scene.heightProperty().addListener((_, _, _) -> hurry(TickPace.AFTER_INPUT_NANOS));
         scene.windowProperty()

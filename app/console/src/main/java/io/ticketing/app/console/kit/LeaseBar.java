@@ -1,6 +1,7 @@
 package io.ticketing.app.console.kit;
 
 import io.ticketing.app.console.fx.Ticker;
+import io.ticketing.observer.ObservedHolder;
 import javafx.css.PseudoClass;
 import javafx.scene.layout.Region;
 
@@ -12,6 +13,9 @@ public final class LeaseBar extends Region {
     private static final PseudoClass LOW = PseudoClass.getPseudoClass("low");
     private static final double LOW_SHARE = 0.1;
     private static final double HEIGHT = 8;
+
+    /** A longer countdown shows whole seconds and its bar creeps, so the window's calm rate is enough for it. */
+    private static final long TENTHS_BELOW_NANOS = 10_000_000_000L;
 
     private final Region fill = new Region();
     private double share;
@@ -26,13 +30,19 @@ public final class LeaseBar extends Region {
         setMaxHeight(HEIGHT);
     }
 
-    /** Sets the filled fraction of the bar, from 0 to 1. */
-    public void setShare(double next) {
-        double clamped = Math.clamp(next, 0, 1);
-        if (clamped != share) {
+    /** Shows what is left of a running lease. Call it at every tick. */
+    public void countDown(ObservedHolder holder, long nowNanos) {
+        double before = share;
+        long leftNanos = holder.leaseEndsNanos() - nowNanos;
+        setShare(leftNanos / (holder.leaseMillis() * 1e6));
+        if (share != before && leftNanos < TENTHS_BELOW_NANOS) {
             Ticker.keepCounting(this);
         }
-        share = clamped;
+    }
+
+    /** Sets the filled fraction of the bar, from 0 to 1. */
+    public void setShare(double next) {
+        share = Math.clamp(next, 0, 1);
         pseudoClassStateChanged(LOW, share < LOW_SHARE);
         placeFill();
     }

@@ -1,14 +1,14 @@
 package io.ticketing.app.console.kit;
 
-import java.util.function.DoubleConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javafx.scene.Node;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.Tooltip;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
-import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
  * A cell of a {@link LiveTable}. It reads its row again on each periodic refresh instead of listening for changes. Use
@@ -18,11 +18,11 @@ public final class LiveCell<R> extends TableCell<R, R> {
     static final double HINT_WIDTH = 420;
 
     private final LongSupplier nanoTime;
-    private final DoubleConsumer needed;
+    private final Consumer<LiveCell<R>> laidOut;
     private Renderer<R> renderer = (_, _) -> {};
     private @Nullable Tooltip hint;
     private @Nullable Object hinted;
-    private @Nullable FontIcon icon;
+    private @Nullable SwitchingIcon icon;
 
     /** Fills one cell with a row's state at the given time. */
     @FunctionalInterface
@@ -30,9 +30,9 @@ public final class LiveCell<R> extends TableCell<R, R> {
         void render(R row, long nowNanos);
     }
 
-    /** Creates a cell that reports to {@code needed} how many pixels its whole content takes. */
-    LiveCell(LongSupplier nanoTime, DoubleConsumer needed) {
-        this.needed = needed;
+    /** Creates a cell that calls {@code laidOut} after each of its layouts. */
+    LiveCell(LongSupplier nanoTime, Consumer<LiveCell<R>> laidOut) {
+        this.laidOut = laidOut;
         this.nanoTime = nanoTime;
         // Rows have a fixed height and position their cells themselves. A managed cell would ask its row for a layout
         // whenever its text changes, and JavaFX then rebuilds and repaints every row of the table.
@@ -52,7 +52,12 @@ public final class LiveCell<R> extends TableCell<R, R> {
             hinted = null;
             setTooltip(null);
         } else {
+            Node before = getGraphic();
             renderer.render(row, nanoTime.getAsLong());
+            if (before != null || getGraphic() != null) {
+                // A cell gets its row during the layout, which is too late for the usual pass of styles.
+                applyCss();
+            }
         }
     }
 
@@ -65,10 +70,15 @@ public final class LiveCell<R> extends TableCell<R, R> {
 
     /** Shows an icon next to the text, or removes the icon if {@code ikon} is null. */
     public void icon(@Nullable Ikon ikon, String styleClass) {
-        if (ikon != null && (icon == null || !ikon.equals(icon.getIconCode()))) {
-            icon = Icons.of(ikon, styleClass);
+        if (ikon == null) {
+            setGraphic(null);
+            return;
         }
-        setGraphic(ikon == null ? null : icon);
+        if (icon == null) {
+            icon = new SwitchingIcon();
+        }
+        icon.show(ikon, styleClass);
+        setGraphic(icon);
     }
 
     /**
@@ -105,10 +115,12 @@ public final class LiveCell<R> extends TableCell<R, R> {
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
-        // The table keeps spare rows invisible, with the content that they last had.
-        if (!isEmpty() && getTableRow().isVisible()) {
-            needed.accept(snappedLeftInset() + contentWidth() + snappedRightInset());
-        }
+        laidOut.accept(this);
+    }
+
+    /** Returns how many pixels the cell needs for its whole content. */
+    double neededWidth() {
+        return snappedLeftInset() + contentWidth() + snappedRightInset();
     }
 
     private double contentWidth() {

@@ -21,9 +21,12 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
 import javafx.scene.Parent;
+import javafx.scene.control.Skin;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
+import javafx.scene.control.skin.TableViewSkin;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -130,7 +133,8 @@ public class LiveTable<R> extends TableView<R> {
         leaf.setSortable(false);
         leaf.setComparator(Comparator.comparing(value, column.order(true, 0)));
         leaf.setCellValueFactory(features -> new ReadOnlyObjectWrapper<>(features.getValue()));
-        leaf.setCellFactory(_ -> cell(column, value));
+        CutColumn cuts = new CutColumn();
+        leaf.setCellFactory(_ -> cell(column, value, cuts));
         fitter.add(leaf, column);
         // The cells are unmanaged, so they do not ask their rows for a layout when a column's width changes.
         leaf.widthProperty().subscribe(() -> rows.forEach(TableRow::requestLayout));
@@ -138,8 +142,18 @@ public class LiveTable<R> extends TableView<R> {
         return leaf;
     }
 
-    private <V> LiveCell<R> cell(Column<V> column, Function<R, V> value) {
-        LiveCell<R> cell = new LiveCell<>(nanoTime, pixels -> fitter.need(column.id(), pixels));
+    private void measure(LiveCell<R> cell, Column<?> column, CutColumn cuts) {
+        // The table keeps spare rows invisible, with the content that they last had.
+        if (!cell.isEmpty() && cell.getTableRow().isVisible()) {
+            fitter.need(column.id(), cell.neededWidth());
+        }
+        if (column.overrun() == Column.Overrun.CUT_IN_MIDDLE) {
+            cuts.laidOut(cell);
+        }
+    }
+
+    private <V> LiveCell<R> cell(Column<V> column, Function<R, V> value, CutColumn cuts) {
+        LiveCell<R> cell = new LiveCell<>(nanoTime, laidOut -> measure(laidOut, column, cuts));
         switch (column.overrun()) {
             case NEVER_CUT -> {}
             case CUT_IN_MIDDLE -> cell.getStyleClass().add(Labels.CUT_IN_MIDDLE);
@@ -196,6 +210,16 @@ public class LiveTable<R> extends TableView<R> {
     /** Returns the policy that shares the table's width among the columns. */
     public final ColumnFitter fitter() {
         return fitter;
+    }
+
+    @Override
+    protected Skin<?> createDefaultSkin() {
+        return new TableViewSkin<>(this) {
+            @Override
+            protected VirtualFlow<TableRow<R>> createVirtualFlow() {
+                return new RowFlow<>();
+            }
+        };
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.SnapshotProgress;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
+import javafx.scene.control.TableRow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,23 @@ class CostUiTest extends ConsoleTestBase {
             return Optional.of(cell.getTableRow().isNeedsLayout());
         }
         return Optional.empty();
+    }
+
+    @Test
+    void aNewKeyLeavesTheRowsAboveItAlone() {
+        console.network.snapshot(held("order:1", 1, System.nanoTime() + 60 * SECOND));
+        TableRow<?> first = await().until(
+                        () -> onFx(() -> (TableRow<?>) console.window.lookup("#keys-table .table-row-cell:filled")),
+                        Objects::nonNull);
+        UiRobot.settle();
+        List<Number> indexes = new CopyOnWriteArrayList<>();
+        onFx(Executors.callable(() -> first.indexProperty().addListener((_, _, index) -> indexes.add(index))));
+
+        console.network.change(held("order:2", 2, System.nanoTime() + 60 * SECOND));
+
+        await().until(() -> onFx(() ->
+                console.window.lookupAll("#keys-table .table-row-cell:filled").size() == 2));
+        assertThat(indexes).isEmpty();
     }
 
     @Test

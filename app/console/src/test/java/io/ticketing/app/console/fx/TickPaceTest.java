@@ -23,7 +23,7 @@ class TickPaceTest {
         pace.countDownUntil(50);
 
         assertThat(pace.intervalNanos(0)).isEqualTo(TickPace.COUNTDOWN_NANOS);
-        assertThat(pace.dataIntervalNanos(0)).isEqualTo(TickPace.CALM_NANOS);
+        assertThat(pace.dataIntervalNanos(0)).isEqualTo(TickPace.CALM_DATA_NANOS);
         assertThat(pace.intervalNanos(50)).isEqualTo(TickPace.CALM_NANOS);
     }
 

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.console.kit.Clipboards;
+import io.ticketing.app.console.kit.LiveCell;
 import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.operations.columns.Columns;
@@ -11,6 +12,7 @@ import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ResumedWaits;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -18,6 +20,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.collections.ObservableList;
+import javafx.css.PseudoClass;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
@@ -36,6 +39,20 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 /** A table with a row for each request or for each raw event, and rows that mark missed events and outages. */
 final class EventTable extends LiveTable<EventRow> {
     private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
+
+    private static final Map<PseudoClass, Set<Outcome>> TINTS = Map.of(
+            PseudoClass.getPseudoClass("granted"), EnumSet.of(Outcome.GRANTED),
+            PseudoClass.getPseudoClass("expired"), EnumSet.of(Outcome.EXPIRED, Outcome.FORCED),
+            PseudoClass.getPseudoClass("waiting"), EnumSet.of(Outcome.WAITING),
+            PseudoClass.getPseudoClass("failed"),
+                    EnumSet.of(
+                            Outcome.TIMED_OUT,
+                            Outcome.BUSY,
+                            Outcome.DISCONNECTED,
+                            Outcome.WRONG_TOKEN,
+                            Outcome.WRONG_KEYS,
+                            Outcome.NOT_HELD,
+                            Outcome.UNDELIVERED));
 
     private final BiFunction<EventRow, NameLookup, String> copiedText;
 
@@ -84,22 +101,8 @@ final class EventTable extends LiveTable<EventRow> {
         RequestRowColumns columns = new RequestRowColumns(isArchived, resumed);
         EventTable table = new EventTable(
                 columns, rows, row -> row, nanoTime, (row, names) -> columns.line(row, nanoTime.getAsLong(), names));
-        table.decorate(
-                "outcome", (cell, row) -> cell.icon(row.isMarker() ? null : iconOf(row.outcome()), "outcome-icon"));
+        table.decorate("outcome", EventTable::markOutcome);
         table.decorate("waited", (cell, row) -> LowerBounds.mark(cell, isLowerBound.test(row)));
-        table.tint("granted", EnumSet.of(Outcome.GRANTED));
-        table.tint("expired", EnumSet.of(Outcome.EXPIRED, Outcome.FORCED));
-        table.tint("waiting", EnumSet.of(Outcome.WAITING));
-        table.tint(
-                "failed",
-                EnumSet.of(
-                        Outcome.TIMED_OUT,
-                        Outcome.BUSY,
-                        Outcome.DISCONNECTED,
-                        Outcome.WRONG_TOKEN,
-                        Outcome.WRONG_KEYS,
-                        Outcome.NOT_HELD,
-                        Outcome.UNDELIVERED));
         Callback<TableView<EventRow>, TableRow<EventRow>> plainRows = table.getRowFactory();
         table.setRowFactory(view -> {
             TableRow<EventRow> row = plainRows.call(view);
@@ -114,8 +117,10 @@ final class EventTable extends LiveTable<EventRow> {
         return table;
     }
 
-    private void tint(String pseudoClass, Set<Outcome> outcomes) {
-        rowState(pseudoClass, row -> !row.isMarker() && outcomes.contains(row.outcome()));
+    private static void markOutcome(LiveCell<EventRow> cell, EventRow row) {
+        cell.icon(row.isMarker() ? null : iconOf(row.outcome()), "outcome-icon");
+        TINTS.forEach((tint, outcomes) ->
+                cell.pseudoClassStateChanged(tint, !row.isMarker() && outcomes.contains(row.outcome())));
     }
 
     private static Ikon iconOf(Outcome outcome) {

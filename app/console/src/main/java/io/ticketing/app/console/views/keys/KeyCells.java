@@ -156,7 +156,7 @@ final class KeyCells {
             KeyStatus status = row.status(nowNanos);
             if (holder != null && status == KeyStatus.HELD) {
                 long leftNanos = holder.leaseEndsNanos() - nowNanos;
-                bar.setShare(leftNanos / (holder.leaseMillis() * 1e6));
+                bar.countDown(holder, nowNanos);
                 left.setText(Formats.estimated(Formats.seconds(leftNanos), isRelay()));
             } else {
                 left.setText(nameOf(status));

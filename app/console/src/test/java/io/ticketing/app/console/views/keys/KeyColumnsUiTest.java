@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.keys;
 
 import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -53,6 +54,21 @@ class KeyColumnsUiTest extends ConsoleTestBase {
     private static final List<String> ESSENTIAL = List.of("KEY", "ADDRESS", "TOKEN", "REMAINING", "WAITERS");
 
     private TableView<?> table;
+
+    @Test
+    void longKeysThatDifferOnlyInTheMiddleShowThatPart() throws IOException {
+        open(1_024, 700, Language.ENGLISH, "");
+        String key = "tenant:" + UUID + ":invoice:%d:attachment:" + UUID + ":upload";
+        long ends = System.nanoTime() + 60 * SECOND;
+
+        console.network.snapshot(held(key.formatted(1041), 1, ends), held(key.formatted(1042), 2, ends));
+
+        await().untilAsserted(() -> assertThat(onFx(() -> table.lookupAll(".key-cell > .text").stream()
+                        .map(drawn -> ((Text) drawn).getText())
+                        .toList()))
+                .anyMatch(cut -> cut.contains("…1041…"))
+                .anyMatch(cut -> cut.contains("…1042…")));
+    }
 
     @Test
     void keyHolderTokenLeaseAndWaitersAreWholeInGermanAt1024By700WithTheDetailsOpen() throws IOException {

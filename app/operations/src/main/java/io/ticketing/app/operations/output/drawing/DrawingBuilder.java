@@ -1,7 +1,10 @@
 package io.ticketing.app.operations.output.drawing;
 
+import io.ticketing.app.operations.platform.words.DistinctCuts;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -17,6 +20,7 @@ public final class DrawingBuilder {
     private final double em;
     private final UnaryOperator<String> drawable;
     private final List<DrawingElement> marks = new ArrayList<>();
+    private final Map<String, String> middleCuts = new HashMap<>();
 
     /**
      * Creates an empty builder.
@@ -123,6 +127,9 @@ public final class DrawingBuilder {
                 : text.substring(0, text.offsetByCodePoints(0, (letters - 1) / 2))
                         + "…"
                         + text.substring(text.offsetByCodePoints(text.length(), -letters / 2));
+        if (!shown.equals(text)) {
+            middleCuts.putIfAbsent(text, shown);
+        }
         marks.add(new DrawingElement.Text(x, y, shown, colour, em, text));
     }
 
@@ -156,7 +163,19 @@ public final class DrawingBuilder {
 
     /** Returns a drawing of the shapes that have been added so far. */
     public Drawing build() {
-        return new Drawing(width, height, marks);
+        Map<String, String> distinct = DistinctCuts.of(middleCuts);
+        return new Drawing(
+                width,
+                height,
+                marks.stream().map(mark -> cutAgain(mark, distinct)).toList());
+    }
+
+    private DrawingElement cutAgain(DrawingElement mark, Map<String, String> distinct) {
+        if (mark instanceof DrawingElement.Text text && text.text().equals(middleCuts.get(text.fullText()))) {
+            String shown = distinct.getOrDefault(text.fullText(), text.text());
+            return new DrawingElement.Text(text.x(), text.y(), shown, text.colour(), text.size(), text.fullText());
+        }
+        return mark;
     }
 
     /** Adds all shapes of another drawing, moved to this position and not scaled. */

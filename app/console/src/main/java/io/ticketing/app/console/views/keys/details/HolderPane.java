@@ -93,7 +93,7 @@ final class HolderPane extends VBox {
         connectionRow.setVisible(doubt.getText().isEmpty());
         long leftNanos = holder.leaseEndsNanos() - now.nowNanos();
         boolean expired = status == KeyStatus.EXPIRED;
-        leaseBar.setShare(expired ? 0 : leftNanos / (holder.leaseMillis() * 1e6));
+        leaseBar.countDown(holder, now.nowNanos());
         lease.setText(
                 expired ? texts.text("lease.expired") : Formats.estimated(Formats.seconds(leftNanos), isEstimate));
     }

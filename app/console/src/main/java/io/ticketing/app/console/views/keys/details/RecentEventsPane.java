@@ -1,70 +1,99 @@
 package io.ticketing.app.console.views.keys.details;
 
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ReportedEvent;
+import java.util.ArrayList;
 import java.util.List;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Lists the key's latest events, newest first. Each entry says what happened, and below that when, for which client, with which token, and which rule of the specification (such as A4) applied.
+ * Lists the key's latest events, newest first. Each entry says what happened, and below that when, for which client, with
+ * which token, and which rule of the specification (such as A4) applied.
  */
 final class RecentEventsPane extends VBox {
     private final Texts texts;
     private final NameLookup lookup;
     private final EventFormatter formatter = new EventFormatter();
+    private final Label none = Labels.paragraph("", "hint");
+
+    /** The entries are reused, because styling new nodes costs far more than changing their texts. */
+    private final List<Entry> entries = new ArrayList<>();
 
     RecentEventsPane(Texts texts, NameLookup lookup) {
         this.lookup = lookup;
         this.texts = texts;
         getStyleClass().add("key-events");
+        getChildren().add(none);
     }
 
     void show(List<EventLine> events) {
-        if (events.isEmpty()) {
-            getChildren().setAll(Labels.paragraph(texts.text("events.none"), "hint"));
-        } else {
-            getChildren().setAll(events.stream().map(this::row).toList());
+        none.setText(events.isEmpty() ? texts.text("events.none") : "");
+        while (entries.size() > events.size()) {
+            getChildren().remove(entries.removeLast());
         }
-    }
-
-    private Node row(EventLine line) {
-        if (line instanceof EventLine.OfEvent event) {
-            return eventRow(event.event());
+        while (entries.size() < events.size()) {
+            entries.add(new Entry());
+            getChildren().add(entries.getLast());
         }
-        String when = line.wallMillis() == 0 ? "" : Formats.timeOfDay(line.wallMillis()) + "  ";
-        return Labels.paragraph(when + formatter.line(line, lookup), "hint");
-    }
-
-    private Node eventRow(ReportedEvent event) {
-        // A fact that does not fit moves to the next line as a whole.
-        FlowPane facts = new FlowPane(8, 0, Labels.of(Formats.timeOfDay(event.wallMillis())));
-        facts.getStyleClass().add("recent-event-facts");
-        facts.setMinWidth(0);
-        if (!event.address().isEmpty()) {
-            Label client = Labels.of(lookup.client(event.address()), Labels.CUT_IN_MIDDLE);
-            client.maxWidthProperty().bind(widthProperty());
-            facts.getChildren().add(client);
+        for (int index = 0; index < events.size(); index++) {
+            entries.get(index).show(events.get(index));
         }
-        if (event.fencingToken() != 0) {
-            facts.getChildren().add(Labels.of(texts.text("events.token", Formats.unsigned(event.fencingToken()))));
-        }
-        if (event.row() != null) {
-            facts.getChildren()
-                    .add(Labels.of(texts.text("events.rule", event.row().name())));
-        }
-        return Panes.column("event-row", 0, Labels.paragraph(capitalized(formatter.describe(event))), facts);
     }
 
     private static String capitalized(String text) {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    private final class Entry extends VBox {
+        private final Label what = Labels.paragraph("");
+        private final Label when = Labels.of("");
+        private final Label client = Labels.of("", Labels.CUT_IN_MIDDLE);
+        private final Label token = Labels.of("");
+        private final Label rule = Labels.of("");
+
+        Entry() {
+            // A fact that does not fit moves to the next line as a whole.
+            FlowPane facts = new FlowPane(8, 0);
+            facts.getStyleClass().add("recent-event-facts");
+            facts.setMinWidth(0);
+            for (Label fact : List.of(when, client, token, rule)) {
+                fact.visibleProperty().bind(fact.textProperty().isNotEmpty());
+                fact.managedProperty().bind(fact.visibleProperty());
+                facts.getChildren().add(fact);
+            }
+            client.maxWidthProperty().bind(RecentEventsPane.this.widthProperty());
+            getStyleClass().add("event-row");
+            getChildren().addAll(what, facts);
+        }
+
+        void show(EventLine line) {
+            when.setText(line.wallMillis() == 0 ? "" : Formats.timeOfDay(line.wallMillis()));
+            if (line instanceof EventLine.OfEvent ofEvent) {
+                showEvent(ofEvent.event());
+            } else {
+                what.setText(formatter.line(line, lookup));
+                List.of(client, token, rule).forEach(fact -> fact.setText(""));
+            }
+        }
+
+        private void showEvent(ReportedEvent event) {
+            what.setText(capitalized(formatter.describe(event)));
+            client.setText(event.address().isEmpty() ? "" : lookup.client(event.address()));
+            token.setText(
+                    event.fencingToken() == 0
+                            ? ""
+                            : texts.text("events.token", Formats.unsigned(event.fencingToken())));
+            rule.setText(
+                    event.row() == null
+                            ? ""
+                            : texts.text("events.rule", event.row().name()));
+        }
     }
 }

@@ -1,0 +1,62 @@
+package io.ticketing.app.console.kit;
+
+import io.ticketing.app.operations.platform.words.DistinctCuts;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import javafx.scene.Scene;
+import javafx.scene.control.TableCell;
+import javafx.scene.text.Text;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies {@link DistinctCuts} to the visible cells of a column whose texts are cut in the middle. It changes only what the
+ * cells draw, so tooltips and screen readers still get the whole texts. Use it only on the JavaFX thread.
+ */
+final class CutColumn {
+    private final Map<TableCell<?, ?>, Cut> cuts = new WeakHashMap<>();
+    private final Runnable afterLayout = this::distinguish;
+    private @Nullable Scene awaited;
+
+    /** A cell's whole text, the cut that JavaFX has made of it, and the cut that is drawn. */
+    private record Cut(String text, String plain, String shown) {}
+
+    /** Notes what a cell draws after its layout. The cells are compared when all of them have been laid out. */
+    void laidOut(TableCell<?, ?> cell) {
+        if (cell.getText() == null || !cell.isTextTruncated() || cell.getScene() == null) {
+            cuts.remove(cell);
+            return;
+        }
+        String shown = drawnBy(cell).map(Text::getText).orElse("");
+        Cut known = cuts.get(cell);
+        if (known == null
+                || !known.text().equals(cell.getText())
+                || !known.shown().equals(shown)) {
+            cuts.put(cell, new Cut(cell.getText(), shown, shown));
+            if (awaited == null) {
+                awaited = cell.getScene();
+                awaited.addPostLayoutPulseListener(afterLayout);
+            }
+        }
+    }
+
+    private void distinguish() {
+        Objects.requireNonNull(awaited).removePostLayoutPulseListener(afterLayout);
+        awaited = null;
+        // Spare rows have left the scene, and may have been cut for another width.
+        cuts.keySet().removeIf(cell -> cell.getScene() == null);
+        Map<String, String> distinct = DistinctCuts.of(cuts.values().stream()
+                .collect(Collectors.toMap(
+                        Cut::text, Cut::plain, BinaryOperator.minBy(Comparator.comparingInt(String::length)))));
+        cuts.replaceAll((_, cut) -> new Cut(cut.text(), cut.plain(), distinct.getOrDefault(cut.text(), cut.plain())));
+        cuts.forEach((cell, cut) -> drawnBy(cell).ifPresent(drawn -> drawn.setText(cut.shown())));
+    }
+
+    private static Optional<Text> drawnBy(TableCell<?, ?> cell) {
+        return cell.lookup(".table-cell > .text") instanceof Text drawn ? Optional.of(drawn) : Optional.empty();
+    }
+}
