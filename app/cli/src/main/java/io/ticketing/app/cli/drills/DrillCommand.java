@@ -175,7 +175,7 @@ public final class DrillCommand extends BaseCommand {
         }
         try {
             List<DrillResult> results = attach.isGiven() ? onAttachedCluster() : onLocalCluster();
-            print(DrillReportFormatter.ENGLISH.summary(results));
+            print(DrillReportFormatter.TERMINAL.summary(results));
             write(results);
             return codeOf(DrillVerdict.of(results));
         } catch (ConfirmedTransfer.Declined declined) {
@@ -323,7 +323,7 @@ public final class DrillCommand extends BaseCommand {
                 progress -> bar.show(progress, what));
         DrillResult result = drill.run(calls -> checked = calls);
         bar.end();
-        print(DrillReportFormatter.ENGLISH.lines(result));
+        print(DrillReportFormatter.TERMINAL.lines(result));
         textOut().line("");
         saveResult(drill.recordOf(result, attach.isGiven() ? attach.target().clientText() : LOCAL_NAME));
         return result;

@@ -9,14 +9,13 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import java.net.URI;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -87,8 +86,7 @@ final class FindingPrinter {
 
     /** Returns the time of the diagnosis, in a form that {@code --at} accepts. */
     String moment() {
-        return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT)
-                .format(Instant.ofEpochMilli(at.nowWallMillis()).atZone(ZoneId.systemDefault()));
+        return Formats.dateTime(Instant.ofEpochMilli(at.nowWallMillis()));
     }
 
     /** Returns a description of what was examined, or the reason why no diagnosis is possible. */

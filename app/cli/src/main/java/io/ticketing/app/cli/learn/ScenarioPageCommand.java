@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -64,16 +65,16 @@ final class ScenarioPageCommand extends BaseCommand {
         if (files.stream().anyMatch(PuzzleFiles.names()::contains)) {
             throw usageError("A page cannot contain puzzles. Name only lessons and scenarios.");
         }
-        List<Scenario> lessons =
-                new ArrayList<>(includesAllLessons || files.isEmpty() ? ScenarioFiles.lessons() : List.of());
+        List<Scenario> lessons = new ArrayList<>(
+                includesAllLessons || files.isEmpty() ? inPageLanguage(ScenarioFiles::lessons) : List.of());
         List<YamlProblem> unreadable = new ArrayList<>();
         for (String file : files) {
-            switch (ScenarioArgument.read(file)) {
+            switch (inPageLanguage(() -> ScenarioArgument.read(file))) {
                 case ReadOutcome.Valid(Scenario scenario) -> lessons.add(scenario);
                 case ReadOutcome.Unreadable(List<YamlProblem> problems) -> unreadable.addAll(problems);
             }
         }
-        List<YamlProblem> problems = unreadable.isEmpty() ? save(lessons) : unreadable;
+        List<YamlProblem> problems = unreadable.isEmpty() ? inPageLanguage(() -> save(lessons)) : unreadable;
         if (!problems.isEmpty()) {
             problems.forEach(problem -> errors().line("ticketing: " + problem));
             return fail(ExitCode.USAGE, "The page was not saved.");
@@ -82,12 +83,16 @@ final class ScenarioPageCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    /** The page follows the default locale, but the command's own messages must stay English. */
     private List<YamlProblem> save(List<Scenario> lessons) {
+        return (isForTeacher ? Handout.TEACHER : Handout.STUDENTS).save(lessons, new LessonCaptions(), output);
+    }
+
+    /** The page follows the default locale, but the command's own messages must stay English. */
+    private <T> T inPageLanguage(Supplier<T> work) {
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.of(language));
         try {
-            return (isForTeacher ? Handout.TEACHER : Handout.STUDENTS).save(lessons, new LessonCaptions(), output);
+            return work.get();
         } finally {
             Locale.setDefault(before);
         }

@@ -57,7 +57,9 @@ class ScenarioPageCommandTest {
     void aGermanPageLeavesTheCommandInEnglish() throws IOException {
         assertThat(save("page.html", "--teacher", "--language", "de")).isZero();
 
-        assertThat(page()).contains("lang=\"de\"", "Ein Plan für 90 Minuten", "Merke: ");
+        assertThat(page())
+                .contains("lang=\"de\"", "Ein Plan für 1 h 30 min", "Merke: ", ">kontostand<")
+                .doesNotContain(">balance<");
         assertThat(out.toString()).startsWith("Saved ");
         assertThat(Texts.isGerman()).isFalse();
     }

@@ -3,7 +3,8 @@ package io.ticketing.app.console.kit;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
-import io.ticketing.app.operations.output.export.IsoTimeFormatter;
+import io.ticketing.app.operations.platform.words.Formats;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.function.Consumer;
 
@@ -37,7 +38,7 @@ public final class Charts {
     }
 
     private static String time(long wallMillis) {
-        return new IsoTimeFormatter(ZoneId.systemDefault()).text(wallMillis);
+        return Formats.zonedDateTime(Instant.ofEpochMilli(wallMillis));
     }
 
     private static Drawing of(String title, String when, double width, double height, Consumer<DrawingBuilder> artist) {

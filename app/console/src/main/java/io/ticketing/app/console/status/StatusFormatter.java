@@ -6,6 +6,7 @@ import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.client.ConnectionState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,7 @@ final class StatusFormatter {
         }
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNanos - asOfNanos(state));
         String age = seconds < FRESH_SECONDS
-                ? texts.text("age.fresh", FRESH_SECONDS)
+                ? texts.text("age.fresh", Formats.duration(Duration.ofSeconds(FRESH_SECONDS)))
                 : texts.text("age", Formats.seconds(TimeUnit.SECONDS.toNanos(seconds)));
         return state.link().isLive()
                 ? String.join(
@@ -66,7 +67,7 @@ final class StatusFormatter {
             lines.add(texts.text("connections", Formats.count(facts.figures().getConnections())));
         }
         if (facts.roundTripNanos() != 0) {
-            lines.add(texts.text("roundtrip", Formats.millis(facts.roundTripNanos())));
+            lines.add(texts.text("roundtrip", Formats.duration(facts.roundTripNanos())));
             lines.add(offset(facts));
         }
         return String.join("\n", lines);
@@ -76,7 +77,7 @@ final class StatusFormatter {
         return isOffsetLarge(facts)
                 ? texts.text(
                         "offset.large",
-                        Formats.seconds(TimeUnit.MILLISECONDS.toNanos(Math.abs(facts.wallOffsetMillis()))))
-                : texts.text("offset", Formats.count(facts.wallOffsetMillis()));
+                        Formats.duration(TimeUnit.MILLISECONDS.toNanos(Math.abs(facts.wallOffsetMillis()))))
+                : texts.text("offset", Formats.offset(Duration.ofMillis(facts.wallOffsetMillis())));
     }
 }

@@ -57,7 +57,7 @@ class LanguagesTest {
         Locale.setDefault(Locale.GERMANY);
         assertThat(Formats.count(1_204_000)).isEqualTo("1.204.000");
         assertThat(Formats.seconds(400_000_000)).isEqualTo("0,4 s");
-        assertThat(Formats.millis(310_000)).isEqualTo("0,31 ms");
+        assertThat(Formats.duration(310_000)).isEqualTo("0,31 ms");
         assertThat(Formats.timeOfDay(SEVENTEEN_SECONDS_AND_A_BIT / 1_000_000)).endsWith(":17,432");
         assertThat(Formats.unsigned(-2)).isEqualTo("18446744073709551614");
         Locale.setDefault(Locale.ENGLISH);

@@ -41,7 +41,7 @@ class StatusFormatterTest {
 
         observe(new Signal.RoundTrip(420_000, -90_000));
         assertThat(formatter.warning(store.state())).isEqualTo("Clocks differ");
-        assertThat(formatter.details(store.state())).contains("differ by 90 s");
+        assertThat(formatter.details(store.state())).contains("differ by 1 min 30 s");
     }
 
     @Test

@@ -82,7 +82,7 @@ class HandoutTest {
         String page = saved(Handout.TEACHER, ScenarioFiles.lessons());
 
         assertThat(page.substring(0, page.indexOf("</section>")))
-                .containsSubsequence("A plan for 90 minutes", ">0–", "Lesson 1.", "Puzzle 1.", "–90<", "<li>3.")
+                .containsSubsequence("A plan for 1 h 30 min", ">0–", "Lesson 1.", "Puzzle 1.", "–90<", "<li>3.")
                 .doesNotContain("<li>1.");
     }
 

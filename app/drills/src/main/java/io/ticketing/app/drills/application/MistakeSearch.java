@@ -7,6 +7,7 @@ import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.plans.RollCall;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.NodeState;
 import java.util.Comparator;
 import java.util.List;
@@ -65,7 +66,7 @@ record MistakeSearch(ApplicationRun run) {
                         OptionalInt.empty(),
                         after,
                         "The application only ever asked " + NodeState.nameOf(node) + ", although another node led for "
-                                + RunFormatter.seconds(othersLedNanos) + "." + ALL_ADDRESSES))
+                                + Formats.duration(othersLedNanos) + "." + ALL_ADDRESSES))
                 : Optional.empty();
     }
 
@@ -141,7 +142,7 @@ record MistakeSearch(ApplicationRun run) {
                         RunFormatter.name(client) + " was not served while "
                                 + NodeState.nameOf(call.lostNode().orElseThrow())
                                 + " was down, although another node led for "
-                                + RunFormatter.seconds(run.ledNanos(_ -> true, call.sinceNanos(), call.untilNanos()))
+                                + Formats.duration(run.ledNanos(_ -> true, call.sinceNanos(), call.untilNanos()))
                                 + "." + ALL_ADDRESSES));
     }
 

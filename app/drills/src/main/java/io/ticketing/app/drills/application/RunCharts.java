@@ -8,12 +8,12 @@ import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.DrawingElement;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.output.drawing.Ticks;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.history.Operation;
 import io.ticketing.history.Request;
 import io.ticketing.history.Violation;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -134,9 +134,7 @@ record RunCharts(ApplicationRun run) {
         long lengthMillis = Math.max(1, (axis.toNanos() - axis.fromNanos()) / 1_000_000);
         for (Ticks.Tick tick : Ticks.of(lengthMillis, (axis.toNanos() - run.startNanos()) / 1_000_000, MAX_TICKS)) {
             double x = axis.x(run.startNanos() + tick.wallMillis() * 1_000_000);
-            String label = BigDecimal.valueOf(tick.wallMillis(), 3)
-                            .stripTrailingZeros()
-                            .toPlainString() + " s";
+            String label = Formats.sinceStart(tick.wallMillis());
             builder.line(x, top, x, bottom, ThemeColour.TRACK);
             builder.add(new DrawingElement.CentredText(x, bottom + ROW / 2, label, ThemeColour.MUTED, EM, false));
         }

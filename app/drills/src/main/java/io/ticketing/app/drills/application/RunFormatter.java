@@ -8,16 +8,17 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Takeover;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -54,13 +55,15 @@ record RunFormatter(ApplicationRun run) {
     private static String cluster(FaultPlan plan) {
         return plan.nodes() + " local nodes, wire " + plan.wire().label() + ", "
                 + plan.electionTimeout()
-                        .map(range -> "election timeout " + range.minMillis() + " to " + range.maxMillis() + " ms")
+                        .map(range -> "election timeout " + Formats.duration(Duration.ofMillis(range.minMillis()))
+                                + " to " + Formats.duration(Duration.ofMillis(range.maxMillis())))
                         .orElse("default election timeout");
     }
 
     private String load(ClientActivity activity) {
-        return count(activity.clients().size(), "client") + ", " + count(activity.acquires(), "acquire") + " and "
-                + count(activity.grants(), "grant") + " in " + at(run.endNanos());
+        return Formats.counted(activity.clients().size(), "client") + ", "
+                + Formats.counted(activity.acquires(), "acquire") + " and "
+                + Formats.counted(activity.grants(), "grant") + " in " + at(run.endNanos());
     }
 
     String serviceTitle() {
@@ -75,11 +78,12 @@ record RunFormatter(ApplicationRun run) {
         return switch (run.historyCheck()) {
             case Verdict.Broken broken ->
                 "No correct lock service could have given these replies. The checker found "
-                        + count(broken.violations().size(), "violation") + ".";
+                        + Formats.counted(broken.violations().size(), "violation") + ".";
             case Verdict.GaveUp gaveUp -> "No violation was found, but the check is incomplete: " + gaveUp.reason();
             case Verdict.Possible _ when run.activity().acquires() == 0 -> "No client asked for a lock.";
             case Verdict.Possible possible ->
-                "The service lost no lock and granted none twice in " + count(possible.operations(), "operation") + ".";
+                "The service lost no lock and granted none twice in "
+                        + Formats.counted(possible.operations(), "operation") + ".";
         };
     }
 
@@ -164,15 +168,15 @@ record RunFormatter(ApplicationRun run) {
         String client = "client " + recovery.client().id();
         String later = recovery.includesLaterFault() ? ", including a later fault" : "";
         String leaderless = recovery.leaderlessNanos() > 0
-                ? ", " + seconds(recovery.leaderlessNanos()) + " of it without a known leader"
+                ? ", " + Formats.duration(recovery.leaderlessNanos()) + " of it without a known leader"
                 : "";
         return recovery.isComplete()
-                ? "slowest recovery " + seconds(recovery.nanos()) + " (" + client + leaderless + later + ")"
-                : client + " got no further grant in " + seconds(recovery.nanos()) + leaderless;
+                ? "slowest recovery " + Formats.duration(recovery.nanos()) + " (" + client + leaderless + later + ")"
+                : client + " got no further grant in " + Formats.duration(recovery.nanos()) + leaderless;
     }
 
     static String recovery(Recovery recovery) {
-        return (recovery.isComplete() ? "" : "over ") + seconds(recovery.nanos());
+        return (recovery.isComplete() ? "" : "over ") + Formats.duration(recovery.nanos());
     }
 
     static String name(Client client) {
@@ -193,7 +197,7 @@ record RunFormatter(ApplicationRun run) {
         long lateNanos = overrun.untilNanos() - hold.leaseEndNanos();
         String release = overrun.isReleased()
                 ? ", and it sent the release "
-                        + (lateNanos > 0 ? seconds(lateNanos) + " later. " : "at about that time. ")
+                        + (lateNanos > 0 ? Formats.duration(lateNanos) + " later. " : "at about that time. ")
                 : ", and no release reached the relay. ";
         return start + release + overrun.takeover().map(this::sentence).orElse("Nobody else got the key in that time.");
     }
@@ -236,13 +240,7 @@ record RunFormatter(ApplicationRun run) {
 
     /** Formats an instant as the time since the start of the application. */
     String at(long nanos) {
-        return String.format(Locale.ROOT, "%.1f s", (nanos - run.startNanos()) / 1e9);
-    }
-
-    static String seconds(long nanos) {
-        return nanos < 999_500_000
-                ? Math.round(nanos / 1e6) + " ms"
-                : String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+        return Formats.sinceStart(100 * Math.round((nanos - run.startNanos()) / 1e8));
     }
 
     static String printable(String text) {
@@ -251,9 +249,5 @@ record RunFormatter(ApplicationRun run) {
 
     static String keys(List<Key> keys) {
         return keys.stream().map(KeyText::escaped).collect(Collectors.joining(" + "));
-    }
-
-    static String count(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 }

@@ -6,8 +6,8 @@ import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.reports.ReportPage;
 import io.ticketing.app.drills.results.DrillVerdict;
 import io.ticketing.app.operations.output.drawing.Html;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.history.Violation;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class RunHtml {
         });
         html.within("table class=setup", () -> {
             formatter.setup().forEach(this::setupRow);
-            setupRow("started", run.startedAt().truncatedTo(ChronoUnit.SECONDS).toString());
+            setupRow("started", Formats.zonedDateTime(run.startedAt()));
         });
         section("Mistakes of the application", formatter.mistakes());
         overview();
@@ -235,7 +235,7 @@ public final class RunHtml {
         OptionalLong usual = client.usualGapNanos();
         html.within("tr", () -> {
             html.text("td class=short", RunFormatter.name(client));
-            html.text("td class=\"short note\"", usual.isPresent() ? RunFormatter.seconds(usual.getAsLong()) : "–");
+            html.text("td class=\"short note\"", usual.isPresent() ? Formats.duration(usual.getAsLong()) : "–");
             for (List<Recovery> column : columns) {
                 html.text(
                         "td class=short",

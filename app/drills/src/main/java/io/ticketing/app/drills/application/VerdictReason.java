@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.application;
 
 import io.ticketing.app.drills.faults.clients.Hardship;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.NodeState;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,7 @@ record VerdictReason(ApplicationRun run) {
                 ? ""
                 : " " + mistakes.getFirst().sentence()
                         + (mistakes.size() > 1
-                                ? " The report lists " + RunFormatter.count(mistakes.size() - 1L, "more mistake") + "."
+                                ? " The report lists " + Formats.counted(mistakes.size() - 1L, "more mistake") + "."
                                 : "");
     }
 
@@ -177,6 +178,6 @@ record VerdictReason(ApplicationRun run) {
     }
 
     private static String times(long count) {
-        return count == 1 ? "once" : RunFormatter.count(count, "time");
+        return count == 1 ? "once" : Formats.counted(count, "time");
     }
 }

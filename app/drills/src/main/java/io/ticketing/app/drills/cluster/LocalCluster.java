@@ -2,6 +2,7 @@ package io.ticketing.app.drills.cluster;
 
 import io.ticketing.app.operations.platform.process.CleanupGuard;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
@@ -133,8 +134,8 @@ public final class LocalCluster implements AutoCloseable {
                 }
                 if (System.nanoTime() - startNanos >= patience.toNanos()) {
                     throw new ProblemException(AppProblem.of(
-                            "cluster.late",
-                            patience.toSeconds(),
+                            "cluster.not.ready",
+                            Formats.duration(patience),
                             check.missing(),
                             node(check.firstMissing()).lastOutput()));
                 }

@@ -28,8 +28,7 @@ final class ShopLoad {
     private static final String LEADER = "dispatcher:leader";
     private static final List<String> JOBS = List.of("job:sitemap", "job:price-sync", "job:cleanup");
 
-    /** These keys show how the console displays a control character, an emoji and another script. */
-    private static final List<String> UNUSUAL_KEYS = List.of("tab\there", "🎫-tickets", "주문-1042");
+    private static final List<String> FEEDS = List.of("feed:prices", "feed:products", "feed:reviews");
 
     private final SimulatedClients clients;
     private final Random random;
@@ -58,7 +57,7 @@ final class ShopLoad {
         duplicateProtection();
         if (isBusy) {
             SimulatedClient importer = clients.connect(DemoService.IMPORTER.host(FIRST_MACHINE));
-            repeat(() -> 20, then -> importer.work(oneOf(UNUSUAL_KEYS), 5, 60, between(5, 20), then));
+            repeat(() -> 20, then -> importer.work(oneOf(FEEDS), 5, 60, between(5, 20), then));
         }
     }
 

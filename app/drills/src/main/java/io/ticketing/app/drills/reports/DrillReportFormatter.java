@@ -5,33 +5,43 @@ import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.results.DrillVerdict;
 import io.ticketing.app.drills.results.Median;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.TerminalFormats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.history.OperationText;
 import io.ticketing.history.Violation;
 import io.ticketing.history.Violation.Rule;
 import io.ticketing.problem.Problem;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Formats a drill's result as named lines, with the most important measurements first. */
 public final class DrillReportFormatter {
     /** Formats in English, for the command line and for files that programs read. */
     public static final DrillReportFormatter ENGLISH = new DrillReportFormatter(
-            Texts.forPackageOf(DrillReportFormatter.class).inEnglish());
+            Texts.forPackageOf(DrillReportFormatter.class).inEnglish(), Formats::duration);
+
+    /** Formats what the command prints or puts into JUnit XML. Scripts may read it, so durations are in milliseconds. */
+    public static final DrillReportFormatter TERMINAL =
+            new DrillReportFormatter(ENGLISH.texts, TerminalFormats::millis);
 
     /** Formats in the current language of the console. */
     public static final DrillReportFormatter LOCALIZED =
-            new DrillReportFormatter(Texts.forPackageOf(DrillReportFormatter.class));
+            new DrillReportFormatter(Texts.forPackageOf(DrillReportFormatter.class), Formats::duration);
 
     private final Texts texts;
+    private final Function<Duration, String> durations;
 
-    private DrillReportFormatter(Texts texts) {
+    private DrillReportFormatter(Texts texts, Function<Duration, String> durations) {
         this.texts = texts;
+        this.durations = durations;
     }
 
     /** Returns a paragraph that explains how the measurements are taken. */
@@ -197,7 +207,7 @@ public final class DrillReportFormatter {
 
     /** Formats whole milliseconds with their unit, or "never" for infinity. */
     public String millis(double millis) {
-        return Double.isInfinite(millis) ? texts.text("never") : texts.text("millis", Math.round(millis));
+        return Double.isInfinite(millis) ? texts.text("never") : durations.apply(Duration.ofMillis(Math.round(millis)));
     }
 
     /** Formats milliseconds with their unit, or "never" for an empty value. */

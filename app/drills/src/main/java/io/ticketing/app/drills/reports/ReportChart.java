@@ -4,6 +4,8 @@ import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
+import io.ticketing.app.operations.platform.words.Formats;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
@@ -79,7 +81,7 @@ final class ReportChart {
             builder.text(
                     pixels(tenth),
                     BASELINE + LABEL_HEIGHT / 2,
-                    (tenth - result.faultTenth()) / 10 + " s",
+                    Formats.duration(Duration.ofMillis(100L * (tenth - result.faultTenth()))),
                     ThemeColour.TEXT);
         }
     }

@@ -3,10 +3,10 @@ package io.ticketing.app.drills.reports;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.results.DrillVerdict;
 import io.ticketing.app.operations.output.drawing.Html;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.history.Violation;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Writes the results of drills as a self-contained HTML page. */
@@ -29,7 +29,7 @@ public final class ReportHtml {
     private String page(List<DrillResult> results, Instant when) {
         DrillVerdict verdict = DrillVerdict.of(results);
         html.text("h1", texts.text("page.title"));
-        html.text("p", when.truncatedTo(ChronoUnit.SECONDS).toString());
+        html.text("p", Formats.zonedDateTime(when));
         html.text("p class=" + verdict, formatter.verdict(verdict));
         table(formatter.summary(results));
         results.forEach(this::run);

@@ -28,7 +28,7 @@ public final class ReportJunit {
     }
 
     private static JunitSuite.Case testCase(DrillResult result, int run) {
-        DrillReportFormatter formatter = DrillReportFormatter.ENGLISH;
+        DrillReportFormatter formatter = DrillReportFormatter.TERMINAL;
         List<String> faults =
                 result.faults().stream().map(each -> each.fault().label()).toList();
         return new JunitSuite.Case(

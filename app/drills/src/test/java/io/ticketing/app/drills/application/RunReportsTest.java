@@ -29,9 +29,9 @@ final class RunReportsTest {
         for (String report : List.of(RunHtml.of(FAILED), RunJunit.of(FAILED), text(FAILED))) {
             assertThat(report)
                     .contains("3 local nodes, wire 0.3", "1.2.3", "2 clients, 4 acquires", "built-in, seed 7")
-                    .contains("Client 1 (python3, pid 4001) got account:1 with token 1 at 1.0 s. Its lease ended at"
-                            + " 4.0 s, and it sent the release 1.0 s later. Client 2 was granted account:1")
-                    .contains("never received the grant of account:1 with token 5 at 14.0 s")
+                    .contains("Client 1 (python3, pid 4001) got account:1 with token 1 at 1 s. Its lease ended at"
+                            + " 4 s, and it sent the release 1 s later. Client 2 was granted account:1")
+                    .contains("never received the grant of account:1 with token 5 at 14 s")
                     .contains(
                             "slowest recovery 1.5 s (client 2, 1.5 s of it without a known leader)",
                             "not exercised: ",

@@ -63,7 +63,7 @@ final class MeasuredFaultsTest {
                         List.of())
                 .result(new QueueProbe.Order(List.of(), List.of()), List.of(kill));
 
-        assertThat(DrillReportFormatter.ENGLISH.lines(result))
+        assertThat(DrillReportFormatter.TERMINAL.lines(result))
                 .extracting(line -> line.name() + ": " + line.value())
                 .startsWith(
                         "fault: the leader is paused (SIGSTOP), node 0",
@@ -71,7 +71,7 @@ final class MeasuredFaultsTest {
                         "further fault: Kill: node 1, a follower, 2,000 ms later, not undone");
         assertThat(result.beginTenths()).containsExactly(100, 120);
         assertThat(result.undoneTenths()).containsExactly(150);
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.TERMINAL))
                 .contains("node 0; Kill: node 1");
         assertThat(ReportJunit.of(List.of(result))).contains("pause + sigkill, run 1");
         assertThat(ReportJson.of(List.of(result))).contains("\"undoneMillis\" : 5000", "\"beganMillis\" : 2000");

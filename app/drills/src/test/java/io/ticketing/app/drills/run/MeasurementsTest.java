@@ -44,7 +44,7 @@ final class MeasurementsTest {
                     .contains(new DrillReportFormatter.Line("leader", "Neuer Leader nach", "nie"))
                     .extracting(DrillReportFormatter.Line::value)
                     .noneMatch(value -> value.matches(".*(granted|node|leader).*"));
-            assertThat(DrillReportFormatter.ENGLISH.lines(result))
+            assertThat(DrillReportFormatter.TERMINAL.lines(result))
                     .contains(new DrillReportFormatter.Line("leader", "new leader after", "never"));
         } finally {
             Locale.setDefault(before);
@@ -75,7 +75,7 @@ final class MeasurementsTest {
         assertThat(result.outageMillis()).isEqualTo(300);
         assertThat(result.firstGrantMillis()).hasValue(300);
         assertThat(result.lockedKeys()).isEmpty();
-        assertThat(DrillReportFormatter.ENGLISH.lines(result))
+        assertThat(DrillReportFormatter.TERMINAL.lines(result))
                 .contains(new DrillReportFormatter.Line("unexplained", "longest unexplained pause", "1,600 ms"));
         assertThat(ReportJson.of(List.of(result))).contains("\"unexplainedPauseMillis\" : 1600");
     }
@@ -216,7 +216,7 @@ final class MeasurementsTest {
 
         assertThat(result.verdict()).isEqualTo(DrillVerdict.WRONG);
         assertThat(result.count(Rule.TOKEN_TWICE)).isPositive();
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.TERMINAL))
                 .contains("A token used twice", "token 1");
         assertThat(ReportJson.of(List.of(result))).contains("token_twice", "\"sound\" : false");
     }
@@ -239,8 +239,10 @@ final class MeasurementsTest {
         assertThat(result.keyOutageMillis()).containsEntry("a", 400.0);
         assertThat(result.acquires()).containsEntry("granted", 200L);
         assertThat(result.verdict()).isEqualTo(DrillVerdict.UNCHECKED);
-        assertThat(DrillReportFormatter.ENGLISH.lines(result)).isNotEmpty().noneMatch(DrillReportFormatter.Line::isBad);
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
+        assertThat(DrillReportFormatter.TERMINAL.lines(result))
+                .isNotEmpty()
+                .noneMatch(DrillReportFormatter.Line::isBad);
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.TERMINAL))
                 .contains("not everything could be checked", "5; 395 later operations were not recorded")
                 .doesNotContain("did not behave correctly");
         assertThat(ReportJson.of(List.of(result))).contains("\"sound\" : false", "\"verdict\" : \"unchecked\"");
@@ -259,7 +261,7 @@ final class MeasurementsTest {
     void anUnobservedQueueOrderIsReportedAsUnknown() {
         held("a", 900);
 
-        assertThat(DrillReportFormatter.ENGLISH.lines(resultOfAFaultAt(1_000)))
+        assertThat(DrillReportFormatter.TERMINAL.lines(resultOfAFaultAt(1_000)))
                 .filteredOn(line -> line.id().equals("after"))
                 .singleElement()
                 .satisfies(line -> assertThat(line.value()).startsWith("unknown"));
@@ -270,7 +272,7 @@ final class MeasurementsTest {
         held("a", 900);
         List<DrillResult> results = List.of(resultOfAFaultAt(1_000));
 
-        assertThat(ReportHtml.of(results, Instant.EPOCH, DrillReportFormatter.ENGLISH))
+        assertThat(ReportHtml.of(results, Instant.EPOCH, DrillReportFormatter.TERMINAL))
                 .contains("No violations.", "150 ms", "<svg");
         assertThat(ReportJson.of(results)).contains("150 ms", "\"sound\" : true", "\"fault\" : \"sigkill\"");
     }
@@ -279,12 +281,12 @@ final class MeasurementsTest {
     void severalRunsAreSummarizedByMedianAndRange() {
         List<DrillResult> runs = List.of(runWithAnOutageOf(400), runWithAnOutageOf(900), runWithAnOutageOf(500));
 
-        assertThat(DrillReportFormatter.ENGLISH.summary(runs))
+        assertThat(DrillReportFormatter.TERMINAL.summary(runs))
                 .contains(
                         new DrillReportFormatter.Line("runs", "runs", "3"),
                         new DrillReportFormatter.Line("medianoutage", "median outage", "500 ms (400 ms to 900 ms)"),
                         new DrillReportFormatter.Line("violations", "total violations", "0"));
-        assertThat(ReportHtml.of(runs, Instant.EPOCH, DrillReportFormatter.ENGLISH))
+        assertThat(ReportHtml.of(runs, Instant.EPOCH, DrillReportFormatter.TERMINAL))
                 .contains("500 ms (400 ms to 900 ms)");
         assertThat(ReportJson.of(runs)).contains("\"median\" : 500.0");
     }
@@ -298,7 +300,7 @@ final class MeasurementsTest {
     void aRunThatNeverHadANewLeaderIsLongerThanAnyOther() {
         List<DrillResult> runs = List.of(runWithAnOutageOf(400), runWithAnOutageOf(500));
 
-        assertThat(DrillReportFormatter.ENGLISH.summary(runs))
+        assertThat(DrillReportFormatter.TERMINAL.summary(runs))
                 .contains(new DrillReportFormatter.Line(
                         "medianleader", "median new leader after", "never (never to never)"));
         assertThat(ReportJson.of(runs))
@@ -307,7 +309,7 @@ final class MeasurementsTest {
 
     @Test
     void aSingleRunNeedsNoSummary() {
-        assertThat(DrillReportFormatter.ENGLISH.summary(List.of(runWithAnOutageOf(400))))
+        assertThat(DrillReportFormatter.TERMINAL.summary(List.of(runWithAnOutageOf(400))))
                 .isEmpty();
     }
 
@@ -326,10 +328,10 @@ final class MeasurementsTest {
         assertThat(result.undoneOutageMillis()).isEqualTo(400);
         assertThat(result.firstGrantMillis()).hasValue(300);
         assertThat(result.undoneTenth()).hasValue(14);
-        assertThat(DrillReportFormatter.ENGLISH.lines(result))
+        assertThat(DrillReportFormatter.TERMINAL.lines(result))
                 .contains(new DrillReportFormatter.Line("undone", "outage during recovery", "400 ms"));
         assertThat(ReportJson.of(List.of(result))).contains("\"undoneTenth\" : 14");
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.TERMINAL))
                 .contains("stroke=\"#2b9149\"", "undone at the green");
     }
 
@@ -359,7 +361,7 @@ final class MeasurementsTest {
 
         assertThat(result.keyOutageMillis().get("idle")).isGreaterThan(3_000);
         assertThat(result.lockedKeys()).hasValue(1);
-        assertThat(DrillReportFormatter.ENGLISH.lines(result))
+        assertThat(DrillReportFormatter.TERMINAL.lines(result))
                 .contains(new DrillReportFormatter.Line("locked", "keys locked for a whole lease", "1"));
         assertThat(runInWhichAKeyIsGrantedAgainAt(3_800).lockedKeys()).hasValue(0);
     }
@@ -374,7 +376,7 @@ final class MeasurementsTest {
         runs.add(resultOfAFaultAt(1_000));
 
         assertThat(runs.getLast().lockedKeys()).isEmpty();
-        assertThat(DrillReportFormatter.ENGLISH.summary(runs))
+        assertThat(DrillReportFormatter.TERMINAL.summary(runs))
                 .contains(new DrillReportFormatter.Line("runslocked", "runs that left a key locked", "1 of 2"));
         assertThat(ReportJson.of(runs))
                 .contains("\"runsWithLockedKeys\" : 1", "\"runsJudgedForLockedKeys\" : 2", "\"lockedKeys\" : null");

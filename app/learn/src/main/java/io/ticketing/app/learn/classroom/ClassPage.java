@@ -6,6 +6,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Markup;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.HostPort;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -162,7 +163,7 @@ final class ClassPage {
                         "held",
                         key,
                         holder.name(),
-                        holder.leftSeconds(),
+                        Formats.duration(Duration.ofSeconds(holder.leftSeconds())),
                         state.waiters().size()))
                 .orElseGet(() -> texts.text("free", key));
     }

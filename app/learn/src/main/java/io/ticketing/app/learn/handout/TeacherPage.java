@@ -4,7 +4,9 @@ import io.ticketing.app.learn.lessons.Scenario;
 import io.ticketing.app.learn.lessons.run.StepReport;
 import io.ticketing.app.learn.puzzles.PuzzleFiles;
 import io.ticketing.app.operations.output.drawing.Html;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -35,7 +37,7 @@ final class TeacherPage {
     }
 
     private void plan(List<Scenario> lessons) {
-        html.text("h2", texts.text("plan.title", LecturePlan.totalMinutes()));
+        html.text("h2", texts.text("plan.title", Formats.duration(Duration.ofMinutes(LecturePlan.totalMinutes()))));
         html.text("p", texts.text("plan.preparation"));
         html.text("p", texts.text("plan.method"));
         html.within("table", () -> {

@@ -48,7 +48,8 @@ public record Scenario(
     public static Scenario open() {
         LockLimits usual = LockLimits.DEFAULT;
         LockLimits small = new LockLimits(2, 8, 8, usual.connections(), usual.pipelinedPerConnection());
-        Cast cast = new Cast(List.of("ada", "ben", "cem", "dee"), Map.of(), List.of(Key.of("printer")), List.of());
+        Cast cast = new Cast(
+                List.of("ada", "ben", "cem", "dee"), Map.of(), List.of(Key.of(ExampleNames.of("printer"))), List.of());
         return new Scenario("", "", Set.of(), "", "", false, small, true, 1, cast, List.of());
     }
 

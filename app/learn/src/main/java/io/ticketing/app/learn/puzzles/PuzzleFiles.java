@@ -28,6 +28,11 @@ public final class PuzzleFiles {
         };
     }
 
+    /** Returns a bundled puzzle with the names of the current language, and a user's puzzle as it is. */
+    public static Puzzle inCurrentLanguage(Puzzle puzzle) {
+        return FOLDER.nameOf(puzzle.source()).map(PuzzleFiles::read).orElse(puzzle);
+    }
+
     /** Returns the German translations of the puzzles' texts, keyed by the English text. */
     public static Map<String, String> german() {
         return FOLDER.german();

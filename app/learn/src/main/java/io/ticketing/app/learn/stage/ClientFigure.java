@@ -95,9 +95,7 @@ final class ClientFigure {
             notes.add(Phrase.plain(grant(grant), grant.isStale() ? EXPIRED : HELD, NOTE_SIZE));
             if (client.clockNanos().isPresent()) {
                 notes.add(Phrase.plain(
-                        texts.text("client.lease", SceneLabels.secondsLeft(grant.leaseLeftNanos())),
-                        ACCENT,
-                        NOTE_SIZE));
+                        texts.text("client.lease", SceneLabels.timeLeft(grant.leaseLeftNanos())), ACCENT, NOTE_SIZE));
             }
         }
         client.value().ifPresent(value -> notes.add(Phrase.plain(texts.text("client.value", value), TEXT, NOTE_SIZE)));

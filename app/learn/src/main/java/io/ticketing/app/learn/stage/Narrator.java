@@ -74,7 +74,7 @@ public final class Narrator {
                         name,
                         key.holder(),
                         Formats.unsigned(key.fencingToken()),
-                        SceneLabels.secondsLeft(key.leaseLeftNanos()))
+                        SceneLabels.timeLeft(key.leaseLeftNanos()))
                 : texts.text("said.free", name);
         return key.waiters().isEmpty()
                 ? List.of(holder)
@@ -89,7 +89,7 @@ public final class Narrator {
 
     private static String event(SceneEvent event, SceneState scene) {
         return switch (event) {
-            case SceneEvent.TimePasses passing -> texts.text("said.time", SceneLabels.duration(passing.nanos()));
+            case SceneEvent.TimePasses passing -> texts.text("said.time", Formats.duration(passing.nanos()));
             case SceneEvent.Mark mark -> texts.text("said." + mark.kind(), subject(mark.party(), scene));
             case SceneEvent.Travel travel
             when travel.wasDelayed() ->

@@ -15,6 +15,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -87,20 +88,16 @@ final class SceneLabels {
     }
 
     static String lease(ScenarioKey key) {
-        return key.expired() ? texts.text("expired") : texts.text("lease", secondsLeft(key.leaseLeftNanos()));
+        return key.expired() ? texts.text("expired") : texts.text("lease", timeLeft(key.leaseLeftNanos()));
     }
 
     /** Rounds up, so that a lease shows 0 s only when it has ended. */
-    static long secondsLeft(long nanos) {
-        return Math.ceilDiv(nanos, TimeUnit.SECONDS.toNanos(1));
+    static String timeLeft(long nanos) {
+        return Formats.duration(Duration.ofSeconds(Math.ceilDiv(nanos, TimeUnit.SECONDS.toNanos(1))));
     }
 
     static String clock(long nanos) {
-        return texts.text("seconds", TimeUnit.NANOSECONDS.toSeconds(nanos));
-    }
-
-    static String duration(long nanos) {
-        return texts.text("seconds", TimeUnit.NANOSECONDS.toMillis(nanos) / 1e3);
+        return Formats.duration(Duration.ofSeconds(TimeUnit.NANOSECONDS.toSeconds(nanos)));
     }
 
     private static String withToken(String words, long token) {

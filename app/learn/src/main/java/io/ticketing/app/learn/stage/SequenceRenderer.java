@@ -17,6 +17,7 @@ import io.ticketing.app.learn.simulation.scene.SceneEvent;
 import io.ticketing.app.learn.simulation.scene.SceneState;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -167,7 +168,7 @@ public final class SequenceRenderer {
     }
 
     private void time(SceneEvent.TimePasses passing, Area area) {
-        Phrase label = Phrase.plain(texts.text("later", SceneLabels.duration(passing.nanos())), MUTED, TEXT_SIZE);
+        Phrase label = Phrase.plain(texts.text("later", Formats.duration(passing.nanos())), MUTED, TEXT_SIZE);
         double y = area.centre().y();
         sketch.dashes(Polyline.through(new Point(area.left(), y), new Point(area.right(), y)), MUTED, 1);
         Area place = Area.around(area.centre(), Math.min(area.width(), label.width() + 12), 24);

@@ -2,10 +2,10 @@ package io.ticketing.app.operations.columns;
 
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.TerminalFormats;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
-import java.util.Locale;
 
 /** The default text and sort order of cell values. */
 final class Cells {
@@ -31,8 +31,8 @@ final class Cells {
         return switch (cell) {
             case Cell.Nothing _ -> "-";
             case Cell.Whole(long number) -> Long.toString(number);
-            case Cell.Span(long nanos) -> String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
-            case Cell.Fraction(double number) -> String.format(Locale.ROOT, "%.1f", number);
+            case Cell.Span(long nanos) -> TerminalFormats.seconds(nanos);
+            case Cell.Fraction(double number) -> TerminalFormats.decimal(number);
             case Cell.Blank _, Cell.Text _, Cell.OfKey _, Cell.Texts _, Cell.Unsigned _, Cell.Flag _, Cell.Time _ ->
                 shown(cell);
         };

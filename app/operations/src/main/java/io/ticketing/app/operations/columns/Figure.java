@@ -94,7 +94,7 @@ public enum Figure {
     }
 
     private String textOf(double value) {
-        if (value == 0) {
+        if (value == 0 && unit != Unit.NANOS) {
             return "0";
         }
         return switch (unit) {

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -60,7 +61,10 @@ public final class KeyColumns extends Columns<ReportedKey> {
                 .alignedRight()
                 .sorted(by(ObservedHolder::grantedNanos));
         held("leaseMillis", (holder, _) -> new Cell.Whole(holder.leaseMillis()))
-                .shown("LEASE", 60, (key, _) -> ofHolder(key, holder -> Formats.leaseSeconds(holder.leaseMillis())))
+                .shown(
+                        "LEASE",
+                        60,
+                        (key, _) -> ofHolder(key, holder -> Formats.duration(Duration.ofMillis(holder.leaseMillis()))))
                 .optional()
                 .alignedRight()
                 .sorted(by(ObservedHolder::leaseMillis));

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -125,8 +126,13 @@ public final class PatternColumns extends Columns<PatternSummary> {
         if (row.longestLease() == 0) {
             return "";
         }
-        String longest = wholeSeconds(row.longestLease()) + " s";
-        return hasOneLease(row) ? longest : wholeSeconds(row.shortestLease()) + "–" + longest;
+        String longest = lease(row.longestLease());
+        return hasOneLease(row) ? longest : lease(row.shortestLease()) + "–" + longest;
+    }
+
+    /** Formats a measured lease as the whole seconds that the client has asked for. */
+    public static String lease(long nanos) {
+        return Formats.duration(Duration.ofSeconds(wholeSeconds(nanos)));
     }
 
     /** Returns whether all clients ask for the same lease length for the keys of this pattern. */
@@ -138,14 +144,16 @@ public final class PatternColumns extends Columns<PatternSummary> {
      * Rounds a lease to seconds. Clients request whole seconds, but a lease whose grant was not observed is measured
      * and so is slightly off.
      */
-    public static long wholeSeconds(long leaseNanos) {
+    private static long wholeSeconds(long leaseNanos) {
         return Math.round(leaseNanos / 1e9);
     }
 
     private String verdict(PatternSummary row) {
         return expiresByDesign(row)
                 ? texts().text("verdict.intended")
-                : texts().text("verdict." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
+                : texts().text(
+                                "verdict." + row.fit(),
+                                Formats.duration(Duration.ofSeconds(row.suggestedLeaseSeconds())));
     }
 
     private Column<PatternSummary> count(String name, String id, double width, ToLongFunction<PatternSummary> count) {
@@ -160,24 +168,15 @@ public final class PatternColumns extends Columns<PatternSummary> {
     }
 
     private static String rate(double perSecond) {
-        if (perSecond == 0) {
-            return "";
-        }
-        return perSecond < 9.95
-                ? String.format(Locale.getDefault(), perSecond < 0.095 ? "%.3f" : "%.1f", perSecond)
-                : Formats.count(Math.round(perSecond));
+        return perSecond == 0 ? "" : Formats.rate(perSecond);
     }
 
     private Column<PatternSummary> duration(
             String name, String id, Predicate<PatternSummary> isKnown, ToLongFunction<PatternSummary> nanos) {
         return field(name, row -> isKnown.test(row) ? millis(nanos.applyAsLong(row)) : Cell.NOTHING)
-                .shown(id, 62, (row, _) -> isKnown.test(row) ? duration(nanos.applyAsLong(row)) : "")
+                .shown(id, 62, (row, _) -> isKnown.test(row) ? Formats.duration(nanos.applyAsLong(row)) : "")
                 .alignedRight()
                 .printed(id.replace('_', '-'), id.length());
-    }
-
-    private static String duration(long nanos) {
-        return nanos == 0 ? "0" : Formats.duration(nanos);
     }
 
     private static boolean hasWaits(PatternSummary row) {

@@ -1,7 +1,9 @@
 package io.ticketing.app.operations.recording;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.problem.Problem;
+import java.time.Duration;
 
 /** A defect in a recording that does not prevent the recording from being read. */
 public sealed interface RecordingDefect {
@@ -20,9 +22,10 @@ public sealed interface RecordingDefect {
     /** Returns a message that describes this defect, for the command line. */
     default Problem problem() {
         return switch (this) {
-            case TruncatedEnd end -> AppProblem.of("flaw.cut", end.seconds, end.bytes);
+            case TruncatedEnd end ->
+                AppProblem.of("flaw.truncated", Formats.duration(Duration.ofSeconds(end.seconds)), end.bytes);
             case Damaged damaged -> AppProblem.of("flaw.damaged", damaged.bytes, damaged.fromByte);
-            case ClockJumped jumped -> AppProblem.of("flaw.clock", jumped.seconds);
+            case ClockJumped jumped -> AppProblem.of("flaw.jump", Formats.offset(Duration.ofSeconds(jumped.seconds)));
         };
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PatternColumnsTest {
     @ParameterizedTest
-    @CsvSource({"0, 0, ''", "5000, 5000, 5 s", "5000, 5012, 5 s", "30000, 600000, 30–600 s"})
+    @CsvSource({"0, 0, ''", "5000, 5000, 5 s", "5000, 5012, 5 s", "30000, 600000, 30 s–10 min"})
     void measuredLeasesAreRoundedToWholeSeconds(long shortestMillis, long longestMillis, String shown) {
         long shortest = TimeUnit.MILLISECONDS.toNanos(shortestMillis);
         long longest = TimeUnit.MILLISECONDS.toNanos(longestMillis);

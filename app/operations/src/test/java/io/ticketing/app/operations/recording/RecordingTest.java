@@ -300,7 +300,7 @@ class RecordingTest {
             recorder.tick();
         }
 
-        assertThat(warnings()).singleElement().asString().contains("changed by 3600 s");
+        assertThat(warnings()).singleElement().asString().contains("changed by 1 h");
         try (Recording recording = Recording.open(file)) {
             assertThat(recording.wallMillis(recording.endNanos())).isEqualTo(1_764_590_400_000L);
         }

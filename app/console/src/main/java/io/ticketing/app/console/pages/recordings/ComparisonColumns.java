@@ -6,8 +6,8 @@ import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.protocol.KeyText;
+import java.time.Duration;
 import java.util.Comparator;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -27,15 +27,15 @@ final class ComparisonColumns extends Columns<ComparisonRow> {
         pair("timeouts", Totals::timeOuts, Formats::count);
         pair("busy", Totals::busy, Formats::count);
         pair("expiries", Totals::expiries, Formats::count);
-        pair("wait50", Totals::waitP50Millis, ComparisonColumns::seconds);
-        pair("wait99", Totals::waitP99Millis, ComparisonColumns::seconds);
-        pair("hold50", Totals::holdP50Millis, ComparisonColumns::seconds);
-        pair("hold99", Totals::holdP99Millis, ComparisonColumns::seconds);
+        pair("wait50", Totals::waitP50Millis, ComparisonColumns::duration);
+        pair("wait99", Totals::waitP99Millis, ComparisonColumns::duration);
+        pair("hold50", Totals::holdP50Millis, ComparisonColumns::duration);
+        pair("hold99", Totals::holdP99Millis, ComparisonColumns::duration);
         Stream.of("wait50.a", "wait50.b", "hold50.a", "hold50.b").map(this::get).forEach(Column::optional);
     }
 
-    private static String seconds(long millis) {
-        return Formats.seconds(TimeUnit.MILLISECONDS.toNanos(millis));
+    private static String duration(long millis) {
+        return Formats.duration(Duration.ofMillis(millis));
     }
 
     private void pair(String group, ToLongFunction<Totals> figure, LongFunction<String> words) {

@@ -115,7 +115,7 @@ public final class ComparisonView extends BorderPane implements View {
         return texts.text(
                 name,
                 totals.file().getFileName(),
-                Formats.seconds(totals.lengthNanos()),
+                Formats.duration(totals.lengthNanos()),
                 Formats.count(totals.events()),
                 Formats.count(totals.missed()));
     }

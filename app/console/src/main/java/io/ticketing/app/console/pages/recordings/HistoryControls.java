@@ -81,7 +81,7 @@ public final class HistoryControls extends HBox {
         for (int minutes : MINUTES) {
             add(
                             Integer.toString(minutes),
-                            texts.text("past.minutes", minutes),
+                            texts.text("past.minutes", Formats.duration(Duration.ofMinutes(minutes))),
                             () -> goTo(Instant.now().minus(Duration.ofMinutes(minutes))))
                     .setDisable(reach.toMinutes() < minutes);
         }

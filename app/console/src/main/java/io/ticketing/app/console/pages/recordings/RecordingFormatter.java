@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 
 /** Formats the status of making and opening recordings. */
 record RecordingFormatter(Texts texts) {
-    private static final double BYTES_PER_MEBIBYTE = 1024.0 * 1024;
 
     /** Formats the recording's status at the given time. */
     String status(RecordingStatus status, long nowNanos) {
@@ -21,8 +20,8 @@ record RecordingFormatter(Texts texts) {
                         "status.running",
                         running.file(),
                         Formats.seconds(nowNanos - running.sinceNanos()),
-                        mebibytes(running.bytes()),
-                        mebibytes(running.limitBytes()));
+                        Formats.size(running.bytes()),
+                        Formats.size(running.limitBytes()));
             case RecordingStatus.Ended ended -> ended(ended);
             case RecordingStatus.FileAlreadyExists exists -> texts.text("status.taken", exists.file());
             case RecordingStatus.NotConnected _ -> texts.text("status.blind");
@@ -31,13 +30,13 @@ record RecordingFormatter(Texts texts) {
     }
 
     private String ended(RecordingStatus.Ended ended) {
-        String length = Formats.seconds(ended.lengthNanos());
-        String size = mebibytes(ended.bytes());
+        String length = Formats.duration(ended.lengthNanos());
+        String size = Formats.size(ended.bytes());
         return switch (ended.reason()) {
             case Reason.Stopped _ -> texts.text("status.ended", ended.file(), length, size);
             case Reason.OtherServer _ -> texts.text("status.left", ended.file(), length, size);
             case Reason.SmallLimit(long neededBytes) ->
-                texts.text("status.small", ended.file(), length, size, mebibytes(neededBytes));
+                texts.text("status.small", ended.file(), length, size, Formats.size(neededBytes));
         };
     }
 
@@ -59,11 +58,6 @@ record RecordingFormatter(Texts texts) {
                     RecordingStatus.NotConnected _,
                     RecordingStatus.Failed _ -> "";
         };
-    }
-
-    private static String mebibytes(long bytes) {
-        double mebibytes = bytes / BYTES_PER_MEBIBYTE;
-        return mebibytes < 100 ? Formats.decimal(mebibytes) : Formats.count(Math.round(mebibytes));
     }
 
     /** Formats the status of opening a file. */

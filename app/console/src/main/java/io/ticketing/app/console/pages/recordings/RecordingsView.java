@@ -42,8 +42,8 @@ public final class RecordingsView extends BorderPane implements View {
     private final RecordingFormatter formatter = new RecordingFormatter(texts);
     private final RecordingsViewModel model;
     private final FileRow newFile = new FileRow(texts, "recordings-new", texts.text("file"), true);
-    private final ComboBox<Integer> limit = Inputs.list(
-            "recordings-limit", LIMITS, DEFAULT_LIMIT, size -> texts.text("mebibytes", Formats.count(size)));
+    private final ComboBox<Integer> limit =
+            Inputs.list("recordings-limit", LIMITS, DEFAULT_LIMIT, size -> Formats.size(size * 1024L * 1024));
     private final Button record = new Button();
     private final Label status = Labels.note("recordings-status");
     private final Label problem = Labels.note("recordings-problem", "problem");

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.problem.Problem;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -107,9 +108,9 @@ record StatusText(Signed state, String nodes, String waiters, Optional<Signed> f
         if (age.toSeconds() < AGE_STEP_SECONDS) {
             return TEXTS.text("age.now");
         }
-        if (age.toMinutes() < 1) {
-            return TEXTS.text("age.seconds", age.toSeconds() / AGE_STEP_SECONDS * AGE_STEP_SECONDS);
-        }
-        return age.toHours() < 1 ? TEXTS.text("age.minutes", age.toMinutes()) : TEXTS.text("age.hours", age.toHours());
+        Duration coarse = age.toMinutes() < 1
+                ? Duration.ofSeconds(age.toSeconds() / AGE_STEP_SECONDS * AGE_STEP_SECONDS)
+                : age.truncatedTo(age.toHours() < 1 ? ChronoUnit.MINUTES : ChronoUnit.HOURS);
+        return TEXTS.text("age", Formats.duration(coarse));
     }
 }

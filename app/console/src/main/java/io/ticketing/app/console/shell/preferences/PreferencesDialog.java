@@ -4,6 +4,7 @@ import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.DisplaySettings;
@@ -72,7 +73,7 @@ public final class PreferencesDialog {
 
     private Node size(int first) {
         ComboBox<Integer> box = Inputs.list(
-                "preferences-size", DisplaySettings.PERCENTS, first, percent -> texts.text("size.percent", percent));
+                "preferences-size", DisplaySettings.PERCENTS, first, percent -> Formats.share(percent / 100.0));
         box.valueProperty().addListener((_, _, next) -> changeDisplaySettings(was -> was.with(next.intValue())));
         return box;
     }

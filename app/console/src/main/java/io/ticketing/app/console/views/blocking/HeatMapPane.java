@@ -20,8 +20,10 @@ import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -79,7 +81,7 @@ final class HeatMapPane extends BorderPane implements View {
         setTop(new Toolbar(
                 Labels.uncut(texts.text("heat"), "strip-title"),
                 reading,
-                new EnumToggleBar<>("heat", one -> texts.text("window", one.seconds() / 60), window),
+                new EnumToggleBar<>("heat", one -> Formats.duration(Duration.ofSeconds(one.seconds())), window),
                 colours.node()));
         setCenter(scroll);
         handleInput();

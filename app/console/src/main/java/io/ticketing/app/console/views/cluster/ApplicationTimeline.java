@@ -10,6 +10,7 @@ import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.time.Duration;
 import java.util.Collection;
@@ -133,7 +134,8 @@ final class ApplicationTimeline {
         if (ongoing.isPresent()) {
             return Optional.of(withMissing(new Headline(
                     StatusLine.Health.ALARM,
-                    texts.text("application.stands", ongoing.get().seconds()))));
+                    texts.text(
+                            "application.stands", Formats.seconds(ongoing.get().nanos())))));
         }
         return shown.byRow().isEmpty() ? Optional.empty() : Optional.of(withMissing(sinceLastFault()));
     }
@@ -146,7 +148,7 @@ final class ApplicationTimeline {
         if (longest.isPresent()) {
             return new Headline(
                     StatusLine.Health.WARNING,
-                    texts.text("application.stood", longest.get().seconds()));
+                    texts.text("application.stood", longest.get().length()));
         }
         if (!missing.isEmpty()) {
             return new Headline(

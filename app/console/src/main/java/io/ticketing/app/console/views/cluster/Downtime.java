@@ -1,8 +1,6 @@
 package io.ticketing.app.console.views.cluster;
 
-import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.operations.platform.words.Formats;
-import io.ticketing.app.operations.platform.words.Texts;
 
 /** A period in which clients were not served. Times come from the local monotonic clock. */
 record Downtime(Kind kind, long fromNanos, long toNanos) {
@@ -26,13 +24,7 @@ record Downtime(Kind kind, long fromNanos, long toNanos) {
         return fromNanos < other.toNanos && other.fromNanos < toNanos;
     }
 
-    /** Formats the duration in seconds, with one decimal. */
-    String seconds() {
-        return Texts.forPackageOf(Downtime.class).text("seconds", Formats.decimal(nanos() / 1e9));
-    }
-
-    /** Formats the duration in the same way as the report of a drill does. */
     String length() {
-        return DrillReportFormatter.LOCALIZED.millis(nanos() / 1e6);
+        return Formats.duration(nanos());
     }
 }

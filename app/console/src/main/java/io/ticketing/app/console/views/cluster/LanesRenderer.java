@@ -17,12 +17,14 @@ import io.ticketing.app.operations.state.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -138,7 +140,7 @@ final class LanesRenderer {
             ClientLanes lanes =
                     new ClientLanes(builder, new TimeAxis(now.nowNanos() - spanNanos, now.nowNanos(), left, right));
             lanes.drawAtRows(application.shown().activity(), application.lanes(), y);
-            bands(application.standstills(), Downtime::seconds, y, y + height, y + 0.65 * em);
+            bands(application.standstills(), y, y + height, y + 0.65 * em);
             var _ = lanes.legend(left, bottom + (AXIS + LEGEND) * em);
         } else if (clientRows > 0) {
             caption(
@@ -151,19 +153,33 @@ final class LanesRenderer {
 
     private void legend() {
         double y = bottom + (AXIS + LEGEND / 2) * em;
-        double x = left;
-        for (NodeCondition condition : NodeCondition.values()) {
-            fill(condition, x, y - 0.4 * em, 1.4 * em, 0.8 * em);
-            x = legendText(x, y, texts.text("standing." + condition));
+        Map<String, DoubleConsumer> samples = legendSamples(y - 0.4 * em, 1.4 * em, 0.8 * em);
+        double width = samples.keySet().stream().mapToDouble(this::legendWidth).sum();
+        // In a narrow window, the legend also takes the room below the names of the lanes.
+        double x = Math.max(0, Math.min(left, builder.width() - width));
+        for (var sample : samples.entrySet()) {
+            sample.getValue().accept(x);
+            builder.text(x + 1.8 * em, y, sample.getKey(), ThemeColour.MUTED);
+            x += legendWidth(sample.getKey());
         }
-        builder.box(x, y - 0.4 * em, 1.4 * em, 0.8 * em, ThemeColour.ALARM, OUTAGE_OPACITY);
-        var _ = legendText(x, y, texts.text("legend.outage"));
     }
 
-    /** Writes the text beside the sample that starts at {@code x}, and returns where the next sample starts. */
-    private double legendText(double x, double y, String text) {
-        builder.text(x + 1.8 * em, y, text, ThemeColour.MUTED);
-        return x + 2.4 * em + builder.widthOf(text);
+    /** Returns each text of the legend, with what draws its sample at a horizontal position. */
+    private Map<String, DoubleConsumer> legendSamples(double y, double width, double height) {
+        Map<String, DoubleConsumer> samples = new LinkedHashMap<>();
+        for (NodeCondition condition : NodeCondition.values()) {
+            samples.put(texts.text("standing." + condition), x -> fill(condition, x, y, width, height));
+        }
+        if (timeline.faults().stream().anyMatch(injection -> injection.fault().isUndone())) {
+            samples.put(texts.text("legend.fault"), x -> fillImpaired(x, y, width, height));
+        }
+        samples.put(
+                texts.text("legend.outage"), x -> builder.box(x, y, width, height, ThemeColour.ALARM, OUTAGE_OPACITY));
+        return samples;
+    }
+
+    private double legendWidth(String text) {
+        return 2.4 * em + builder.widthOf(text);
     }
 
     private double x(long nanos) {
@@ -174,9 +190,7 @@ final class LanesRenderer {
         for (int step = 0; step < AXIS_STEPS; step++) {
             long agoNanos = spanNanos * step / AXIS_STEPS;
             double x = x(now.nowNanos() - agoNanos);
-            String label = step == 0
-                    ? texts.text("axis.now")
-                    : texts.text("axis.ago", TimeUnit.NANOSECONDS.toSeconds(agoNanos));
+            String label = step == 0 ? texts.text("axis.now") : texts.text("axis.ago", Formats.duration(agoNanos));
             builder.line(x, MARKS * em, x, bottom, ThemeColour.TRACK);
             builder.text(
                     x - builder.widthOf(label) / (step == 0 ? 1 : 2), bottom + AXIS * em / 2, label, ThemeColour.MUTED);
@@ -240,6 +254,11 @@ final class LanesRenderer {
         }
     }
 
+    private void fillImpaired(double x, double y, double width, double height) {
+        builder.hatch(x, y, width, height, ThemeColour.WAITING);
+        builder.outline(x, y, width, height, ThemeColour.WAITING, false);
+    }
+
     private void fill(NodeCondition standing, double x, double y, double width, double height) {
         switch (standing) {
             case LEADS -> builder.box(x, y, width, height, ThemeColour.HELD);
@@ -254,8 +273,7 @@ final class LanesRenderer {
         double height = 1.8 * em;
         boolean isImpaired = hasFault && standing.looksHealthy();
         if (isImpaired) {
-            builder.hatch(x, y, width, height, ThemeColour.WAITING);
-            builder.outline(x, y, width, height, ThemeColour.WAITING, false);
+            fillImpaired(x, y, width, height);
         } else {
             fill(standing, x, y, width, height);
         }
@@ -331,27 +349,22 @@ final class LanesRenderer {
     private void outages(double grantsY) {
         List<Downtime> all = new ArrayList<>(timeline.outages(now.nowNanos()));
         timeline.ongoing(now.nowNanos()).ifPresent(all::add);
-        bands(
-                all,
-                Downtime::length,
-                application.shown().byRow().isEmpty() ? MARKS * em : grantsY,
-                bottom,
-                grantsY + 0.7 * em);
+        bands(all, application.shown().byRow().isEmpty() ? MARKS * em : grantsY, bottom, grantsY + 0.7 * em);
     }
 
-    private void bands(List<Downtime> all, Function<Downtime, String> label, double top, double base, double labelY) {
+    private void bands(List<Downtime> all, double top, double base, double labelY) {
         double free = right;
         for (Downtime outage : all.reversed()) {
             double from = x(outage.fromNanos());
             double to = x(outage.toNanos());
-            double width = builder.widthOf(label.apply(outage)) + em;
+            double width = builder.widthOf(outage.length()) + em;
             double end = Math.min((from + to + width) / 2, right);
             if (to > left) {
                 builder.box(from, top, Math.max(2, to - from), base - top, ThemeColour.ALARM, OUTAGE_OPACITY);
             }
             if (to > left && end <= free) {
                 builder.box(end - width, labelY - 0.65 * em, width, 1.3 * em, ThemeColour.ALARM);
-                builder.text(end - width + 0.45 * em, labelY, label.apply(outage), ThemeColour.SURFACE);
+                builder.text(end - width + 0.45 * em, labelY, outage.length(), ThemeColour.SURFACE);
                 free = end - width - em;
             }
         }

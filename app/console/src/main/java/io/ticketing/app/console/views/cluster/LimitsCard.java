@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.cluster;
 
 import io.ticketing.app.console.kit.Card;
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ final class LimitsCard extends Card {
         line.bar().setVisible(usage.share().isPresent());
         line.bar().setAccessibleText(usage.name());
         line.bar().pseudoClassStateChanged(NEAR, !usage.warning().isEmpty());
-        line.percent().setText(usage.share().isPresent() ? texts.text("percent", percent) : "");
+        line.percent().setText(usage.share().isPresent() ? Formats.share(percent / 100.0) : "");
         line.warning().setText(usage.warning());
     }
 

@@ -20,8 +20,6 @@ final class ServerSummary {
     /** From this share of a limit on, the diagnosis reports the limit as almost reached, and so does this summary. */
     private static final double NEAR = 0.9;
 
-    private static final long MEBIBYTE = 1 << 20;
-
     private final Texts texts = Texts.forPackageOf(ServerSummary.class);
     private final NodeState node;
     private final Welcome welcome;
@@ -49,7 +47,7 @@ final class ServerSummary {
         long wallMillis = figures.getClock().getWallMillis();
         return List.of(
                 fact("version", !welcome.getServerVersion().isEmpty(), welcome.getServerVersion()),
-                fact("uptime", uptimeMillis > 0, duration(uptimeMillis)),
+                fact("uptime", uptimeMillis > 0, Formats.duration(Duration.ofMillis(uptimeMillis))),
                 fact(
                         "started",
                         uptimeMillis > 0 && wallMillis > 0,
@@ -59,7 +57,8 @@ final class ServerSummary {
                 fact(
                         "history",
                         welcome.getKeepsHistory()
-                                ? texts.text("history.kept", duration(figures.getHistoryMillis()))
+                                ? texts.text(
+                                        "history.kept", Formats.duration(Duration.ofMillis(figures.getHistoryMillis())))
                                 : texts.text("history.none")));
     }
 
@@ -110,12 +109,17 @@ final class ServerSummary {
     /** The heap gets no warning, because it fills up with garbage before each collection. */
     private Usage heap() {
         String name = texts.text("limit.heap");
-        long used = Math.ceilDiv(figures.getHeapUsedBytes(), MEBIBYTE);
-        long max = Math.ceilDiv(figures.getHeapMaxBytes(), MEBIBYTE);
+        long used = figures.getHeapUsedBytes();
+        long max = figures.getHeapMaxBytes();
         if (max == 0) {
-            return withoutShare(name, used == 0 ? texts.text("unreported") : texts.text("heap.only", used));
+            return withoutShare(
+                    name, used == 0 ? texts.text("unreported") : texts.text("heap.only", Formats.size(used)));
         }
-        return new Usage(name, texts.text("heap", used, max), OptionalDouble.of((double) used / max), "");
+        return new Usage(
+                name,
+                texts.text("heap", Formats.size(used), Formats.size(max)),
+                OptionalDouble.of((double) used / max),
+                "");
     }
 
     private static Usage withoutShare(String name, String amount) {
@@ -169,12 +173,5 @@ final class ServerSummary {
 
     private Fact fact(String id, String value) {
         return new Fact(texts.text("server." + id), value);
-    }
-
-    private String duration(long millis) {
-        Duration time = Duration.ofMillis(millis);
-        return time.toDays() > 0
-                ? texts.text("days", time.toDays(), time.toHoursPart())
-                : Formats.seconds(time.toNanos());
     }
 }

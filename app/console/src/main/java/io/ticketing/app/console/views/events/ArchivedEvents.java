@@ -20,7 +20,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 
 /** The table of the events on disk, below a line that sums up the search. Use this class only on the JavaFX thread. */
 final class ArchivedEvents extends BorderPane {
-    private static final double BYTES_PER_MEBIBYTE = 1024.0 * 1024;
 
     private final Texts texts = Texts.forPackageOf(ArchivedEvents.class);
     private final ArchiveViewModel model;
@@ -77,7 +76,7 @@ final class ArchivedEvents extends BorderPane {
 
     private void showResult(Archive.SearchResult result) {
         int rows = pane.table().getItems().size();
-        String size = Formats.count((long) Math.ceil(result.bytes() / BYTES_PER_MEBIBYTE));
+        String size = Formats.size(result.bytes());
         String summary = !result.hasMore() ? "disk.all" : model.hasOlder() ? "disk.newest" : "disk.most";
         note.setText(texts.text(summary, Formats.count(rows), size));
         problems.setText(result.problems().stream().map(Texts::localized).collect(Collectors.joining("\n")));

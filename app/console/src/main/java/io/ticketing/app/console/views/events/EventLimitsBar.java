@@ -51,7 +51,9 @@ final class EventLimitsBar extends Toolbar {
     }
 
     private String size(int mebibytes) {
-        return mebibytes == 0 ? texts.text("kept.nothing") : texts.text("kept.size", Formats.count(mebibytes));
+        return mebibytes == 0
+                ? texts.text("kept.nothing")
+                : texts.text("kept.size", Formats.size(mebibytes * 1024L * 1024));
     }
 
     private Label label(String name, ComboBox<Integer> box) {

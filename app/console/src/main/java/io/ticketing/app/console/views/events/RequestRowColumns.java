@@ -11,6 +11,7 @@ import io.ticketing.app.operations.settings.names.NamedFields;
 import io.ticketing.app.operations.state.ResumedWaits;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -76,11 +77,11 @@ final class RequestRowColumns extends Columns<EventRow> {
                         0,
                         TimeUnit.NANOSECONDS.toSeconds(
                                 earlierNanos + nowNanos - row.latest().atNanos()));
-                yield seconds < 10 ? seconds + " s" : Formats.seconds(TimeUnit.SECONDS.toNanos(seconds));
+                yield Formats.duration(Duration.ofSeconds(seconds));
             }
             case GRANTED, TIMED_OUT, DISCONNECTED ->
-                EventFormatter.duration(TimeUnit.NANOSECONDS.toMillis(earlierNanos)
-                        + row.latest().waitedMillis());
+                Formats.duration(Duration.ofMillis(TimeUnit.NANOSECONDS.toMillis(earlierNanos)
+                        + row.latest().waitedMillis()));
             case PENDING,
                     UNKNOWN,
                     BUSY,
@@ -97,7 +98,7 @@ final class RequestRowColumns extends Columns<EventRow> {
 
     private static String held(EventRow row) {
         return row.outcome() == Outcome.RELEASED || row.outcome() == Outcome.FORCED || row.outcome() == Outcome.EXPIRED
-                ? EventFormatter.duration(row.latest().heldMillis())
+                ? Formats.duration(Duration.ofMillis(row.latest().heldMillis()))
                 : "";
     }
 

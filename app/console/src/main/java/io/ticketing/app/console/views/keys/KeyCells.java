@@ -15,10 +15,6 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.observer.ObservedHolder;
-import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.css.PseudoClass;
@@ -116,9 +112,7 @@ final class KeyCells {
             } else if ((cell.getText() == null || !holder.equals(cell.getUserData()))
                     && now.get().time(holder.grantedNanos()) instanceof Cell.Time(long wallMillis)) {
                 cell.setUserData(holder);
-                cell.setText(LocalTime.ofInstant(Instant.ofEpochMilli(wallMillis), ZoneId.systemDefault())
-                        .withNano(0)
-                        .format(DateTimeFormatter.ISO_LOCAL_TIME));
+                cell.setText(Formats.clockTime(wallMillis));
             }
         };
     }

@@ -7,13 +7,14 @@ import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.VBox;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
 
 /**
- * The large text below a lesson's picture of the lock. It explains what has just happened, followed by the question
- * before the next step or by the summary.
+ * The large text below a lesson's picture of the lock. It repeats the last question with its answer, followed by the
+ * question before the next step or by the summary.
  */
 final class Caption extends ScrollPane {
     /** The room for the padding and for a scroll bar, in the text size of the controls. */
@@ -25,6 +26,7 @@ final class Caption extends ScrollPane {
 
     private final Texts texts = Texts.forPackageOf(Caption.class);
     private final MatrixFormatter formatter = new MatrixFormatter();
+    private final Label answered = Labels.note("story-answered", "muted");
     private final Label answer = Labels.note("story-answer");
     private final Label question = Labels.note("story-question", "scenario-question");
 
@@ -35,7 +37,7 @@ final class Caption extends ScrollPane {
         widthProperty().addListener(_ -> shrinkToFit());
         heightEms = 1.25 * lines + 1;
         getStyleClass().add("story-caption");
-        setContent(Panes.column("story-caption-lines", 6, answer, question));
+        setContent(Panes.column("story-caption-lines", 6, new VBox(answered, answer), question));
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
     }
@@ -55,12 +57,14 @@ final class Caption extends ScrollPane {
     private void shrinkToFit() {
         double size = largestSize;
         while (size - 1 >= smallestSize
-                && heightOf(answer, Fonts.sans(size, false)) + heightOf(question, Fonts.sans(size, true))
+                && heightOf(answered, Fonts.sans(size, false))
+                                + heightOf(answer, Fonts.sans(size, false))
+                                + heightOf(question, Fonts.sans(size, true))
                         > getPrefHeight() - ENDS_EMS * smallestSize) {
             size--;
         }
         String style = "-fx-font-size: " + size + "px;";
-        List.of(answer, question).forEach(label -> label.setStyle(style));
+        List.of(answered, answer, question).forEach(label -> label.setStyle(style));
     }
 
     private double heightOf(Label label, Font font) {
@@ -86,6 +90,10 @@ final class Caption extends ScrollPane {
                 .map(last -> texts.text(last.isRight() ? "guess.right" : "guess.wrong", last.fired(), last.guessed()))
                 .orElse("");
         String told = model.latest().map(formatter::answer).orElseGet(() -> opening(model));
+        answered.setText(model.latest()
+                .filter(_ -> !model.scenario().isOpen())
+                .map(report -> formatter.question(report.step()))
+                .orElse(""));
         answer.setText(String.join(" ", guess, told).strip());
         question.setText(model.upcoming()
                 .map(next ->

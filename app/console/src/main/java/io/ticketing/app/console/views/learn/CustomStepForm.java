@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.learn;
 
 import io.ticketing.app.console.views.actions.requests.AcquireForm;
 import io.ticketing.app.console.views.actions.requests.ReleaseForm;
+import io.ticketing.app.learn.lessons.ExampleNames;
 import io.ticketing.app.learn.lessons.MessageChoice;
 import io.ticketing.app.learn.lessons.Step;
 import io.ticketing.app.learn.lessons.TokenChoice;
@@ -86,7 +87,7 @@ record CustomStepForm(
                         ? Optional.of(new Step.Write(
                                 NO_NOTE,
                                 actor,
-                                "ledger",
+                                ExampleNames.of("ledger"),
                                 tokenChoice(),
                                 true,
                                 true,

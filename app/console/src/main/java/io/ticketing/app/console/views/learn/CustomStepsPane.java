@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.FieldValidator;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.views.learn.CustomStepForm.Delivery;
 import io.ticketing.app.console.views.learn.CustomStepForm.Request;
@@ -13,6 +14,8 @@ import io.ticketing.app.learn.lessons.Step;
 import io.ticketing.app.learn.simulation.scene.Message;
 import io.ticketing.app.learn.simulation.scene.SceneState;
 import io.ticketing.app.learn.stage.Narrator;
+import io.ticketing.app.operations.platform.words.Formats;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -36,8 +39,7 @@ final class CustomStepsPane extends StoryPane {
     private final FieldValidator validator = new FieldValidator();
     private final ComboBox<String> actor = new ComboBox<>();
     private final ObjectProperty<Request> request = new SimpleObjectProperty<>(Request.ACQUIRE);
-    private final TextField key =
-            new TextField(model.playhead().start().keys().getFirst().key().text());
+    private final TextField key = new TextField(exampleKey());
     private final TextField waitSeconds = new TextField("0");
     private final TextField leaseSeconds = new TextField("30");
     private final TextField token = new TextField();
@@ -50,6 +52,7 @@ final class CustomStepsPane extends StoryPane {
 
     CustomStepsPane(BooleanSupplier isStill) {
         super(Scenario.open(), isStill);
+        Retranslation.onLanguageChange(this, this::translateExample);
         actor.setId("own-actor");
         actor.setAccessibleText(texts.text("own.actor"));
         actor.getItems().setAll(model.scenario().actors());
@@ -110,7 +113,7 @@ final class CustomStepsPane extends StoryPane {
         LongStream.of(1, 5, 30).forEach(seconds -> {
             Button pass = Buttons.of(
                     "own-pass-" + seconds,
-                    texts.text("own.pass", Long.toString(seconds)),
+                    Formats.duration(Duration.ofSeconds(seconds)),
                     () -> take(CustomStepForm.pass(seconds)));
             times.getChildren().add(pass);
         });
@@ -127,6 +130,18 @@ final class CustomStepsPane extends StoryPane {
                 leaseSeconds.getText(),
                 token.getText(),
                 delivery.getValue());
+    }
+
+    private String exampleKey() {
+        return model.playhead().start().keys().getFirst().key().text();
+    }
+
+    /** Renames the example's key, unless the learner has already used it or typed another. */
+    private void translateExample() {
+        if (model.reports().isEmpty() && model.isOver() && key.getText().equals(exampleKey())) {
+            act(() -> model.choose(Scenario.open()));
+            key.setText(exampleKey());
+        }
     }
 
     private void take(Step step) {

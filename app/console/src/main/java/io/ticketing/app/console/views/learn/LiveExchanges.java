@@ -10,6 +10,7 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -105,7 +106,7 @@ final class LiveExchanges {
                 Formats.unsigned(event.previousToken()),
                 Formats.unsigned(event.owner()),
                 Formats.unsigned(event.currentToken()),
-                String.valueOf(event.leaseSeconds()),
+                Formats.duration(Duration.ofSeconds(event.leaseSeconds())),
                 String.valueOf(event.queuePosition()),
                 String.valueOf(event.cause()));
     }

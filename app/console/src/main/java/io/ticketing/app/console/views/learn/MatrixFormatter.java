@@ -12,6 +12,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.MatrixRow;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -34,8 +35,8 @@ final class MatrixFormatter {
                         "request.acquire",
                         keys(acquire.keys()),
                         Formats.unsigned(acquire.owner()),
-                        String.valueOf(acquire.waitSeconds()),
-                        String.valueOf(acquire.leaseSeconds()));
+                        Formats.duration(Duration.ofSeconds(acquire.waitSeconds())),
+                        Formats.duration(Duration.ofSeconds(acquire.leaseSeconds())));
             case SentRequest.Release release ->
                 texts.text("request.release", keys(release.keys()), Formats.unsigned(release.fencingToken()));
         };
@@ -69,7 +70,7 @@ final class MatrixFormatter {
         String token = Formats.unsigned(key.fencingToken());
         return key.expired()
                 ? texts.text("state.expired", name, key.holder(), token, waiters)
-                : texts.text("state.held", name, key.holder(), token, Formats.seconds(key.leaseLeftNanos()), waiters);
+                : texts.text("state.held", name, key.holder(), token, Formats.duration(key.leaseLeftNanos()), waiters);
     }
 
     /** Describes what a step does, without its result. */
@@ -80,11 +81,13 @@ final class MatrixFormatter {
                         acquire.waitSeconds() == 0 ? "step.acquire" : "step.acquire.wait",
                         acquire.actor(),
                         keys(acquire.keys()),
-                        String.valueOf(acquire.leaseSeconds()),
-                        String.valueOf(acquire.waitSeconds()));
+                        Formats.duration(Duration.ofSeconds(acquire.leaseSeconds())),
+                        Formats.duration(Duration.ofSeconds(acquire.waitSeconds())));
             case Step.Release release -> texts.text("step.release", release.actor(), keys(release.keys()));
             case Step.Pass pass ->
-                texts.text(pass.lateTimers() ? "step.pass.late" : "step.pass", Long.toString(pass.millis() / 1_000));
+                texts.text(
+                        pass.lateTimers() ? "step.pass.late" : "step.pass",
+                        Formats.duration(Duration.ofMillis(pass.millis())));
             case Step.Await await -> texts.text("step.await", await.actor());
             case Step.Disconnect disconnect -> texts.text("step.disconnect", disconnect.actor());
             case Step.Write write -> texts.text("step.write", write.actor(), write.resource());

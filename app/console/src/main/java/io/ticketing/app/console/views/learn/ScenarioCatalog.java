@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.learn;
 import io.ticketing.app.learn.handout.Handout;
 import io.ticketing.app.learn.lessons.Scenario;
 import io.ticketing.app.learn.lessons.read.ReadOutcome;
+import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.learn.lessons.read.ScenarioReader;
 import io.ticketing.app.operations.platform.yaml.YamlProblem;
 import io.ticketing.protocol.MatrixRow;
@@ -97,7 +98,9 @@ final class ScenarioCatalog {
         List<Scenario> scenarios = List.copyOf(all);
         problems.set(List.of());
         worker.execute(() -> {
-            List<YamlProblem> found = handout.save(scenarios, new LessonCaptions(), file);
+            List<Scenario> translated =
+                    scenarios.stream().map(ScenarioFiles::inCurrentLanguage).toList();
+            List<YamlProblem> found = handout.save(translated, new LessonCaptions(), file);
             fx.execute(found.isEmpty() ? saved : () -> problems.set(found));
         });
     }

@@ -7,7 +7,9 @@ import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.learn.handout.Handout;
+import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.MatrixRow;
 import java.util.function.BooleanSupplier;
@@ -40,7 +42,9 @@ final class ScenarioPane extends StoryPane {
         HBox.setHgrow(choice, Priority.ALWAYS);
         BorderPane side = new BorderPane(details());
         side.setTop(Panes.column("scenario-head", 6, Panes.row(6, choice, open, saveMenu()), problems));
-        catalog.chosenProperty().addListener((_, _, chosen) -> act(() -> model.choose(chosen)));
+        catalog.chosenProperty()
+                .addListener((_, _, chosen) -> act(() -> model.choose(ScenarioFiles.inCurrentLanguage(chosen))));
+        Retranslation.onLanguageChange(this, () -> act(model::translate));
         catalog.problemsProperty().addListener(_ -> refresh());
         Inputs.acceptFiles(this, files -> files.forEach(catalog::open));
         layOut(side);

@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.learn;
 
 import io.ticketing.app.learn.lessons.Scenario;
 import io.ticketing.app.learn.lessons.Step;
+import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.learn.lessons.run.ScenarioRun;
 import io.ticketing.app.learn.lessons.run.StepReport;
 import io.ticketing.app.learn.lessons.run.WireBytes;
@@ -65,6 +66,15 @@ final class ScenarioViewModel {
     void choose(Scenario chosen) {
         scenario = chosen;
         restart();
+    }
+
+    /** Continues at the same step, with the keys and resources named in the current language. */
+    void translate() {
+        scenario = ScenarioFiles.inCurrentLanguage(scenario);
+        run = new ScenarioRun(scenario);
+        start = run.scene();
+        reports.replaceAll(_ -> run.next());
+        player.show(start, transitions());
     }
 
     void restart() {

@@ -33,7 +33,7 @@ final class StepList extends ScrollPane {
     }
 
     private void addDone(StepReport report, boolean isOpen) {
-        add("• " + Formats.seconds(report.atNanos()) + "  " + formatter.step(report.step()), "scenario-done");
+        add("• " + Formats.duration(report.atNanos()) + "  " + formatter.step(report.step()), "scenario-done");
         String told = Narrator.step(report.transitions());
         if (!told.isEmpty()) {
             add(told, "scenario-outcome");

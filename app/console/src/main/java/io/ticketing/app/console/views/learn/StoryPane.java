@@ -61,7 +61,7 @@ abstract class StoryPane extends BorderPane implements View {
 
     StoryPane(Scenario first, BooleanSupplier isMotionReduced) {
         this.model = new ScenarioViewModel(first, isMotionReduced);
-        this.caption = new Caption(first.isOpen() ? 2 : 4);
+        this.caption = new Caption(first.isOpen() ? 2 : 5);
         this.play = Buttons.of(
                 "story-play", "", MaterialDesignP.PLAY_PAUSE, () -> act(() -> model.play(!model.isPlaying())));
         Retranslation.onLanguageChange(this, this::refresh);

@@ -17,6 +17,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -233,16 +234,18 @@ public final class ActivityCharts {
             return "–";
         }
         if (metric == Metric.WAIT) {
-            return value == 0 ? Formats.count(0) : Formats.duration(Math.round(value * TimeUnit.SECONDS.toNanos(1)));
+            return Formats.duration(Math.round(value * TimeUnit.SECONDS.toNanos(1)));
         }
         boolean isRate = metric == Metric.GRANTS || metric == Metric.REFUSALS;
-        return isRate && value > 0 && value < 10 ? Formats.decimal(value) : Formats.count(Math.round(value));
+        return isRate ? Formats.rate(value) : Formats.count(Math.round(value));
     }
 
     /** Returns the legend, which gives the time span of the charts and explains their markers. */
     public String legend() {
         long minutes = Math.ceilDiv(untilNanos - fromNanos, MINUTE_NANOS);
-        String span = minutes > 1 ? texts.text("legend", minutes) : texts.text("legend.minute");
+        String span = minutes > 1
+                ? texts.text("legend", Formats.duration(Duration.ofMinutes(minutes)))
+                : texts.text("legend.minute");
         Stream<String> signs = Stream.of(MarkerSymbol.values())
                 .filter(symbol ->
                         notes.stream().anyMatch(note -> note.marker().sign().equals(symbol.shape)))

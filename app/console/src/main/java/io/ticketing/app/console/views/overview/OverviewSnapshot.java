@@ -15,10 +15,8 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -36,14 +34,10 @@ public record OverviewSnapshot(
         InjectedFaults faults,
         ClockMapping now,
         NameLookup lookup) {
-    private static final long UNAMBIGUOUS_NANOS = TimeUnit.HOURS.toNanos(12);
 
     /** Formats a local monotonic time as a clock time, and includes the date if it is long ago. */
     public String time(long nanos) {
-        long millis = now.wallMillisAt(nanos);
-        return now.nowNanos() - nanos < UNAMBIGUOUS_NANOS
-                ? Formats.clockTime(millis)
-                : Formats.dateTime(Instant.ofEpochMilli(millis));
+        return Formats.moment(now.wallMillisAt(nanos), now.nowWallMillis());
     }
 
     /** Returns the active alarms, followed by the ended ones. */

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.PatternColumns;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,6 +46,6 @@ final class LeaseAdviceFormatter {
     String advice(PatternSummary row) {
         return PatternColumns.expiresByDesign(row)
                 ? ""
-                : texts.text("advice." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
+                : texts.text("advice." + row.fit(), Formats.duration(Duration.ofSeconds(row.suggestedLeaseSeconds())));
     }
 }

@@ -51,7 +51,7 @@ final class LeaseChart {
 
     private void addLease(String label, long nanos, ThemeColour colour) {
         if (nanos > 0) {
-            rows.add(new Row(label, nanos, PatternColumns.wholeSeconds(nanos) + " s", colour));
+            rows.add(new Row(label, nanos, PatternColumns.lease(nanos), colour));
         }
     }
 

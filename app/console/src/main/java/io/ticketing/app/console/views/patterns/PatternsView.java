@@ -18,8 +18,10 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.AccountColumns;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -78,7 +80,9 @@ public final class PatternsView extends BorderPane implements View {
                 filter,
                 Labels.uncut(texts.text("window.label"), "muted"),
                 new EnumToggleBar<>(
-                        "patterns", window -> texts.text("window", window.seconds() / 60), model.windowProperty())));
+                        "patterns",
+                        window -> Formats.duration(Duration.ofSeconds(window.seconds())),
+                        model.windowProperty())));
         setCenter(new StackPane(patterns, clients, leases));
         setBottom(lease);
     }

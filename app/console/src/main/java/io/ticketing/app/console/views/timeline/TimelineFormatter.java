@@ -254,6 +254,6 @@ final class TimelineFormatter {
         return texts.text(
                 jump.byMillis() > 0 ? "clock.ahead" : "clock.back",
                 Formats.timeOfDay(wall),
-                Formats.seconds(Math.abs(jump.byMillis()) * NANOS_PER_MILLI));
+                Formats.duration(Math.abs(jump.byMillis()) * NANOS_PER_MILLI));
     }
 }

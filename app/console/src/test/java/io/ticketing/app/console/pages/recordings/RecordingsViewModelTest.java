@@ -92,7 +92,7 @@ class RecordingsViewModelTest {
                 .contains("can be read");
         assertThat(formatter.status(recorders.status, 42 * Observed.SECOND))
                 .contains("42 s")
-                .contains("2.0");
+                .contains("2 MiB");
     }
 
     @Test
@@ -102,7 +102,7 @@ class RecordingsViewModelTest {
         assertThat(formatter.status(
                         new RecordingStatus.Ended(Path.of("a.rec"), Observed.SECOND, 0, small, Optional.empty()), 0))
                 .contains("too little room")
-                .contains("at least 24.0 MiB");
+                .contains("at least 24 MiB");
     }
 
     @Test

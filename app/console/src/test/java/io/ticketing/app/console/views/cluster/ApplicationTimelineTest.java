@@ -36,14 +36,14 @@ class ApplicationTimelineTest {
         assertThat(at(13, served(1, Condition.AWAITS_REPLY, 6, 7, 8, 9, 10)))
                 .isEqualTo("Your application has been standing still for 3.0 s.");
         assertThat(at(26, served(1, Condition.SILENT, 6, 7, 8, 9, 10, 22.7, 26)))
-                .isEqualTo("Your application stood still for 12.7 s.");
+                .isEqualTo("Your application stood still for 13 s.");
         assertThat(timeline.standstills()).hasSize(2);
     }
 
     @Test
     void aStandstillOutlivesTheHoldsThatShowedIt() {
         at(23, served(1, Condition.SILENT, 7, 8, 9, 10, 23));
-        assertThat(at(60, served(1, Condition.SILENT, 59, 60))).endsWith("stood still for 13.0 s.");
+        assertThat(at(60, served(1, Condition.SILENT, 59, 60))).endsWith("stood still for 13 s.");
     }
 
     @Test

@@ -114,14 +114,14 @@ class FailoverUiTest {
         pass(40, 2, 5, 1, 2);
         assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText())
                 .isEqualTo("n0: Unreachable, n1: Follower, n2: Leader");
-        assertThat(drawn("cluster-lanes")).contains("1,300 ms", "n0: Kill", "n2 elected", "n0: Unreachable");
+        assertThat(drawn("cluster-lanes")).contains("1.3 s", "n0: Kill", "n2 elected", "n0: Unreachable");
 
-        keep(0, killed, 1_312);
-        assertThat(drawn("cluster-lanes")).contains("1,312 ms").doesNotContain("1,300 ms");
+        keep(0, killed, 1_412);
+        assertThat(drawn("cluster-lanes")).contains("1.4 s").doesNotContain("1.3 s");
         assertThat(robot.lookup("#drill-list .table-cell").<Labeled>queryAll())
                 .extracting(Labeled::getText)
-                .contains("Kill", "0.1.0", "1,312 ms")
-                .doesNotContain("1,304 ms");
+                .contains("Kill", "0.1.0", "1.4 s")
+                .doesNotContain("1.3 s");
 
         restartFirstNode();
         assertThat(drawn("cluster-lanes")).contains("n0 restarted");
@@ -131,17 +131,17 @@ class FailoverUiTest {
     void anOutageHasTheClientsNumberFromTheStartAndALaterLullDoesNotReplaceIt() {
         connectToLab();
         long killed = killLeader();
-        gaps.add(new GrantGap(killed - 4_000_000, killed + 1_308_000_000));
+        gaps.add(new GrantGap(killed - 4_000_000, killed + 1_408_000_000));
         pass(40, 2, 5, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 1,312 ms without a grant.");
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.4 s without a grant.");
 
         gaps.add(new GrantGap(now.get(), now.get() + 6 * TENTH));
         pass(5, 2, 0, 1, 2);
         pass(10, 2, 5, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 1,312 ms without a grant.");
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.4 s without a grant.");
         assertThat(drawn("cluster-lanes"))
-                .filteredOn(text -> text.endsWith(" ms"))
-                .containsExactly("1,312 ms");
+                .filteredOn(text -> text.matches("[\\d.]+ m?s"))
+                .containsExactly("1.4 s");
     }
 
     @Test
@@ -165,7 +165,7 @@ class FailoverUiTest {
         pass(100, 0, 5, 0, 1, 2);
 
         assertThat(drawn("cluster-lanes"))
-                .contains("n0: Isolate from clients", "n0: Isolate from clients undone", "10,000 ms");
+                .contains("n0: Isolate from clients", "n0: Isolate from clients undone", "10 s", "With a fault");
     }
 
     @Test
@@ -272,9 +272,9 @@ class FailoverUiTest {
         killLeader();
         pass(115, 2, 5, 1, 2);
         showApplication(List.of(ApplicationSnapshots.served(1, Condition.SILENT, 9, 10, 11, 12, 24.7)));
-        assertThat(text("#cluster-headline")).isEqualTo("Your application stood still for 12.7 s.");
-        assertThat(text("#cluster-subline")).endsWith("Last outage: 1,300 ms without a grant.");
-        assertThat(drawn("cluster-lanes")).contains("12.7 s", "1,300 ms");
+        assertThat(text("#cluster-headline")).isEqualTo("Your application stood still for 13 s.");
+        assertThat(text("#cluster-subline")).endsWith("Last outage: 1.3 s without a grant.");
+        assertThat(drawn("cluster-lanes")).contains("13 s", "1.3 s");
     }
 
     @Test
@@ -338,7 +338,7 @@ class FailoverUiTest {
         send(0, new Signal.Silent(now.get()));
         pass(9, NOBODY, 0, 1, 2);
         pass(1, 1, 0, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("1,000 ms without a known leader.");
+        assertThat(text("#cluster-headline")).endsWith("1 s without a known leader.");
         assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText()).startsWith("n0: No data");
     }
 
@@ -351,7 +351,7 @@ class FailoverUiTest {
         assertThat(robot.lookup("#drill-list .mark-alarm").queryAll()).hasSize(1);
         assertThat(drawn("drill-strip"))
                 .anyMatch(text -> text.endsWith("900 ms"))
-                .anyMatch(text -> text.endsWith("2,400 ms"));
+                .anyMatch(text -> text.endsWith("2.4 s"));
     }
 
     @Test
@@ -382,7 +382,7 @@ class FailoverUiTest {
                         new ClientSpans.Span(0, killed, true),
                         new ClientSpans.Span(killed, killed + 13 * TENTH, false),
                         new ClientSpans.Span(killed + 13 * TENTH, now.get(), true)));
-        keep(0, killed, 1_312);
+        keep(0, killed, 1_412);
         compare();
         Screenshots.take("cluster-" + theme.name().toLowerCase(Locale.ROOT) + "-1240", view);
     }

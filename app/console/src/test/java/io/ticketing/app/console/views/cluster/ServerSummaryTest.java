@@ -49,7 +49,7 @@ class ServerSummaryTest {
                         tuple("10 of 10", "Limit reached"),
                         tuple("5 of 50", ""),
                         tuple("2 of 8", ""),
-                        tuple("99 of 100 MiB", ""));
+                        tuple("99 MiB of 100 MiB", ""));
     }
 
     @Test
@@ -83,7 +83,7 @@ class ServerSummaryTest {
         long millis = Duration.ofDays(41).plusHours(16).toMillis();
 
         assertThat(summary(NodeFigures.newBuilder().setUptimeMillis(millis)).server())
-                .contains(new Fact("Uptime", "41 days, 16 h"));
+                .contains(new Fact("Uptime", "41 d 16 h"));
     }
 
     private ServerSummary summary(NodeFigures.Builder figures) {

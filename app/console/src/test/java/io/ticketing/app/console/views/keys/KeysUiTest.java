@@ -192,7 +192,7 @@ class KeysUiTest extends ConsoleTestBase {
 
         assertThat(onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .contains("\tpayment:settle\t")
-                .endsWith("\tgranted\t0 ms\t\t12\tbilling\t");
+                .endsWith("\tgranted\t0 s\t\t12\tbilling\t");
     }
 
     @Test

@@ -117,7 +117,7 @@ class LearnUiTest extends ConsoleTestBase {
     @ParameterizedTest
     @CsvSource({
         "ENGLISH, Remember: A key has one holder, ben holds printer with token 2, Nobody holds, Three programs",
-        "GERMAN, Merke: Ein Schlüssel hat, ben hält printer mit Token 2, Niemand hält, Drei Programme"
+        "GERMAN, Merke: Ein Schlüssel hat, ben hält drucker mit Token 2, Niemand hält, Drei Programme"
     })
     void spacePlaysALessonToItsSummaryAndOnToTheNext(
             Language language, String summary, String held, String free, String next) {
@@ -184,6 +184,26 @@ class LearnUiTest extends ConsoleTestBase {
             assertThat(robot.lookup(".client-code").queryAll()).isEmpty();
         });
         await().untilAsserted(() -> assertThat(text("#story-answer")).isEqualTo(first.say()));
+        assertThat(text("#story-answered")).isEqualTo(first.ask());
+    }
+
+    @Test
+    void aLessonGoesOnWithGermanNamesWhenTheLanguageChanges() {
+        robot.clickOn("#rail-learn").type(KeyCode.SPACE, KeyCode.SPACE, KeyCode.SPACE);
+        awaitStage("balance");
+
+        robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
+
+        awaitStage("kontostand hat den Wert 110.");
+    }
+
+    @Test
+    void theMenuOfLessonsShowsOnlyTheirTitles() {
+        robot.clickOn("#rail-learn")
+                .clickOn("#scenario-choice")
+                .clickOn(ScenarioFiles.lessons().get(1).title());
+
+        awaitStage("Nobody holds printer.");
     }
 
     @Test

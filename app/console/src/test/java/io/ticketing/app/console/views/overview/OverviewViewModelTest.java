@@ -258,7 +258,7 @@ class OverviewViewModelTest {
         verdictAt(209);
         assertThat(Verdict.coarse(model.situation())).isEqualTo(first);
         verdictAt(211);
-        assertThat(Verdict.coarse(model.situation()).scope()).contains("the last 4 minutes");
+        assertThat(Verdict.coarse(model.situation()).scope()).contains("the last 4 min");
     }
 
     @Test
@@ -298,7 +298,7 @@ class OverviewViewModelTest {
         send(new Signal.Snapshot(List.of(held("seat", 12, START + 20 * SECOND, List.of(waiter(8, START)))), 0, START));
         alarms.setAlarms(List.of(FakeAlarms.of(1, "stock", START + 50 * SECOND)));
         verdictAt(100);
-        assertThat(new ActivityCharts(model.situation()).legend()).startsWith("Last 2 minutes");
+        assertThat(new ActivityCharts(model.situation()).legend()).startsWith("Last 2 min");
 
         verdictAt(3_000);
         ActivityCharts charts = new ActivityCharts(model.situation());

@@ -338,7 +338,7 @@ class TimelineViewModelTest {
         show();
         assertThat(formatter.clockWarning(model.line(), model.span()))
                 .startsWith("Times before ")
-                .contains("60 min 00 s too early");
+                .contains("1 h too early");
         script.after(120 * SECOND);
         show();
         assertThat(formatter.clockWarning(model.line(), model.span())).isEmpty();
@@ -350,7 +350,7 @@ class TimelineViewModelTest {
         model.showTyped("k", false);
         show();
         TimelineFormatter.Details details = formatter.details(model.bars().getFirst(), model);
-        assertThat(details.summary()).isEqualTo("10.0.3.1:4000 held the key for 3.0 s  ·  released");
+        assertThat(details.summary()).isEqualTo("10.0.3.1:4000 held the key for 3 s  ·  released");
         assertThat(details.facts()).contains("Lease until ").endsWith("Token 5  ·  Owner 1");
     }
 

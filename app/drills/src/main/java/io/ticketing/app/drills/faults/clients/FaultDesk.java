@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.faults.clients;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.relay.RelayedRequest;
 import io.ticketing.server.relay.ReplyGate;
@@ -190,8 +191,7 @@ final class FaultDesk {
         Duration delay = FaultTiming.holdBack(typicalWork(hold), hold.lease());
         long deliveryNanos = hold.grantedNanos + delay.toNanos();
         if (deliveryNanos - waitEndNanos > CLIENT_GRACE.toNanos()) {
-            fault.obstacle =
-                    Optional.of(AppProblem.of("client.impatient", hold.lease().toSeconds()));
+            fault.obstacle = Optional.of(AppProblem.of("client.gives.up", Formats.duration(hold.lease())));
             return ReplyGate.PASS;
         }
         rendezvous.add(new Rendezvous(hold.keys, deliveryNanos));
@@ -208,8 +208,8 @@ final class FaultDesk {
     private static boolean refusesLease(ArmedFault fault, Span.Holding hold) {
         boolean tooLong = hold.lease().compareTo(FaultTiming.MAX_LEASE) > 0;
         if (tooLong) {
-            fault.obstacle = Optional.of(
-                    AppProblem.of("client.longlease", hold.lease().toSeconds(), FaultTiming.MAX_LEASE.toSeconds()));
+            fault.obstacle = Optional.of(AppProblem.of(
+                    "client.lease.long", Formats.duration(hold.lease()), Formats.duration(FaultTiming.MAX_LEASE)));
         }
         return tooLong;
     }

@@ -207,7 +207,7 @@ class ClientTrafficTest {
         traffic.undo(id);
 
         assertThat(traffic.fault(id).state()).isEqualTo(State.NOT_EXERCISED);
-        assertThat(obstacle(id)).isEqualTo("client.impatient");
+        assertThat(obstacle(id)).isEqualTo("client.gives.up");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ticketing.app.learn.lessons.read;
 
+import io.ticketing.app.learn.lessons.ExampleNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,8 +77,14 @@ public final class BundledFolder {
         return folderName + "/" + name + ENDING;
     }
 
+    /** Returns the name of the bundled file that has this {@linkplain #sourceOf source}, if there is one. */
+    public Optional<String> nameOf(String source) {
+        return names().stream().filter(name -> sourceOf(name).equals(source)).findFirst();
+    }
+
+    /** Returns a file's text, with its keys and resources named in the current language. */
     public String yaml(String name) {
-        return text(name + ENDING);
+        return ExampleNames.inYaml(text(name + ENDING));
     }
 
     private String text(String file) {

@@ -48,6 +48,13 @@ public final class ScenarioFiles {
         return ScenarioReader.read(FOLDER.sourceOf(name), FOLDER.yaml(RENAMED.getOrDefault(name, name)));
     }
 
+    /** Returns a bundled scenario with the names of the current language, and a user's scenario as it is. */
+    public static Scenario inCurrentLanguage(Scenario scenario) {
+        return readAll(FOLDER.nameOf(scenario.source()).stream()).stream()
+                .findFirst()
+                .orElse(scenario);
+    }
+
     /** Returns the German translations of the scenarios' texts, keyed by the English text. */
     public static Map<String, String> german() {
         return FOLDER.german();

@@ -3,7 +3,9 @@ package io.ticketing.app.learn.lessons.run;
 import io.ticketing.app.learn.lessons.Scenario;
 import io.ticketing.app.learn.lessons.Step;
 import io.ticketing.app.learn.simulation.Route;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -43,7 +45,8 @@ public final class RealServerCheck {
                     + " bytes. Shorten the key.");
         }
         if (secondsOf(scenario) > maxSeconds) {
-            return Optional.of("It takes " + secondsOf(scenario) + " s, more than the limit of " + maxSeconds + " s.");
+            return Optional.of("It takes " + Formats.duration(Duration.ofSeconds(secondsOf(scenario)))
+                    + ", more than the limit of " + Formats.duration(Duration.ofSeconds(maxSeconds)) + ".");
         }
         return repliesAlways(scenario, cluster)
                 ? Optional.empty()

@@ -17,9 +17,11 @@ import io.ticketing.app.learn.simulation.scene.Message;
 import io.ticketing.app.learn.simulation.scene.ScenarioKey;
 import io.ticketing.app.learn.simulation.scene.SceneState;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.yaml.YamlFields;
 import io.ticketing.problem.Problem;
 import io.ticketing.server.single.InMemoryLockLoop;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -253,7 +255,7 @@ public final class ScenarioRun {
     }
 
     private static Problem tooLong() {
-        return AppProblem.of("scenario.long", Scenario.MAX_SECONDS);
+        return AppProblem.of("scenario.too.long", Formats.duration(Duration.ofSeconds(Scenario.MAX_SECONDS)));
     }
 
     private Optional<Problem> recordGrants(List<StepEffect> happened) {

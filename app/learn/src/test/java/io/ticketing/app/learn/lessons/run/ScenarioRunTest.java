@@ -71,7 +71,7 @@ class ScenarioRunTest {
 
     @Test
     void moreThanADayIsTooLong() {
-        assertThat(mismatchOf("- {repeat: 3, steps: [{pass: 40000}]}\n")).contains("would take more than 86400 s");
+        assertThat(mismatchOf("- {repeat: 3, steps: [{pass: 40000}]}\n")).contains("would take more than 1 d");
     }
 
     @Test

@@ -5,11 +5,6 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 
 /** Formats alarms and thresholds in the current language. */
 public final class AlarmFormatter {
@@ -31,8 +26,8 @@ public final class AlarmFormatter {
         return switch (alarm.threshold()) {
             case Threshold.Waiters _ -> texts.text("figure.waiters", count(alarm));
             case Threshold.WaitTime _ -> Formats.seconds(Math.round(alarm.worst()));
-            case Threshold.Share _ -> texts.text("figure.share", decimal(alarm.worst()));
-            case Threshold.Rate _ -> texts.text("figure.rate", decimal(alarm.worst()));
+            case Threshold.Share _ -> Formats.share(alarm.worst() / 100);
+            case Threshold.Rate _ -> texts.text("figure.rate", Formats.rate(alarm.worst()));
             case Threshold.Expiries _ -> texts.text("figure.expiries", count(alarm));
             case Threshold.LeaderChanges _ -> texts.text("figure.changes", count(alarm));
             case Threshold.NodeDown _ ->
@@ -52,26 +47,21 @@ public final class AlarmFormatter {
     public String meaning(Threshold threshold) {
         return switch (threshold) {
             case Threshold.Waiters waiters -> texts.text("meaning.waiters", Formats.count(waiters.limit()));
-            case Threshold.WaitTime wait -> texts.text("meaning.wait", limit(wait.limitNanos()));
+            case Threshold.WaitTime wait -> texts.text("meaning.wait", Formats.duration(wait.limitNanos()));
             case Threshold.Share share ->
-                texts.text("meaning.share." + share.refusal(), limit(share.percent()), limit(share.windowNanos()));
+                texts.text(
+                        "meaning.share." + share.refusal(),
+                        Formats.share(share.percent() / 100),
+                        Formats.duration(share.windowNanos()));
             case Threshold.Rate rate ->
-                texts.text("meaning.rate." + rate.refusal(), limit(rate.perSecond()), limit(rate.windowNanos()));
+                texts.text("meaning.rate." + rate.refusal(), rate.perSecond(), Formats.duration(rate.windowNanos()));
             case Threshold.Expiries expiries ->
-                texts.text("meaning.expiries", Formats.count(expiries.limit()), limit(expiries.windowNanos()));
+                texts.text(
+                        "meaning.expiries", Formats.count(expiries.limit()), Formats.duration(expiries.windowNanos()));
             case Threshold.LeaderChanges changes ->
-                texts.text("meaning.changes", Formats.count(changes.limit()), limit(changes.windowNanos()));
-            case Threshold.NodeDown _ -> texts.text("meaning.down", limit(Threshold.NodeDown.GRACE_NANOS));
+                texts.text("meaning.changes", Formats.count(changes.limit()), Formats.duration(changes.windowNanos()));
+            case Threshold.NodeDown _ -> texts.text("meaning.down", Formats.duration(Threshold.NodeDown.GRACE_NANOS));
         };
-    }
-
-    /** Formats a duration that the user has typed, without the zeros that a measurement would have. */
-    private static String limit(long nanos) {
-        return Formats.seconds(nanos).replaceFirst("[.,]0+ (m?s)$", " $1").replaceFirst(" 00 (s|min)$", "");
-    }
-
-    private static String limit(double number) {
-        return decimal(number).replaceFirst("[.,]0{1,2}$", "");
     }
 
     /** Describes where a threshold has a syntax error and what was expected there. */
@@ -79,31 +69,15 @@ public final class AlarmFormatter {
         return texts.text("expected." + unreadable.expected(), unreadable.character());
     }
 
-    /** Formats a time of day in the system's time zone, with the date unless it is today. */
+    /** Formats a time of day in the system's time zone, with the date if it is long ago. */
     public String timestamp(ClockReading reading, long nowNanos) {
-        LocalDate date = dateOf(reading.wallMillis());
-        // Derive the current date from the monotonic clock, so that a change of the wall clock does not affect it.
-        long nowMillis = reading.wallMillis() + (nowNanos - reading.nanos()) / NANOS_PER_MILLI;
-        String time = Formats.clockTime(reading.wallMillis());
-        return date.equals(dateOf(nowMillis))
-                ? time
-                : texts.text(
-                        "when",
-                        DateTimeFormatter.ofLocalizedPattern("MMMd")
-                                .withLocale(Locale.getDefault())
-                                .format(date),
-                        time);
-    }
 
-    private static LocalDate dateOf(long wallMillis) {
-        return LocalDate.ofInstant(Instant.ofEpochMilli(wallMillis), ZoneId.systemDefault());
+        // Derive the current time from the monotonic clock, so that a change of the wall clock does not affect it.
+        long nowMillis = reading.wallMillis() + (nowNanos - reading.nanos()) / NANOS_PER_MILLI;
+        return Formats.moment(reading.wallMillis(), nowMillis);
     }
 
     private static String count(Alarm alarm) {
         return Formats.count(Math.round(alarm.worst()));
-    }
-
-    private static String decimal(double figure) {
-        return String.format(Locale.getDefault(), figure < 9.95 ? "%.2f" : "%.0f", figure);
     }
 }

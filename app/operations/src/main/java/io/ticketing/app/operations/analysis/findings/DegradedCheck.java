@@ -129,9 +129,9 @@ final class DegradedCheck implements Check {
         Charges.Share<Key> key = charges.by(HoldRecord::key).getFirst();
         Charges.Share<Client> client = charges.by(HoldRecord::client).getFirst();
         if (hasClients && client.share() >= OUTSTANDING_SHARE) {
-            symptom.addSentence("degraded.holder", client.of().snapshot(), FindingMessage.percent(client.share()));
+            symptom.addSentence("degraded.holder", client.of().snapshot(), FindingMessage.share(client.share()));
         } else if (hasKeys && key.share() >= OUTSTANDING_SHARE) {
-            symptom.addSentence("degraded.key", key.of(), FindingMessage.percent(key.share()));
+            symptom.addSentence("degraded.key", key.of(), FindingMessage.share(key.share()));
         } else if (hasKeys && hasClients && Math.max(key.share(), client.share()) < 0.5) {
             symptom.addSentence("degraded.spread");
         }
@@ -143,16 +143,15 @@ final class DegradedCheck implements Check {
         if (harm.level() == Harm.Level.FAILURES) {
             symptom.addSentence(
                             recent.get(Item.BUSY) > 0 ? "degraded.failures" : "degraded.timeouts",
-                            FindingMessage.percent(recent.failureShare()),
+                            FindingMessage.share(recent.failureShare()),
                             subject)
                     .rate("failureShare", recent.failureShare());
         } else if (harm.level() == Harm.Level.REFUSALS) {
             symptom.addSentence(
                             "degraded.tries",
-                            FindingMessage.percent(RefusedTries.share(recent)),
+                            FindingMessage.share(RefusedTries.share(recent)),
                             subject,
-                            FindingMessage.percent(
-                                    RefusedTries.share(harm.usual().orElseThrow())))
+                            FindingMessage.share(RefusedTries.share(harm.usual().orElseThrow())))
                     .rate("failureShare", RefusedTries.share(recent));
         } else {
             symptom.addSentence("degraded.waits", subject, FindingMessage.span(recent.meanWaitNanos()))
@@ -172,7 +171,7 @@ final class DegradedCheck implements Check {
             now.report(symptom(ofAll.get(), List.of(server), now)
                     .addSentence(
                             "degraded.server",
-                            FindingMessage.percent(ofAll.get().recent().failureShare())));
+                            FindingMessage.share(ofAll.get().recent().failureShare())));
             return;
         }
         now.account().clients().all().entrySet().stream()
@@ -184,7 +183,7 @@ final class DegradedCheck implements Check {
                         .withSubject(worst.of().getKey())
                         .addSentence(
                                 "degraded.client",
-                                FindingMessage.percent(worst.harm().recent().failureShare()),
+                                FindingMessage.share(worst.harm().recent().failureShare()),
                                 new Subject.OfAddress(worst.of().getKey()))));
     }
 

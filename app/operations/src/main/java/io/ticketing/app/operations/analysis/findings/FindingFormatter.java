@@ -16,7 +16,7 @@ import io.ticketing.protocol.KeyText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +29,6 @@ import java.util.stream.Collectors;
  */
 public final class FindingFormatter {
     private static final int MAX_NAMED = 3;
-    private static final long UNAMBIGUOUS_NANOS = TimeUnit.HOURS.toNanos(12);
 
     private final Texts texts = Texts.forPackageOf(FindingFormatter.class);
     private final NameLookup lookup;
@@ -121,7 +120,7 @@ public final class FindingFormatter {
                         "scope.live",
                         scope.events(),
                         time(scope.fromNanos()),
-                        span(scope.toNanos() - scope.fromNanos())),
+                        Formats.duration(scope.toNanos() - scope.fromNanos())),
                 MathContext.UNLIMITED);
     }
 
@@ -130,7 +129,9 @@ public final class FindingFormatter {
         long minutes = Math.round((scope.toNanos() - scope.fromNanos()) / (60.0 * Check.SECOND));
         return scope(
                 scope,
-                minutes > 1 ? texts.text("scope.minutes", minutes) : texts.text("scope.minute"),
+                minutes > 1
+                        ? texts.text("scope.minutes", Formats.duration(Duration.ofMinutes(minutes)))
+                        : texts.text("scope.minute"),
                 new MathContext(2));
     }
 
@@ -155,7 +156,7 @@ public final class FindingFormatter {
                         texts.text("scope.started", time(scope.startedNanos().getAsLong())));
             }
             if (scope.unobservedNanos() >= Check.SECOND) {
-                sentences.add(texts.text("scope.gaps", span(scope.unobservedNanos())));
+                sentences.add(texts.text("scope.gaps", Formats.duration(scope.unobservedNanos())));
             }
         }
         return String.join(" ", sentences);
@@ -167,7 +168,7 @@ public final class FindingFormatter {
         long stepNanos = isExact || level.observedNanos() < 10 * Check.SECOND
                 ? Check.SECOND
                 : level.observedNanos() < 2 * minuteNanos ? 10 * Check.SECOND : minuteNanos;
-        String period = span(Math.round(level.observedNanos() / (double) stepNanos) * stepNanos);
+        String period = Formats.duration(Math.round(level.observedNanos() / (double) stepNanos) * stepNanos);
         Function<Long, Object> count = number -> isExact || number < 100
                 ? number
                 : texts.text("about", new BigDecimal(number).round(precision).longValue());
@@ -184,7 +185,7 @@ public final class FindingFormatter {
                     .longValue();
             sentences.add(texts.text(
                     level.standbyGrants() > 0 ? "served.waits.standbys" : "served.waits",
-                    span(TimeUnit.MILLISECONDS.toNanos(millis))));
+                    Formats.duration(TimeUnit.MILLISECONDS.toNanos(millis))));
         }
         if (level.refusedTries() > 0) {
             sentences.add(texts.text("served.tries", count.apply(level.refusedTries())));
@@ -210,7 +211,8 @@ public final class FindingFormatter {
             case KeyPattern pattern -> pattern.shown();
             case ClientSnapshot snapshot -> lookup.client(snapshot.host());
             case Subject subject -> SubjectNames.name(subject, lookup);
-            case FindingMessage.Span span -> span(span.nanos());
+            case FindingMessage.Span span -> Formats.duration(span.nanos());
+            case FindingMessage.Share share -> Formats.share(share.value());
             case FindingMessage.Time time -> time(time.nanos());
             case FindingMessage.Worst worst -> new AlarmFormatter().worst(worst.alarm());
             case List<?> several -> formatList(several);
@@ -232,18 +234,7 @@ public final class FindingFormatter {
                 : texts.text("list", String.join(", ", some.subList(0, some.size() - 1)), some.getLast());
     }
 
-    /**
-     * Formats a duration without trailing zeros, which read badly in a sentence: "5.0 s" becomes "5 s" and "4 min 00 s"
-     * becomes "4 min".
-     */
-    private static String span(long nanos) {
-        return Formats.duration(nanos).replaceFirst("[.,]0+ (m?s)$", " $1").replaceFirst(" 00 (s|min)$", "");
-    }
-
     private String time(long nanos) {
-        long millis = now.wallMillisAt(nanos);
-        return now.nowNanos() - nanos < UNAMBIGUOUS_NANOS
-                ? Formats.clockTime(millis)
-                : Formats.dateTime(Instant.ofEpochMilli(millis));
+        return Formats.moment(now.wallMillisAt(nanos), now.nowWallMillis());
     }
 }

@@ -22,6 +22,9 @@ public record FindingMessage(String name, List<Object> arguments) {
     /** A message argument that is formatted as a duration. */
     record Span(long nanos) {}
 
+    /** A message argument that is formatted as a percentage. The whole is 1. */
+    record Share(double value) {}
+
     /** A message argument that is formatted as a time of day. The instant is from the local monotonic clock. */
     record Time(long nanos) {}
 
@@ -37,8 +40,8 @@ public record FindingMessage(String name, List<Object> arguments) {
         return Optional.of(new FindingMessage(name + ".past", arguments)).filter(past -> TEXTS.has(past.name()));
     }
 
-    static long percent(double share) {
-        return Math.round(100 * share);
+    static Share share(double share) {
+        return new Share(share);
     }
 
     static Span span(long nanos) {

@@ -98,7 +98,7 @@ final class SlowClientCheck implements Check {
                         FindingMessage.span(worst.holdNanos()),
                         worst.others(),
                         FindingMessage.span(worst.othersHoldNanos()))
-                .addSentence("slow.share", hosts.size(), FindingMessage.percent(worst.share()))
+                .addSentence("slow.share", hosts.size(), FindingMessage.share(worst.share()))
                 .seconds("holdSeconds", worst.holdNanos())
                 .seconds("othersHoldSeconds", worst.othersHoldNanos())
                 .rate("share", worst.share())

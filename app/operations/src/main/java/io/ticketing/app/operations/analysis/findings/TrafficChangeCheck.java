@@ -98,7 +98,8 @@ final class TrafficChangeCheck implements Check {
                 .chart(() -> new EvidenceChart(
                         EvidenceChart.Metric.REQUESTS, now.seriesOf(ledgers, slot -> slot.requests() * SECOND)));
         if (2 * grants < requests) {
-            symptom.addSentence("traffic.refused", (long) (100 * (1 - grants / requests)));
+            symptom.addSentence(
+                    "traffic.refused", FindingMessage.share(Math.floor(100 * (1 - grants / requests)) / 100));
         }
         now.report(symptom);
     }

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.connection.tunnel;
 import io.ticketing.app.operations.connection.tunnel.Askpass.Question;
 import io.ticketing.app.operations.platform.process.GuardedProcess;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -95,7 +96,7 @@ final class TunnelProcess implements AutoCloseable {
             throw TunnelFailure.temporary(
                     instructions.areUnanswered()
                             ? ProgramOutput.quotedAfter(
-                                    AppProblem.of("tunnel.login.unfinished", timeout.toSeconds()), output.lines())
+                                    AppProblem.of("tunnel.login.overdue", Formats.duration(timeout)), output.lines())
                             : program.notListening(timeout.toSeconds(), output.lines()));
         }
     }

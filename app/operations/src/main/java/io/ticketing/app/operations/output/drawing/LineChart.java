@@ -25,7 +25,7 @@ public record LineChart(
         List<Marker> markers,
         Style style) {
     private static final double SCALE_EMS = 3.2;
-    private static final double UNIT_EMS = 0.4;
+    private static final double UNIT_EMS = 1;
     private static final double TOP_EMS = 1.4;
     private static final double AXIS_EMS = 1.7;
     private static final double TICK_EMS = 5.5;
@@ -127,7 +127,10 @@ public record LineChart(
                 .filter(Double::isFinite)
                 .max()
                 .orElse(0);
-        double power = Math.pow(10, Math.floor(Math.log10(Math.max(style.isSeconds() ? 0.1 : 1, highest))));
+        // Long durations get a scale of whole minutes or hours, whose labels are short.
+        double unit = !style.isSeconds() || highest <= 60 ? 1 : highest <= 3_600 ? 60 : 3_600;
+        double power =
+                unit * Math.pow(10, Math.floor(Math.log10(Math.max(style.isSeconds() ? 0.1 : 1, highest / unit))));
         return Math.max(1, Math.ceil(highest / (2 * power))) * 2 * power;
     }
 
@@ -143,8 +146,9 @@ public record LineChart(
     }
 
     private String scaleLabel(double value) {
-        String number = value > 0 && value < 1 ? Formats.decimal(value) : shortened(Math.round(value));
-        return style.isSeconds() && value > 0 ? number + " s" : number;
+        return style.isSeconds() && value > 0
+                ? Formats.duration(Math.round(value * 1e9))
+                : shortened(Math.round(value));
     }
 
     private static String shortened(long round) {

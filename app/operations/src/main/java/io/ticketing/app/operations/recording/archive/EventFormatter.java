@@ -9,34 +9,38 @@ import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
+import java.time.Duration;
 import java.util.stream.Collectors;
 
 /** Formats events for display. */
 public final class EventFormatter {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
-    private static final long MILLIS_PER_SECOND = 1_000;
 
     private final Texts texts = Texts.forPackageOf(EventFormatter.class);
 
     /** Describes what happened, without the keys and the fencing token. */
     public String describe(ReportedEvent event) {
         return switch (event.kind()) {
-            case ACQUIRE_REQUESTED -> texts.text("kind.ACQUIRE_REQUESTED", event.waitSeconds(), event.leaseSeconds());
+            case ACQUIRE_REQUESTED ->
+                texts.text(
+                        "kind.ACQUIRE_REQUESTED",
+                        Formats.duration(Duration.ofSeconds(event.waitSeconds())),
+                        Formats.duration(Duration.ofSeconds(event.leaseSeconds())));
             case QUEUED -> texts.text("kind.QUEUED", event.queuePosition());
             case GRANTED -> granted(event);
             case TIMED_OUT ->
                 event.waitedMillis() == 0
                         ? texts.text("kind.TIMED_OUT")
-                        : texts.text("kind.TIMED_OUT.waited", duration(event.waitedMillis()));
+                        : texts.text(
+                                "kind.TIMED_OUT.waited", Formats.duration(Duration.ofMillis(event.waitedMillis())));
             case RELEASED -> released(event);
-            case EXPIRED -> texts.text("kind.EXPIRED", duration(event.heldMillis()));
+            case EXPIRED -> texts.text("kind.EXPIRED", Formats.duration(Duration.ofMillis(event.heldMillis())));
             case NOT_CURRENT -> notCurrent(event);
             case RELEASE_REQUESTED, BUSY, WAITER_DROPPED, GRANT_RETURNED -> texts.text("kind." + event.kind());
         };
     }
 
     private String released(ReportedEvent event) {
-        String held = duration(event.heldMillis());
+        String held = Formats.duration(Duration.ofMillis(event.heldMillis()));
         return event.forced()
                 ? texts.text(
                         "kind.RELEASED.forced",
@@ -49,7 +53,10 @@ public final class EventFormatter {
     private String granted(ReportedEvent event) {
         return event.cause() == null
                 ? texts.text("kind.GRANTED")
-                : texts.text("kind.GRANTED.waited", duration(event.waitedMillis()), event.cause());
+                : texts.text(
+                        "kind.GRANTED.waited",
+                        Formats.duration(Duration.ofMillis(event.waitedMillis())),
+                        event.cause());
     }
 
     private String notCurrent(ReportedEvent event) {
@@ -62,11 +69,6 @@ public final class EventFormatter {
         return event.currentToken() == event.fencingToken()
                 ? texts.text("kind.NOT_CURRENT.set")
                 : texts.text("kind.NOT_CURRENT", Formats.unsigned(event.currentToken()));
-    }
-
-    /** Formats a duration that an event reports, like "12 ms" or "1.4 s". */
-    public static String duration(long millis) {
-        return millis < MILLIS_PER_SECOND ? millis + " ms" : Formats.seconds(millis * NANOS_PER_MILLI);
     }
 
     /** Returns the event's keys, escaped for display. */

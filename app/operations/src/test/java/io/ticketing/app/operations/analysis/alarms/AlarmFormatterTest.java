@@ -11,11 +11,11 @@ class AlarmFormatterTest {
     private final AlarmFormatter formatter = new AlarmFormatter();
 
     @Test
-    void onlyAnAlarmOfAnotherDayHasADate() {
+    void onlyAnOldAlarmHasADate() {
         String today = formatter.timestamp(START, 6 * SECOND);
         String tomorrow = formatter.timestamp(START, 5 * SECOND + 24 * 3_600 * SECOND);
 
         assertThat(today).matches("\\d\\d:\\d\\d:\\d\\d");
-        assertThat(tomorrow).endsWith(", " + today).hasSizeGreaterThan(today.length() + 4);
+        assertThat(tomorrow).matches("\\d{4}-\\d\\d-\\d\\d " + today);
     }
 }

@@ -57,10 +57,12 @@ class TimeTextTest {
             long then = NOW.toEpochMilli() - 1_234;
             assertThat(here.read(Formats.timeOfDay(then))).hasValue(then);
             assertThat(here.read(Formats.dayAndTime(then))).hasValue(then);
+            assertThat(here.read(Formats.zonedDateTime(Instant.ofEpochMilli(then))))
+                    .hasValue(then - then % 1_000);
             assertThat(here.read(Formats.dateTime(NOW))).hasValue(NOW.toEpochMilli());
             assertThat(DurationText.read(Formats.seconds(400_000_000))).contains(Duration.ofMillis(400));
             assertThat(DurationText.read(Formats.seconds(125_000_000_000L))).contains(Duration.ofSeconds(125));
-            assertThat(DurationText.read(Formats.millis(310_000))).contains(Duration.ofNanos(310_000));
+            assertThat(DurationText.read(Formats.duration(310_000))).contains(Duration.ofNanos(310_000));
         } finally {
             Locale.setDefault(before);
         }

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -95,8 +96,8 @@ final class RequestCard extends Card {
             case ACQUIRE ->
                 texts.text(
                         "asked.acquire",
-                        request.waitSeconds(),
-                        request.leaseSeconds(),
+                        Formats.duration(Duration.ofSeconds(request.waitSeconds())),
+                        Formats.duration(Duration.ofSeconds(request.leaseSeconds())),
                         Formats.unsigned(request.owner()));
             case RELEASE -> texts.text("asked.release", Formats.unsigned(request.fencingToken()));
             case FORCE_RELEASE ->
@@ -128,7 +129,10 @@ final class RequestCard extends Card {
     private String leaseText(long nowNanos) {
         long leftNanos = entry.endedNanos() + entry.leaseSeconds() * NANOS_PER_SECOND - nowNanos;
         return leftNanos > 0
-                ? texts.text("hold.left", Formats.seconds(leftNanos), entry.leaseSeconds())
+                ? texts.text(
+                        "hold.left",
+                        Formats.seconds(leftNanos),
+                        Formats.duration(Duration.ofSeconds(entry.leaseSeconds())))
                 : texts.text("hold.over");
     }
 }

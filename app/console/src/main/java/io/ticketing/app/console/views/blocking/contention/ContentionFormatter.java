@@ -5,8 +5,8 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +22,7 @@ final class ContentionFormatter {
     /** Formats the numbers behind a table row's small chart of waiters over time. */
     String trend(List<Integer> most, TimeWindow window) {
         String numbers = most.stream().map(Formats::count).collect(Collectors.joining(" · "));
-        return texts.text("trend", String.valueOf(window.seconds() / TimeWindow.SLOTS), numbers);
+        return texts.text("trend", Formats.duration(Duration.ofSeconds(window.seconds() / TimeWindow.SLOTS)), numbers);
     }
 
     static String count(long count) {
@@ -30,13 +30,7 @@ final class ContentionFormatter {
     }
 
     static String rate(ContentionStatistics statistics, long count) {
-        double rate = statistics.perSecond(count);
-        if (count == 0) {
-            return "";
-        }
-        return rate < 9.95
-                ? String.format(Locale.getDefault(), rate < 0.095 ? "%.3f" : "%.1f", rate)
-                : Formats.count(Math.round(rate));
+        return count == 0 ? "" : Formats.rate(statistics.perSecond(count));
     }
 
     /** Returns a note on what is missing from the statistics, or an empty string if they are complete. */

@@ -18,8 +18,10 @@ import io.ticketing.app.operations.analysis.statistics.contention.ContentionStat
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.UndatedWaits;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -84,7 +86,7 @@ public final class ContentionView extends BorderPane implements View {
     public Node tools() {
 
         return new EnumToggleBar<>(
-                "contention", window -> texts.text("window", window.seconds() / 60), model.windowProperty());
+                "contention", window -> Formats.duration(Duration.ofSeconds(window.seconds())), model.windowProperty());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -57,7 +58,7 @@ record DrillChartRenderer(ResultColumns columns, List<DrillRecord> drills) {
         }
         int every = 10 * Math.ceilDiv(tenths, 10 * MAX_LABELS);
         for (int tenth = 0; TENTHS_BEFORE + tenth + every / 2 < tenths; tenth += every) {
-            String label = tenth == 0 ? columns.title("FAULT") : Formats.leaseSeconds(tenth * 100L);
+            String label = tenth == 0 ? columns.title("FAULT") : Formats.duration(Duration.ofMillis(tenth * 100L));
             builder.text(
                     Math.max(0, (TENTHS_BEFORE + tenth) * step - builder.widthOf(label) / 2),
                     bottom + line / 2,

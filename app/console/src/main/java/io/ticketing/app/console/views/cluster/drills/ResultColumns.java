@@ -5,19 +5,16 @@ import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.output.export.Cell;
+import io.ticketing.app.operations.platform.words.Formats;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** The columns of the list of finished drills. */
 final class ResultColumns extends Columns<DrillRecord> {
-    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
 
     ResultColumns() {
         DrillReportFormatter words = DrillReportFormatter.LOCALIZED;
-        field("time", kept -> new Cell.Time(kept.wallMillis())).shown("DATE", 130, (kept, _) -> date(kept));
+        field("time", kept -> new Cell.Time(kept.wallMillis())).shown("DATE", 150, (kept, _) -> date(kept));
         field(
                         "fault",
                         kept -> new Cell.Text(kept.result().faults().stream()
@@ -40,7 +37,7 @@ final class ResultColumns extends Columns<DrillRecord> {
     }
 
     private static String date(DrillRecord kept) {
-        return DATE.format(Instant.ofEpochMilli(kept.wallMillis()).atZone(ZoneId.systemDefault()));
+        return Formats.dateTime(Instant.ofEpochMilli(kept.wallMillis()));
     }
 
     private String fault(DrillRecord kept) {

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import java.time.Duration;
 
 /** Formats the cells of the node table. */
 final class NodeFormatter {
@@ -89,7 +90,8 @@ final class NodeFormatter {
         }
         long offset = node.facts().wallOffsetMillis();
         NodeCellText lines = NodeCellText.of(
-                Formats.millis(node.facts().roundTripNanos()), texts.text("offset", Formats.count(offset)));
+                Formats.duration(node.facts().roundTripNanos()),
+                texts.text("offset", Formats.offset(Duration.ofMillis(offset))));
         return Math.abs(offset) > LARGE_OFFSET_MILLIS
                 ? lines.marked(NodeCellText.Mark.WARNING, texts.text("offset.large"))
                 : lines;

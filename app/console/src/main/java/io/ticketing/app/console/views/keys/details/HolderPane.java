@@ -13,6 +13,7 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.scene.control.Label;
@@ -69,7 +70,7 @@ final class HolderPane extends VBox {
         isEstimate = isRelay;
         owner.show(Formats.unsigned(holder.owner()), Formats.unsigned(holder.owner()));
         token.show(Formats.unsigned(holder.fencingToken()), Formats.unsigned(holder.fencingToken()));
-        length.setText(Formats.leaseSeconds(holder.leaseMillis()));
+        length.setText(Formats.duration(Duration.ofMillis(holder.leaseMillis())));
         granted.setText(Formats.clockTime(now.wallMillisAt(holder.grantedNanos())));
         ends.setText(Formats.estimated(Formats.clockTime(now.wallMillisAt(holder.leaseEndsNanos())), isEstimate));
         connection.setText(Formats.unsigned(holder.connection()));

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObservedWaiter;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -69,7 +70,7 @@ final class WaiterRow extends HBox {
                 position,
                 Formats.unsigned(waiter.owner()),
                 lookup.client(waiter.address()),
-                Formats.leaseSeconds(waiter.leaseMillis()),
+                Formats.duration(Duration.ofMillis(waiter.leaseMillis())),
                 ownTimes);
     }
 

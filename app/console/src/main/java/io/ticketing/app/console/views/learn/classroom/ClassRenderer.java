@@ -7,6 +7,7 @@ import io.ticketing.app.operations.output.drawing.DrawingElement;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import java.time.Duration;
 import java.util.function.BiConsumer;
 
 /**
@@ -57,7 +58,11 @@ final class ClassRenderer {
         String token = Formats.unsigned(holder.fencingToken());
         centred(
                 3.3,
-                texts.text(hasEnded ? "expired" : "held", ClassRoster.KEY.text(), token, holder.leftSeconds()),
+                texts.text(
+                        hasEnded ? "expired" : "held",
+                        ClassRoster.KEY.text(),
+                        token,
+                        Formats.duration(Duration.ofSeconds(holder.leftSeconds()))),
                 1.1,
                 false);
     }

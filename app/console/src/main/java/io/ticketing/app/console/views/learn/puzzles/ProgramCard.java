@@ -3,7 +3,6 @@ package io.ticketing.app.console.views.learn.puzzles;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
-import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.learn.puzzles.Move;
 import io.ticketing.app.learn.puzzles.Move.Action;
 import io.ticketing.app.learn.puzzles.Program;
@@ -26,7 +25,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /** Shows one program with its current line, and the buttons that schedule it. */
-final class ProgramCard extends VBox {
+final class ProgramCard extends HBox {
     private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("current");
     private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
     private static final PseudoClass BLOCKED = PseudoClass.getPseudoClass("blocked");
@@ -54,11 +53,19 @@ final class ProgramCard extends VBox {
         setId("puzzle-program-" + client);
         getStyleClass().add("puzzle-program");
         addButtons(puzzle.faults(), keys);
-        VBox code = new VBox(lines.toArray(Node[]::new));
-        setVgrow(code, Priority.ALWAYS);
+
         HBox head = Panes.row(8, Labels.uncut(PuzzleFormatter.name(client), "puzzle-headline"), status);
         head.getStyleClass().add("puzzle-program-head");
-        getChildren().addAll(head, code, buttonGrid());
+        VBox code = new VBox(head);
+        code.getChildren().addAll(lines);
+        code.setMinWidth(0);
+        setHgrow(code, Priority.ALWAYS);
+        getChildren()
+                .addAll(code, Panes.column("puzzle-moves", 4, buttons.keySet().toArray(Node[]::new)));
+    }
+
+    void setCodeSize(double pixels) {
+        lines.forEach(line -> line.setStyle("-fx-font-size: " + pixels + "px;"));
     }
 
     private void addButtons(Set<Fault> faults, Shortcuts keys) {
@@ -78,13 +85,8 @@ final class ProgramCard extends VBox {
         KeyButton button = new KeyButton("puzzle-" + name + "-" + client, key);
         button.setTooltip(new Tooltip());
         button.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(button, Priority.ALWAYS);
         buttons.put(button, List.of(actions));
         return button;
-    }
-
-    private Node buttonGrid() {
-        return new Toolbar(buttons.keySet().toArray(Node[]::new));
     }
 
     void refresh() {

@@ -4,12 +4,12 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.learn.puzzles.Game;
 import io.ticketing.app.learn.puzzles.Move;
 import io.ticketing.app.learn.puzzles.Puzzle;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import java.time.Duration;
 import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
-import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -20,6 +20,16 @@ final class PuzzleBoard extends VBox {
             new ProgramCard.Shortcuts(KeyCode.A, KeyCode.S, KeyCode.D, KeyCode.F);
     private static final ProgramCard.Shortcuts RIGHT_HAND =
             new ProgramCard.Shortcuts(KeyCode.H, KeyCode.J, KeyCode.K, KeyCode.L);
+
+    /** The code gets these shares of the pane. The story, the buttons and the verdict need the rest. */
+    private static final double CODE_WIDTH_SHARE = 0.65;
+
+    private static final double CODE_HEIGHT_SHARE = 0.38;
+    private static final double LETTER_EMS = 0.6;
+    private static final double LINE_EMS = 1.35;
+
+    /** A longer line wraps, so that it does not make all the others small. */
+    private static final int LETTERS = 30;
 
     private final Texts texts = Texts.forPackageOf(PuzzleBoard.class);
     private final PuzzleViewModel model;
@@ -37,7 +47,8 @@ final class PuzzleBoard extends VBox {
                 new ProgramCard(model, puzzle.programs().getFirst(), LEFT_HAND),
                 new ProgramCard(model, puzzle.programs().getLast(), RIGHT_HAND));
         getStyleClass().add("puzzle-board");
-        getChildren().addAll(title, story, sideBySide());
+        getChildren().addAll(title, story);
+        getChildren().addAll(cards);
         if (puzzle.letsTimePass()) {
             time.setOnAction(_ -> model.play(PASS_TIME));
             HBox row = new HBox(12, time, timeRule);
@@ -45,16 +56,14 @@ final class PuzzleBoard extends VBox {
         }
     }
 
-    private GridPane sideBySide() {
-        GridPane grid = new GridPane(8, 0);
-        for (ProgramCard card : cards) {
-            ColumnConstraints half = new ColumnConstraints();
-            half.setPercentWidth(50);
-            grid.getColumnConstraints().add(half);
-            grid.addRow(0, card);
-        }
-        grid.setMinWidth(0);
-        return grid;
+    /** Makes the code as large as a pane of this size allows, so that an audience can read it. */
+    void fitCode(double width, double height, double smallestSize) {
+        int lines = puzzle.programs().stream()
+                .mapToInt(program -> program.lines().size())
+                .sum();
+        double size = Math.min(
+                CODE_WIDTH_SHARE * width / (LETTER_EMS * LETTERS), CODE_HEIGHT_SHARE * height / (LINE_EMS * lines));
+        cards.forEach(card -> card.setCodeSize(Math.max(smallestSize, Math.floor(size))));
     }
 
     Puzzle puzzle() {
@@ -66,7 +75,7 @@ final class PuzzleBoard extends VBox {
         title.setText(PuzzleFormatter.translate(puzzle.title()));
         story.setText(PuzzleFormatter.translate(puzzle.explanation()));
         cards.forEach(ProgramCard::refresh);
-        time.setText(texts.text("time.pass", game.secondsToPass()));
+        time.setText(texts.text("time.pass", Formats.duration(Duration.ofSeconds(game.secondsToPass()))));
         time.setDisable(!game.isLegal(PASS_TIME));
         timeRule.setText(texts.text(puzzle.faults().contains(Puzzle.Fault.PAUSE) ? "time.rule.pause" : "time.rule"));
     }

@@ -16,6 +16,7 @@ import io.ticketing.app.learn.puzzles.PuzzleFiles;
 import io.ticketing.app.learn.stage.TransitionPlayer;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -40,10 +41,10 @@ public final class PuzzlePane extends BorderPane implements View {
 
     private static final int MAX_PROBLEMS = 4;
 
-    /** Fits two programs without wrapping. It does not grow with the text, which would push the stage out. */
+    /** Fits a program beside its buttons. It does not grow with the text, which would push the stage out. */
     private static final double MIN_BOARD_WIDTH = 564;
 
-    /** From this width on, the programs get larger text, as the stage beside them does. */
+    /** From this width on, the story and the buttons get larger text, as the stage beside them does. */
     private static final double WIDE_EMS = 128;
 
     private final Texts texts = Texts.forPackageOf(PuzzlePane.class);
@@ -82,7 +83,7 @@ public final class PuzzlePane extends BorderPane implements View {
         layOut();
         listenForKeys();
         Inputs.acceptFiles(this, files -> files.forEach(this::open));
-        Retranslation.onLanguageChange(this, this::refresh);
+        Retranslation.onLanguageChange(this, model::translate);
         refresh();
     }
 
@@ -92,7 +93,8 @@ public final class PuzzlePane extends BorderPane implements View {
         hint.setGraphic(Icons.of(MaterialDesignL.LIGHTBULB_OUTLINE));
         hint.visibleProperty().bind(hint.textProperty().isNotEmpty());
         boardScroll.setMinWidth(MIN_BOARD_WIDTH);
-        widthProperty().addListener(_ -> fitTextSize());
+        List.of(widthProperty(), heightProperty(), boardScroll.widthProperty())
+                .forEach(size -> size.addListener(_ -> fitTextSize()));
         undo.fontProperty().addListener(_ -> fitTextSize());
         SplitPane sides = new SplitPane(boardScroll, Panes.split(0.6, stage, sequence));
         sides.setMinSize(0, 0);
@@ -105,6 +107,8 @@ public final class PuzzlePane extends BorderPane implements View {
         pseudoClassStateChanged(
                 PseudoClass.getPseudoClass("wide"),
                 getWidth() >= WIDE_EMS * undo.getFont().getSize());
+        // The height of the whole pane counts, so that a hint or a verdict does not move the buttons.
+        board.fitCode(boardScroll.getWidth(), getHeight(), undo.getFont().getSize());
     }
 
     private Toolbar toolbar() {
@@ -159,6 +163,7 @@ public final class PuzzlePane extends BorderPane implements View {
             board = new PuzzleBoard(model);
             boardScroll.setContent(board);
             boardScroll.setVvalue(0);
+            fitTextSize();
         }
         board.refresh();
         menu.refresh();

@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.learn.puzzles;
 import io.ticketing.app.learn.puzzles.Game;
 import io.ticketing.app.learn.puzzles.Move;
 import io.ticketing.app.learn.puzzles.Puzzle;
+import io.ticketing.app.learn.puzzles.PuzzleFiles;
 import io.ticketing.app.learn.puzzles.PuzzleReader;
 import io.ticketing.app.learn.puzzles.PuzzleSearch;
 import io.ticketing.app.learn.puzzles.SearchResult;
@@ -95,6 +96,16 @@ final class PuzzleViewModel {
         }
         showsHint = false;
         start(puzzle);
+    }
+
+    /** Continues the same attempt, with the keys and resources named in the current language. */
+    void translate() {
+        List<Puzzle> won = solved.stream().map(PuzzleFiles::inCurrentLanguage).toList();
+        solved.clear();
+        solved.addAll(won);
+        puzzles.replaceAll(PuzzleFiles::inCurrentLanguage);
+        game = Game.replay(PuzzleFiles.inCurrentLanguage(game.puzzle()), game.moves());
+        onChange.run();
     }
 
     void restart() {

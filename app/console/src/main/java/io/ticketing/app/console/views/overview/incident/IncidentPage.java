@@ -218,7 +218,7 @@ final class IncidentPage {
                                 blocker.client().name(snapshot.lookup()),
                                 blocker.direct(),
                                 blocker.indirect(),
-                                Formats.seconds(blocker.causedNanos()),
+                                Formats.duration(blocker.causedNanos()),
                                 snapshot.time(blocker.sinceNanos())));
                 blocker.keys().forEach(this::tree);
             });

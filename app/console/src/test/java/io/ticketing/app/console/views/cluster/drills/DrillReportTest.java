@@ -6,6 +6,7 @@ import io.ticketing.app.console.testing.HeadlessBrowser;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.reports.ReportHtml;
 import io.ticketing.app.drills.run.DrillStories;
+import io.ticketing.app.operations.platform.words.Formats;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,6 +33,6 @@ class DrillReportTest {
                 .contains(
                         "<rect x=\"179.52\" y=\"20\" width=\"60.72\"",
                         DrillReportFormatter.ENGLISH.millis(1_012.0) + "</text>",
-                        "12:00:00Z");
+                        Formats.zonedDateTime(Instant.EPOCH));
     }
 }

@@ -140,11 +140,11 @@ class DrillViewModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"HTML, <!doctype html>", "JSON, {", "XML, <?xml"})
-    void aResultIsSavedInEachFormat(ReportFormat format, String beginning) {
+    @CsvSource({"HTML, <!doctype html>, >1 s<", "JSON, {, 1012", "XML, <?xml, '1,012 ms'"})
+    void aResultIsSavedInEachFormat(ReportFormat format, String beginning, String outage) {
         Path file = folder.resolve("drill");
         model.save(DrillStories.storedRecord(1, DrillStories.withoutViolations()), format, file);
-        assertThat(file).content().startsWith(beginning).containsPattern("1,?012");
+        assertThat(file).content().startsWith(beginning).contains(outage);
         assertThat(model.statusText()).contains(file.toString());
     }
 

@@ -69,6 +69,17 @@ class PuzzleUiTest extends ConsoleTestBase {
         awaitHeadline("You win! The value of balance is 110, but it should be 130.");
         switchLanguage(Language.GERMAN);
         awaitHeadline("Gewonnen!");
+        assertThat(text("#puzzle-headline")).contains("kontostand");
+        assertThat(text("#puzzle-choice")).contains("1 von 7");
+    }
+
+    @Test
+    void theCodeIsLargeEnoughForAProjector() {
+        openPuzzles(Theme.LIGHT, 1280, 800);
+
+        assertThat(onFx(() ->
+                        robot.lookup(".puzzle-line").<Labeled>query().getFont().getSize()))
+                .isGreaterThanOrEqualTo(20);
     }
 
     @Test
