@@ -31,7 +31,7 @@ final class ConsoleStage {
         stage.setScene(scene);
         stage.setTitle(title);
         ICON_SIZES.forEach(size -> addIcon(stage, size));
-        stage.addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> WindowBounds.bringIntoReach(stage));
+        stage.addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> WindowBounds.fitToScreen(stage));
         stage.setOnHiding(_ -> {
             ticker.stop();
             window.closeDialogs();

@@ -9,32 +9,26 @@ public final class WindowBounds {
     private WindowBounds() {}
 
     /**
-     * Restores the saved bounds, adjusted so that the window is visible. Without saved bounds, the window stays where
-     * the system puts it.
+     * Restores the saved bounds, adjusted so that the whole window is visible. The window stays where it is if no
+     * bounds were saved, or if it has them already: the user may have pushed it over the screen's edge on purpose.
      */
     static void restore(Stage stage, Layout layout) {
-        if (layout.window() != null) {
-            put(
-                    stage,
-                    WindowPlacement.on(
-                            Screen.getScreens().stream()
-                                    .map(Screen::getVisualBounds)
-                                    .toList(),
-                            layout.window()));
+        Layout.Window saved = layout.window();
+        if (saved != null && !saved.equals(of(stage))) {
+            put(stage, saved);
         }
     }
 
-    /**
-     * Moves a visible window so that its title bar can be reached. Windows centers a window that is taller than a
-     * laptop's screen, which puts the title bar above the top edge.
-     */
-    public static void bringIntoReach(Stage stage) {
-        if (!stage.isMaximized()) {
-            restore(stage, save(stage, Layout.DEFAULT));
+    /** Moves and shrinks a window that has just opened, because its default size or place may exceed the screen. */
+    public static void fitToScreen(Stage stage) {
+        if (!stage.isMaximized() && !Double.isNaN(stage.getX())) {
+            put(stage, of(stage));
         }
     }
 
-    private static void put(Stage stage, Layout.Window place) {
+    private static void put(Stage stage, Layout.Window wanted) {
+        Layout.Window place = WindowPlacement.on(
+                Screen.getScreens().stream().map(Screen::getVisualBounds).toList(), wanted);
         if (!place.equals(of(stage))) {
             stage.setMaximized(place.maximized());
             stage.setX(place.x());

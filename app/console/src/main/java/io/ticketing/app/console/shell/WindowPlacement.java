@@ -3,6 +3,8 @@ package io.ticketing.app.console.shell;
 import io.ticketing.app.operations.settings.Layout;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
+import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
 
 /**
@@ -10,31 +12,28 @@ import javafx.geometry.Rectangle2D;
  * Its methods are pure functions.
  */
 final class WindowPlacement {
-    /** The part of the title bar that must be on a screen, so that the user can see and drag it. */
-    private static final double GRIP_WIDTH = 120;
-
-    private static final double GRIP_HEIGHT = 24;
+    /** On Windows, a window has an invisible border of up to this many pixels at its sides and its bottom. */
+    private static final double BORDER = 8;
 
     private WindowPlacement() {}
 
     /**
-     * Returns the wanted bounds if the title bar can be reached there. Otherwise it fits the window into the nearest
-     * screen.
+     * Returns the wanted bounds if the window is whole there, on one screen or across several. Otherwise it fits the
+     * window into the nearest screen.
      *
      * @param screens the visual bounds of the screens, without task bars; there must be at least one
      */
     static Layout.Window on(List<Rectangle2D> screens, Layout.Window wanted) {
-        return screens.stream().anyMatch(screen -> isInReach(screen, wanted))
+        return corners(wanted).allMatch(corner -> screens.stream().anyMatch(screen -> screen.contains(corner)))
                 ? wanted
                 : inside(nearest(screens, wanted), wanted);
     }
 
-    private static boolean isInReach(Rectangle2D screen, Layout.Window window) {
-        double left = Math.max(screen.getMinX(), window.x());
-        double right = Math.min(screen.getMaxX(), window.x() + window.width());
-        return right - left >= GRIP_WIDTH
-                && window.y() >= screen.getMinY()
-                && window.y() + GRIP_HEIGHT <= screen.getMaxY();
+    private static Stream<Point2D> corners(Layout.Window window) {
+        double left = window.x() + BORDER;
+        double right = window.x() + window.width() - BORDER;
+        return Stream.of(window.y(), window.y() + window.height() - BORDER)
+                .flatMap(y -> Stream.of(new Point2D(left, y), new Point2D(right, y)));
     }
 
     private static Rectangle2D nearest(List<Rectangle2D> screens, Layout.Window window) {
@@ -55,8 +54,8 @@ final class WindowPlacement {
         double width = Math.min(window.width(), screen.getWidth());
         double height = Math.min(window.height(), screen.getHeight());
         return new Layout.Window(
-                Math.clamp(window.x(), screen.getMinX(), screen.getMaxX() - width),
-                Math.clamp(window.y(), screen.getMinY(), screen.getMaxY() - height),
+                Math.clamp(window.x(), screen.getMinX(), screen.getMinX() + (screen.getWidth() - width)),
+                Math.clamp(window.y(), screen.getMinY(), screen.getMinY() + (screen.getHeight() - height)),
                 width,
                 height,
                 window.maximized());

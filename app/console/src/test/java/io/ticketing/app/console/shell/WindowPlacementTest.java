@@ -32,21 +32,31 @@ class WindowPlacementTest {
                 .isEqualTo(new Window(3_200, 300, 800, 600, false));
     }
 
-    /** A window above the top edge cannot be dragged any more. At the sides, a part of the title bar is enough. */
-    @ParameterizedTest
-    @CsvSource({
-        "100, -200, false",
-        "100, 895, false",
-        "1400, 100, false",
-        "-750, 100, false",
-        "1300, 100, true",
-        "-600, 100, true",
-    })
-    void aWindowStaysOnlyIfItsTitleBarCanBeReached(double x, double y, boolean stays) {
-        Window wanted = new Window(x, y, 800, 600, false);
-        Window placed = WindowPlacement.on(List.of(LAPTOP), wanted);
+    @Test
+    void aWindowFromALargerMonitorShrinksToTheScreen() {
+        assertThat(WindowPlacement.on(List.of(LAPTOP), new Window(100, 100, 1_920, 1_080, false)))
+                .isEqualTo(new Window(0, 25, 1_440, 875, false));
+    }
 
-        assertThat(placed.equals(wanted)).isEqualTo(stays);
-        assertThat(placed.y()).isBetween(LAPTOP.getMinY(), LAPTOP.getMaxY());
+    @Test
+    void aWindowAcrossTwoMonitorsStaysUntilOneIsRemoved() {
+        Window across = new Window(600, 100, 2_000, 700, false);
+
+        assertThat(WindowPlacement.on(List.of(LAPTOP, MONITOR), across)).isEqualTo(across);
+        assertThat(WindowPlacement.on(List.of(LAPTOP), across)).isEqualTo(new Window(0, 100, 1_440, 700, false));
+    }
+
+    @Test
+    void aWindowThatIsSnappedToAnEdgeKeepsItsInvisibleBorderOutside() {
+        Window snapped = new Window(-7, 25, 734, 882, false);
+
+        assertThat(WindowPlacement.on(List.of(LAPTOP), snapped)).isEqualTo(snapped);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 20, 100, 25", "100, 500, 100, 300", "1300, 100, 640, 100", "-600, 100, 0, 100"})
+    void aWindowBeyondAnEdgeMovesInAndKeepsItsSize(double x, double y, double movedX, double movedY) {
+        assertThat(WindowPlacement.on(List.of(LAPTOP), new Window(x, y, 800, 600, false)))
+                .isEqualTo(new Window(movedX, movedY, 800, 600, false));
     }
 }
