@@ -18,6 +18,9 @@ import javafx.scene.control.TableColumnBase;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TitledPane;
 import javafx.scene.control.ToolBar;
+import org.controlsfx.control.MasterDetailPane;
+import org.controlsfx.control.SegmentedButton;
+import org.controlsfx.control.StatusBar;
 import org.controlsfx.control.textfield.CustomTextField;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +56,9 @@ public final class SceneWalker {
     private static Stream<? extends @Nullable Node> unshownPartsOf(Node node) {
         return switch (node) {
             case SplitPane split -> split.getItems().stream();
+            case MasterDetailPane pane -> Stream.of(pane.getMasterNode(), pane.getDetailNode());
+            case SegmentedButton segments -> segments.getButtons().stream();
+            case StatusBar bar -> Stream.concat(bar.getLeftItems().stream(), bar.getRightItems().stream());
             case ScrollPane scroll -> Stream.ofNullable(scroll.getContent());
             case TitledPane titled -> Stream.ofNullable(titled.getContent());
             case TabPane tabs -> tabs.getTabs().stream().map(Tab::getContent);

@@ -3,6 +3,7 @@ package io.ticketing.app.console.shell;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.shell.tour.TourPane;
 import io.ticketing.app.console.status.ConsoleStatusBar;
+import io.ticketing.app.console.status.NoticeArea;
 import io.ticketing.app.console.status.NoticeLog;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -14,11 +15,14 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 /** The area below every view: the status bar with the notices and the export button and, while it is running, the tour. */
 final class Footer extends VBox {
     private final Texts texts = Texts.forPackageOf(Footer.class);
+    private final NoticeLog notices;
     private final ConsoleStatusBar status;
 
     Footer(TourPane tour, NoticeLog notices, Runnable openExport) {
-        status = new ConsoleStatusBar(notices, exportButton(openExport));
-        getChildren().addAll(tour, status);
+        this.notices = notices;
+        NoticeArea area = new NoticeArea(notices);
+        this.status = new ConsoleStatusBar(area.line(), exportButton(openExport));
+        getChildren().addAll(tour, area.list(), status);
     }
 
     private Button exportButton(Runnable openExport) {
@@ -28,6 +32,7 @@ final class Footer extends VBox {
     }
 
     void tick(ConsoleState state, long nowNanos) {
+        notices.tick();
         status.show(state, nowNanos);
     }
 }

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.events.EventsView;
 import io.ticketing.app.console.views.events.EventsViewModel;
@@ -19,8 +20,11 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import javafx.geometry.Orientation;
+import javafx.geometry.Side;
 import javafx.scene.Node;
+import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.input.MouseEvent;
+import org.controlsfx.control.MasterDetailPane;
 
 /**
  * The Keys view: the key table, with the events below it and the details of the selected key next to it. Use it only on
@@ -29,7 +33,6 @@ import javafx.scene.Node;
 final class KeysPage implements View {
     // These sizes are in pixels at the default text size.
     private static final double DETAILS_WIDTH = 236;
-    private static final double WIDTH_FOR_EMPTY_DETAILS = 1_100;
     private static final double HEIGHT_FOR_EVENTS = 480;
     private static final double HEIGHT_FOR_EMPTY_EVENTS = 660;
 
@@ -42,8 +45,10 @@ final class KeysPage implements View {
     private final KeyActions actions;
     private final KeysView keys;
     private final DetailsView details;
-    private final SideSplit tables;
-    private final SideSplit view;
+    private final MasterDetailPane tables;
+    private final MasterDetailPane view;
+    private final List<SavedDivider> dividers;
+    private boolean awaitsMenu;
 
     /**
      * Creates the page.
@@ -67,12 +72,14 @@ final class KeysPage implements View {
                         services.source()),
                 services.names(),
                 services::now,
-                navigation::showTimelineOfSelectedKey);
+                navigation::showTimelineOfSelectedKey,
+                keys::deselect);
         this.eventsPane = new EventsView(events);
-        this.tables = new SideSplit(Orientation.VERTICAL, 0.7, keys, eventsPane);
-        this.view = new SideSplit(Orientation.HORIZONTAL, 0.75, tables, details);
-        tables.persistIn(layouts, "events");
-        view.persistIn(layouts, "details");
+        this.tables = Panes.masterDetail(0.7, keys, Side.BOTTOM, eventsPane);
+        this.view = Panes.masterDetail(0.75, tables, Side.RIGHT, details);
+        this.dividers =
+                List.of(new SavedDivider(tables, layouts, "events"), new SavedDivider(view, layouts, "details"));
+        followRightClicks();
         keys.setRowActions(actions.menuItems());
         keys.setMultiSelectionAction(actions.buttonForSeveral());
         navigation.requests().releaseThrough(actions::releaseTyped);
@@ -80,16 +87,29 @@ final class KeysPage implements View {
         layouts.add(new ServerLayouts.Part(this::saveTable, this::arrangeTable));
     }
 
-    /** Hides panes in a small window: first the empty ones, then the events. */
+    /**
+     * Windows asks for the context menu only at the end of a right click. The details must not open under the pointer
+     * before that.
+     */
+    private void followRightClicks() {
+        keys.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> awaitsMenu = event.isSecondaryButtonDown());
+        keys.addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> awaitsMenu = false);
+        keys.addEventFilter(ContextMenuEvent.CONTEXT_MENU_REQUESTED, _ -> awaitsMenu = false);
+    }
+
+    /** Shows the details while a key is selected, and the events if the window is high enough. */
     private void fitPanes() {
         double ratio = (double) settings.current().comfort().percent() / DisplaySettings.DEFAULT_PERCENT;
         boolean hasEvents = !events.isEmpty()
                 || !events.filterProperty().get().isEmpty()
                 || events.pausedProperty().get();
-        tables.showSide(view.getHeight() >= ratio * (hasEvents ? HEIGHT_FOR_EVENTS : HEIGHT_FOR_EMPTY_EVENTS), 0);
-        view.showSide(
-                model.selectedKeyProperty().get() != null || view.getWidth() >= ratio * WIDTH_FOR_EMPTY_DETAILS,
-                ratio * DETAILS_WIDTH);
+        tables.setShowDetailNode(view.getHeight() >= ratio * (hasEvents ? HEIGHT_FOR_EVENTS : HEIGHT_FOR_EMPTY_EVENTS));
+        if (!awaitsMenu) {
+            view.setShowDetailNode(model.selectedKeyProperty().get() != null);
+        }
+        // The pane clears this minimum whenever it opens the details.
+        details.setMinWidth(ratio * DETAILS_WIDTH);
+        dividers.forEach(SavedDivider::place);
     }
 
     /**

@@ -7,8 +7,9 @@ import io.ticketing.app.operations.state.ConsoleState;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.VBox;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Priority;
+import org.controlsfx.control.StatusBar;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
@@ -16,18 +17,15 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
  * The bar at the bottom of the window. It shows notices, the age of the data and the changes per second, and has the
  * details of the connection in a tooltip.
  */
-public final class ConsoleStatusBar extends VBox {
+public final class ConsoleStatusBar extends StatusBar {
     private final StatusFormatter formatter = new StatusFormatter();
-    private final NoticeLog notices;
     private final Label warning = Labels.uncut("", "warning-text");
     private final Label summary = Labels.of("", Labels.CUT_AT_END);
     private final Tooltip details = FocusTooltip.install(summary);
     private ConsoleState shown = ConsoleState.EMPTY;
 
-    /** Creates an empty bar with the given button at its end. */
-    public ConsoleStatusBar(NoticeLog notices, Node button) {
-        this.notices = notices;
-        NoticeArea area = new NoticeArea(notices);
+    /** Creates an empty bar with the line of notices at its start and the button at its end. */
+    public ConsoleStatusBar(Node notices, Node button) {
         summary.setId("status-summary");
         summary.setGraphic(Icons.of(MaterialDesignP.PULSE));
         warning.setId("status-warning");
@@ -36,10 +34,15 @@ public final class ConsoleStatusBar extends VBox {
         hideWhileEmpty(summary);
         hideWhileEmpty(warning);
         details.setOnShowing(_ -> details.setText(formatter.details(shown)));
-        HBox bar = new HBox(area.line(), warning, summary, button);
-        bar.getStyleClass().add("console-status");
+        setText("");
+        setFocusTraversable(false);
         setMinWidth(0);
-        getChildren().addAll(area.list(), bar);
+        // ControlsFX's fixed height would not grow with the text size.
+        setPrefHeight(USE_COMPUTED_SIZE);
+        getLeftItems().add(notices);
+        getRightItems().addAll(warning, summary, button);
+        // The spare width goes to the notices. The bar's own text cannot show them, because it is not a button.
+        skinProperty().subscribe(() -> GridPane.setHgrow(notices.getParent(), Priority.ALWAYS));
     }
 
     private static void hideWhileEmpty(Label label) {
@@ -50,7 +53,6 @@ public final class ConsoleStatusBar extends VBox {
     /** Shows the state at the given time. */
     public void show(ConsoleState state, long nowNanos) {
         shown = state;
-        notices.tick();
         summary.setText(formatter.summary(state, nowNanos));
         warning.setText(formatter.warning(state));
         if (details.isShowing()) {

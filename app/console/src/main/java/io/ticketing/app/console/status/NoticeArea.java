@@ -32,7 +32,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
  * Shows notices without covering or moving any control. The current notice takes one line in the status bar. The user
  * can open a list above that bar, which has the recent notices in full. Use this class only on the JavaFX thread.
  */
-final class NoticeArea {
+public final class NoticeArea {
     private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
 
     private final Texts texts = Texts.forPackageOf(NoticeArea.class);
@@ -45,7 +45,7 @@ final class NoticeArea {
     private final VBox rows = new VBox();
     private final ScrollPane list = Panes.scrolling(rows);
 
-    NoticeArea(NoticeLog log) {
+    public NoticeArea(NoticeLog log) {
         this.log = log;
         buildLine();
         buildList();
@@ -91,12 +91,12 @@ final class NoticeArea {
     }
 
     /** Returns the part for the status bar: the button that opens the list, and the current notice. */
-    Node line() {
+    public Node line() {
         return line;
     }
 
     /** Returns the list of recent notices, which takes no space while it is closed. */
-    Node list() {
+    public Node list() {
         return list;
     }
 

@@ -70,7 +70,7 @@ public final class NoticeLog {
     }
 
     /** Ends the current notice when its time is over. */
-    void tick() {
+    public void tick() {
         if (nanoTime.getAsLong() - currentUntilNanos >= 0) {
             current.set(Optional.empty());
         }

@@ -4,7 +4,6 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.testing.BusyServer;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
@@ -21,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.control.ToggleButton;
+import org.controlsfx.control.SegmentedButton;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,8 +94,8 @@ class LayoutUiTest extends ConsoleTestBase {
     /** Selects each mode that is offered, including the modes that appear only inside another one. */
     private void checkModes(String view, Set<ToggleButton> seen) throws IOException {
         List<ToggleButton> offered = onFx(() -> LayoutFaults.visibleNodes(console.window.getCenter())
-                .filter(node -> node.getParent() instanceof EnumToggleBar<?> && !node.isDisabled())
-                .map(ToggleButton.class::cast)
+                .filter(node -> node instanceof SegmentedButton && !node.isDisabled())
+                .flatMap(node -> ((SegmentedButton) node).getButtons().stream())
                 .filter(mode -> seen.add(mode) && !mode.isSelected())
                 .toList());
         // Inner modes come later in the scene, and would disappear with the outer mode that contains them.

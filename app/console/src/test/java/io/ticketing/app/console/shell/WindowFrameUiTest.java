@@ -24,9 +24,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Bounds;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
+import javafx.stage.Screen;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +85,37 @@ class WindowFrameUiTest extends ConsoleTestBase {
                 return inBar;
             }));
         }
+    }
+
+    @Test
+    void arrowKeysChooseASegmentAndTheChosenOneCannotBeSwitchedOff() {
+        console.open("timeline");
+
+        robot.clickOn("#timeline-key");
+        assertThat(robot.lookup(".segmented-button .toggle-button:selected")
+                        .query()
+                        .getId())
+                .isEqualTo("timeline-key");
+
+        robot.type(KeyCode.RIGHT);
+        assertThat(robot.lookup(".segmented-button .toggle-button:selected")
+                        .query()
+                        .getId())
+                .isEqualTo("timeline-client");
+    }
+
+    @Test
+    void aWindowThatWasPushedOverTheEdgeStaysThereButItsDialogsOpenOnTheScreen() {
+        Rectangle2D screen = onFx(() -> Screen.getPrimary().getVisualBounds());
+        robot.interact(() -> console.stage.setX(screen.getMaxX() - 300));
+
+        console.connectAndAwaitKeys();
+        robot.interact(() -> robot.lookup("#rail-preferences").queryButton().fire());
+
+        Node dialog = robot.lookup(".dialog-pane").query();
+        await().until(() ->
+                onFx(() -> dialog.localToScreen(dialog.getLayoutBounds()).getMaxX()) <= screen.getMaxX() + 2);
+        assertThat(onFx(console.stage::getX)).isEqualTo(screen.getMaxX() - 300);
     }
 
     @Test

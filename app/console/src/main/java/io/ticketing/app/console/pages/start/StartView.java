@@ -2,10 +2,10 @@ package io.ticketing.app.console.pages.start;
 
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Card;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.pages.connect.ConnectViewModel;
@@ -57,7 +57,7 @@ public final class StartView extends BorderPane implements View {
         BorderPane.setAlignment(list, Pos.TOP_CENTER);
         setTop(new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
-                new EnumToggleBar<>("start-page", page -> texts.text("page." + page), model.pageProperty())));
+                Segments.of("start-page", page -> texts.text("page." + page), model.pageProperty())));
         // The page that is not shown is outside the scene, where a change of language would miss it.
         Retranslation.onLanguageChange(this, () -> List.of(list, introduction).forEach(Retranslation::translateTree));
         model.pageProperty().subscribe(page -> setCenter(page == Page.SERVERS ? list : introduction));

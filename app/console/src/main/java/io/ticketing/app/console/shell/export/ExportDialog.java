@@ -4,12 +4,12 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Dialogs;
 import io.ticketing.app.console.kit.Ems;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Painter;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.ThemeColours;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.export.ExportOutcome;
@@ -129,9 +129,8 @@ public final class ExportDialog {
     }
 
     private Node formats() {
-        Node tables = new EnumToggleBar<>("export", one -> texts.text("format." + one), model.tableFormatProperty());
-        Node pictures =
-                new EnumToggleBar<>("export", one -> texts.text("format." + one), model.pictureFormatProperty());
+        Node tables = Segments.of("export", one -> texts.text("format." + one), model.tableFormatProperty());
+        Node pictures = Segments.of("export", one -> texts.text("format." + one), model.pictureFormatProperty());
         Runnable choose = () -> {
             tables.setVisible(model.isTable());
             pictures.setVisible(!model.isTable());

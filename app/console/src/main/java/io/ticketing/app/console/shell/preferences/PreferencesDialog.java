@@ -1,10 +1,10 @@
 package io.ticketing.app.console.shell.preferences;
 
 import io.ticketing.app.console.kit.ConsoleDialog;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.DisplaySettings;
@@ -17,6 +17,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.layout.GridPane;
 import javafx.stage.Window;
+import org.controlsfx.control.SegmentedButton;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,7 @@ public final class PreferencesDialog {
     private <E extends Enum<E>> Node choice(String stem, E first, Consumer<E> chosen) {
         ObjectProperty<E> property = new SimpleObjectProperty<>(first);
         Function<E, String> words = value -> texts.text(stem + value);
-        EnumToggleBar<E> bar = new EnumToggleBar<>("preferences-" + stem.replace(".", ""), words, property);
+        SegmentedButton bar = Segments.of("preferences-" + stem.replace(".", ""), words, property);
         property.addListener((_, _, next) -> chosen.accept(next));
         return bar;
     }

@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.actions;
 
 import io.ticketing.app.console.fx.Frame;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.actions.audit.AuditView;
@@ -42,7 +42,7 @@ public final class ActionsView extends BorderPane implements View {
         Texts texts = Texts.forPackageOf(ActionsView.class);
         Toolbar bar = new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
-                new EnumToggleBar<>("actions", one -> texts.text("part." + one), part),
+                Segments.of("actions", one -> texts.text("part." + one), part),
                 Panes.spacer());
         addButtons(bar, requests, requests.toolbarButtons());
         addButtons(bar, audit, audit.toolbarButtons());

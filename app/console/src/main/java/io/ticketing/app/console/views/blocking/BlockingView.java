@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.blocking;
 
 import io.ticketing.app.console.fx.Frame;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.WindowClocks;
@@ -74,7 +74,7 @@ public final class BlockingView extends BorderPane implements View {
         setMinSize(0, 0);
         Toolbar bar = new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
-                new EnumToggleBar<>("blocking", one -> texts.text("part." + one), part),
+                Segments.of("blocking", one -> texts.text("part." + one), part),
                 Panes.spacer(),
                 onlyIn(Part.FIGURES, figures.tools()),
                 onlyIn(Part.GRAPH, graph.tools()));

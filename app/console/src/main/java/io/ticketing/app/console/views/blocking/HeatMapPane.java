@@ -3,11 +3,11 @@ package io.ticketing.app.console.views.blocking;
 import io.ticketing.app.console.kit.Charts;
 import io.ticketing.app.console.kit.DrawingPane;
 import io.ticketing.app.console.kit.Ems;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.RecentInteraction;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.ThemeColours;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
@@ -81,7 +81,7 @@ final class HeatMapPane extends BorderPane implements View {
         setTop(new Toolbar(
                 Labels.uncut(texts.text("heat"), "strip-title"),
                 reading,
-                new EnumToggleBar<>("heat", one -> Formats.duration(Duration.ofSeconds(one.seconds())), window),
+                Segments.of("heat", one -> Formats.duration(Duration.ofSeconds(one.seconds())), window),
                 colours.node()));
         setCenter(scroll);
         handleInput();

@@ -3,10 +3,10 @@ package io.ticketing.app.console.views.cluster;
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.EmptyView;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.cluster.drills.DrillBanner;
@@ -46,6 +46,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.controlsfx.control.SegmentedButton;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
@@ -76,8 +77,7 @@ public final class ClusterView extends BorderPane implements View {
     private final NodesPane nodesPane;
     private final Optional<DrillsPane> drillsPane;
     private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.STATUS);
-    private final EnumToggleBar<Part> partChoice =
-            new EnumToggleBar<>("cluster", one -> texts.text("part." + one), part);
+    private final SegmentedButton partChoice = Segments.of("cluster", one -> texts.text("part." + one), part);
     private final MenuButton startMenu = new MenuButton(texts.text("start.menu"));
     private final ScrollPane page;
     private ClusterTimeline timeline = new ClusterTimeline();

@@ -1,8 +1,8 @@
 package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.console.fx.Frame;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -67,7 +67,7 @@ public final class EventTabs extends BorderPane implements View {
         });
         Toolbar bar = new Toolbar(
                 controls.viewTitle(),
-                new EnumToggleBar<>("events", one -> texts.text("place." + one), store),
+                Segments.of("events", one -> texts.text("place." + one), store),
                 controls.textFilter(),
                 live.heldBackButton(),
                 controls.fieldsToggle(fields),

@@ -334,6 +334,12 @@ public final class KeysView extends BorderPane {
         table.render(nowNanos);
     }
 
+    /** Selects no key, and leaves the keyboard in the table. */
+    public void deselect() {
+        model.selectedKeyProperty().set(null);
+        table.requestFocus();
+    }
+
     public void focusFilter() {
         filterField.requestFocus();
         filterField.selectAll();

@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.learn;
 
 import io.ticketing.app.console.fx.Frame;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.events.EventsViewModel;
@@ -80,7 +80,7 @@ public final class LearnView extends BorderPane implements View {
         live.setMinSize(0, 0);
         setTop(new Toolbar(
                 Labels.uncut(texts.text("title"), "view-title"),
-                new EnumToggleBar<>("learn", one -> texts.text("mode." + one), mode)));
+                Segments.of("learn", one -> texts.text("mode." + one), mode)));
         mode.addListener((_, _, _) -> showMode());
         // Listen on the scene, because the navigation bar keeps the focus when it opens this view.
         EventHandler<KeyEvent> keys = this::press;

@@ -2,11 +2,11 @@ package io.ticketing.app.console.views.patterns;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.EmptyReason;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LiveCell;
 import io.ticketing.app.console.kit.LiveRow;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.WindowClocks;
@@ -76,10 +76,10 @@ public final class PatternsView extends BorderPane implements View {
         setMinSize(0, 0);
         setTop(new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
-                new EnumToggleBar<>("patterns", part -> texts.text("part." + part), model.partProperty()),
+                Segments.of("patterns", part -> texts.text("part." + part), model.partProperty()),
                 filter,
                 Labels.uncut(texts.text("window.label"), "muted"),
-                new EnumToggleBar<>(
+                Segments.of(
                         "patterns",
                         window -> Formats.duration(Duration.ofSeconds(window.seconds())),
                         model.windowProperty())));

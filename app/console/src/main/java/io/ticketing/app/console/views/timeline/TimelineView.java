@@ -5,12 +5,12 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Clipboards;
 import io.ticketing.app.console.kit.DrawingPane;
 import io.ticketing.app.console.kit.EmptyView;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.MissingLetters;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.operations.analysis.client.Subject;
@@ -155,7 +155,7 @@ public final class TimelineView extends BorderPane implements View {
         length.getStyleClass().add("timeline-length");
         return new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
-                new EnumToggleBar<>("timeline", value -> texts.text("subject." + value), kind),
+                Segments.of("timeline", value -> texts.text("subject." + value), kind),
                 subject,
                 controls);
     }

@@ -203,8 +203,6 @@ class KeysUiTest extends ConsoleTestBase {
         fill();
         assertThat(robot.lookup(".keys-table").queryTableView().getFixedCellSize())
                 .isEqualTo(48);
-        await("the empty details give way")
-                .until(() -> !robot.lookup(".details-view").query().isVisible());
         goToKey();
         UiRobot.settle();
         Screenshots.take("keys-small-200", console.window);
@@ -218,7 +216,7 @@ class KeysUiTest extends ConsoleTestBase {
         Screenshots.take("shortcuts-200", robot.lookup(".dialog-pane").query());
         awaitInSight(".button-bar .button");
         robot.type(KeyCode.ESCAPE).type(KeyCode.ESCAPE);
-        assertThat(robot.lookup(".details-view").query().isVisible()).isFalse();
+        await().until(() -> robot.lookup(".details-view").tryQuery().isEmpty());
     }
 
     private void awaitInSight(String id) {

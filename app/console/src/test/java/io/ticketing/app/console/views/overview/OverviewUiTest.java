@@ -200,7 +200,7 @@ class OverviewUiTest extends ConsoleTestBase {
                         console.window.getTop(),
                         console.window.lookup(".overview-bar"),
                         console.window.lookup(".overview-content"),
-                        console.window.lookup(".console-status"))
+                        console.window.lookup(".status-bar"))
                 .flatMap(ShownTexts::nodes)
                 // The line of clients may be truncated, because names can be long. It then has a tooltip.
                 .filter(node -> !node.getParent().getStyleClass().contains("finding-clients"))

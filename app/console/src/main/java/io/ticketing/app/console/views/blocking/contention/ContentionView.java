@@ -4,11 +4,11 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Charts;
 import io.ticketing.app.console.kit.EmptyReason;
 import io.ticketing.app.console.kit.EmptyView;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LiveRow;
 import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.ThemeColours;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.WindowClocks;
@@ -85,7 +85,7 @@ public final class ContentionView extends BorderPane implements View {
     /** Creates the control for the time window, which belongs in the toolbar of the enclosing view. */
     public Node tools() {
 
-        return new EnumToggleBar<>(
+        return Segments.of(
                 "contention", window -> Formats.duration(Duration.ofSeconds(window.seconds())), model.windowProperty());
     }
 

@@ -4,10 +4,10 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Charts;
 import io.ticketing.app.console.kit.EmptyReason;
 import io.ticketing.app.console.kit.EmptyView;
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.status.LowerBounds;
@@ -110,7 +110,7 @@ public final class WaitGraphView extends BorderPane implements View {
 
     /** Creates the count of waiters and the choice of table or diagram, which belong in the toolbar of the enclosing view. */
     public Node tools() {
-        return Panes.row(8, counts, new EnumToggleBar<>("waits", one -> texts.text("look." + one), displayMode));
+        return Panes.row(8, counts, Segments.of("waits", one -> texts.text("look." + one), displayMode));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.ticketing.app.console.views.keys.details;
 
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.CopyLabel;
-import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
@@ -27,7 +26,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.StackPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -38,13 +38,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
  * Shows the selected key: its holder, token and lease, its queue over time and by client, its latest events, and the
  * available actions.
  */
-public final class DetailsView extends StackPane {
+public final class DetailsView extends BorderPane {
     private static final PseudoClass MEANT_TO_STAY = PseudoClass.getPseudoClass("meant-to-stay");
 
     private final Texts texts = Texts.forPackageOf(DetailsView.class);
     private final DetailsViewModel model;
-    private final EmptyView nothing = new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, texts, "none");
-    private final BorderPane pane = new BorderPane();
     private final CopyLabel key = new CopyLabel(texts.text("copy"), "details-key");
     private final Label withoutHolder = Labels.paragraph("", "hint");
     private final Label status = Labels.uncut("", "details-status");
@@ -66,9 +64,14 @@ public final class DetailsView extends StackPane {
      *
      * @param moment supplies the displayed time
      * @param openTimeLine opens the timeline of the selected key
+     * @param close runs when the user closes the pane
      */
     public DetailsView(
-            DetailsViewModel model, NameLookup lookup, Supplier<ClockMapping> moment, Runnable openTimeLine) {
+            DetailsViewModel model,
+            NameLookup lookup,
+            Supplier<ClockMapping> moment,
+            Runnable openTimeLine,
+            Runnable close) {
         this.events = new RecentEventsPane(texts, lookup);
         this.model = model;
         this.moment = moment;
@@ -77,16 +80,18 @@ public final class DetailsView extends StackPane {
         this.queue = new QueueList(texts, lookup);
         getStyleClass().add("details-view");
         actions.getStyleClass().add("details-actions");
-        pane.setCenter(content(openTimeLine));
-        pane.setBottom(actions);
-        pane.setVisible(false);
-        getChildren().addAll(nothing, pane);
+        setCenter(content(openTimeLine, close));
+        setBottom(actions);
         Retranslation.onLanguageChange(this, () -> shown = null);
     }
 
-    private Node content(Runnable openTimeLine) {
+    private Node content(Runnable openTimeLine, Runnable close) {
         Button timeline =
                 Buttons.of("details-timeline", texts.text("timeline"), MaterialDesignC.CHART_TIMELINE, openTimeLine);
+        Button closeButton = Buttons.icon("details-close", texts.text("close"), MaterialDesignC.CLOSE, close);
+        closeButton.getStyleClass().add("flat");
+        key.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(key, Priority.ALWAYS);
         key.setWrapText(true);
         key.setMinHeight(USE_PREF_SIZE);
         holderSection.getChildren().addAll(heading("holder"), facts);
@@ -95,7 +100,7 @@ public final class DetailsView extends StackPane {
                 Panes.column(
                         "details-head",
                         8,
-                        key,
+                        Panes.row(8, key, closeButton),
                         Panes.row(8, status, Panes.spacer(), timeline),
                         use,
                         withoutHolder,
@@ -116,10 +121,7 @@ public final class DetailsView extends StackPane {
 
     /** Shows the state of the selected key at the given time. */
     public void tick(long nowNanos) {
-        Optional<KeyDetails> details = model.at(nowNanos);
-        nothing.setVisible(details.isEmpty());
-        pane.setVisible(details.isPresent());
-        details.ifPresent(now -> show(now, moment.get()));
+        model.at(nowNanos).ifPresent(now -> show(now, moment.get()));
     }
 
     private void show(KeyDetails details, ClockMapping now) {

@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.overview.alarms;
 
-import io.ticketing.app.console.kit.EnumToggleBar;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.operations.analysis.alarms.AlarmFormatter;
 import io.ticketing.app.operations.analysis.alarms.ThresholdParser;
 import io.ticketing.app.operations.analysis.alarms.ThresholdParser.Reading;
@@ -25,6 +25,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.controlsfx.control.SegmentedButton;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Lists each threshold as a button that removes it, next to its meaning, and has a field for another threshold. */
@@ -46,7 +47,7 @@ final class ThresholdsEditor extends VBox {
         this.form = form;
         scope.set(form.scopeProperty().get());
         scope.addListener((_, _, next) -> form.scopeProperty().set(next));
-        EnumToggleBar<ThresholdsForm.Scope> scopes = new EnumToggleBar<>("alarms", this::nameOf, scope);
+        SegmentedButton scopes = Segments.of("alarms", this::nameOf, scope);
         // Server-specific thresholds can only be edited while a server is shown.
         scopes.setDisable(form.target().isEmpty());
         getStyleClass().add("thresholds");
