@@ -46,6 +46,7 @@ class LanguageUiTest extends ConsoleTestBase {
 
     @Test
     void thePaletteLeadsToGermanAndBack() throws Exception {
+        robot.interact(() -> console.window.show(Key.of("stock:A")));
         palette("german");
         await().until(() -> "Schlüssel".equals(onFx(() -> view("keys").getText())));
 
