@@ -46,7 +46,7 @@ final class KeysPage implements View {
     private final KeysView keys;
     private final DetailsView details;
     private final MasterDetailPane tables;
-    private final MasterDetailPane view;
+    private final MasterDetailPane body;
     private final List<SavedDivider> dividers;
     private boolean awaitsMenu;
 
@@ -75,10 +75,11 @@ final class KeysPage implements View {
                 navigation::showTimelineOfSelectedKey,
                 keys::deselect);
         this.eventsPane = new EventsView(events);
-        this.tables = Panes.masterDetail(0.7, keys, Side.BOTTOM, eventsPane);
-        this.view = Panes.masterDetail(0.75, tables, Side.RIGHT, details);
+        this.tables = Panes.masterDetail(0.7, keys.tableArea(), Side.BOTTOM, eventsPane);
+        this.body = Panes.masterDetail(0.75, tables, Side.RIGHT, details);
         this.dividers =
-                List.of(new SavedDivider(tables, layouts, "events"), new SavedDivider(view, layouts, "details"));
+                List.of(new SavedDivider(tables, layouts, "events"), new SavedDivider(body, layouts, "details"));
+        keys.setCenter(body);
         followRightClicks();
         keys.setRowActions(actions.menuItems());
         keys.setMultiSelectionAction(actions.buttonForSeveral());
@@ -103,9 +104,9 @@ final class KeysPage implements View {
         boolean hasEvents = !events.isEmpty()
                 || !events.filterProperty().get().isEmpty()
                 || events.pausedProperty().get();
-        tables.setShowDetailNode(view.getHeight() >= ratio * (hasEvents ? HEIGHT_FOR_EVENTS : HEIGHT_FOR_EMPTY_EVENTS));
+        tables.setShowDetailNode(keys.getHeight() >= ratio * (hasEvents ? HEIGHT_FOR_EVENTS : HEIGHT_FOR_EMPTY_EVENTS));
         if (!awaitsMenu) {
-            view.setShowDetailNode(model.selectedKeyProperty().get() != null);
+            body.setShowDetailNode(model.selectedKeyProperty().get() != null);
         }
         // The pane clears this minimum whenever it opens the details.
         details.setMinWidth(ratio * DETAILS_WIDTH);
@@ -161,7 +162,7 @@ final class KeysPage implements View {
 
     /** Returns the root node of the page. */
     Node view() {
-        return view;
+        return keys;
     }
 
     KeysView keys() {

@@ -23,7 +23,7 @@ record TourStops(
                 new TourStep("start", view(Views.START), this::showIntroduction),
                 new TourStep("bar", bar, this::showSandbox),
                 stopAt(Views.OVERVIEW),
-                new TourStep("keys", keysPage.keys(), this::showKeys),
+                new TourStep("keys", keysPage.keys().tableArea(), this::showKeys),
                 new TourStep("details", keysPage.details(), this::showBusiestKey),
                 stopAt("patterns"),
                 stopAt("blocking"),

@@ -60,7 +60,8 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
             past.keys().selectedKeyProperty().set(Key.of("stock:A"));
             return null;
         });
-        Node force = robot.from(past).lookup("#action-force").query();
+        Node force =
+                await().until(() -> robot.from(past).lookup("#action-force").<Node>query(), Node::isVisible);
         assertThat(force.isDisabled()).isTrue();
         assertThat(force.getAccessibleHelp()).contains("recorded data, which cannot be changed");
         Screenshots.take("replay-" + suffix, past);

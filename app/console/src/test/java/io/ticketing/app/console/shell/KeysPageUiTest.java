@@ -37,13 +37,14 @@ class KeysPageUiTest extends ConsoleTestBase {
     @Test
     void theTableHasTheWholeWidthUntilAKeyIsSelectedAndItsRowsStayInPlace() {
         switchLanguage(Language.GERMAN);
-        for (int width : List.of(1_280, 1_150, 1_024)) {
+        for (int width : List.of(1_280, 880, 560)) {
             resizeTo(width);
             awaitShareOfTable(1);
             double top = topOfRow();
 
             robot.clickOn(KEY);
-            awaitShareOfTable(0.75);
+            await().until(() -> robot.lookup(".details-view").tryQuery().isPresent());
+            UiRobot.settle();
             assertThat(topOfRow()).as("at %d pixels", width).isEqualTo(top);
 
             robot.type(KeyCode.ESCAPE);

@@ -43,7 +43,10 @@ import javafx.scene.layout.VBox;
 import javafx.scene.text.Font;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** Shows the filter and the live table of keys. */
+/**
+ * Shows the filter and the live table of keys. The toolbar spans the panes beside the table too. Otherwise it could wrap
+ * when the details open, and the row that was clicked would move.
+ */
 public final class KeysView extends BorderPane {
     private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
     // In a narrower view, the Columns menu and then the unused filter buttons give their space to the filter field.
@@ -56,6 +59,7 @@ public final class KeysView extends BorderPane {
     private final Texts texts = Texts.forPackageOf(KeysView.class);
     private final KeysViewModel model;
     private final KeysTable table;
+    private final BorderPane tableArea = new BorderPane();
     private final TextField filterField = Inputs.filter("key-filter", texts.text("filter.prompt"));
     private final ToggleButton contended = new ToggleButton(texts.text("filter.contended"));
     private final ToggleButton expired = new ToggleButton(texts.text("filter.expired"));
@@ -84,7 +88,7 @@ public final class KeysView extends BorderPane {
         getStyleClass().add("keys-view");
         setTop(new VBox(bar(columns), new ScopeBar(model)));
         table.setMinHeight(0);
-        setCenter(table);
+        tableArea.setCenter(table);
         table.setPlaceholder(empty);
         // The total is updated after the batch of changes is delivered. If the server then refuses the connection, no
         // further batch arrives that would update the message.
@@ -119,7 +123,6 @@ public final class KeysView extends BorderPane {
         StackPane amount = new StackPane(count);
         loading.visibleProperty().subscribe(isLoading -> amount.getChildren().setAll(isLoading ? loading : count));
 
-        // The toolbar must not wrap when the details open, because the row that was clicked would move.
         Ems.prefWidth(filterField, 90);
         Retranslation.bind(
                 filterField.promptTextProperty(),
@@ -194,6 +197,11 @@ public final class KeysView extends BorderPane {
         filterField.setTooltip(problem.isEmpty() ? filterHint : filterProblem);
     }
 
+    /** Returns the table, which the page puts into the center of this view together with other panes. */
+    public Node tableArea() {
+        return tableArea;
+    }
+
     /** Applies the saved visibility and width of the columns. */
     public void arrange(ColumnPreferences columns) {
         table.arrange(columns);
@@ -240,7 +248,7 @@ public final class KeysView extends BorderPane {
         Retranslation.bind(count.textProperty(), () -> texts.text("select.count", marked.get()), marked);
         Toolbar bar = new Toolbar(count, Panes.spacer(), action);
         marked.addListener((_, _, rows) -> {
-            setBottom(rows.intValue() > 1 ? bar : null);
+            tableArea.setBottom(rows.intValue() > 1 ? bar : null);
             // The language may have changed while the bar was not part of the window.
             Retranslation.translateTree(bar);
         });
