@@ -32,8 +32,8 @@ public final class KeyRow {
      */
     int changedIn;
 
-    /** Used by {@link PinnedRows} to mark the rows that keep their positions. */
-    boolean isPinned;
+    /** Used by {@link StationaryRows} to mark the rows that keep their positions. */
+    boolean isStationary;
 
     /** Used by {@link MarkedRows} to mark the rows of a multiple selection. */
     boolean isMarked;

@@ -141,17 +141,17 @@ final class KeysTable extends LiveTable<KeyRow> {
         addEventFilter(
                 ScrollEvent.SCROLL, event -> pointAt(event.getPickResult().getIntersectedNode()));
         addEventHandler(MouseEvent.MOUSE_EXITED, _ -> pointAt(null));
-        addEventFilter(KeyEvent.KEY_PRESSED, _ -> model.pinnedRows()
+        addEventFilter(KeyEvent.KEY_PRESSED, _ -> model.stationaryRows()
                 .hold(getSelectionModel().getSelectedIndex() + rowsInSight()));
     }
 
     private void pointAt(@Nullable Node node) {
         if (node == null) {
-            model.pinnedRows().pointAt(PinnedRows.NO_ROW);
-            model.pinnedRows().hold(0);
+            model.stationaryRows().pointAt(StationaryRows.NO_ROW);
+            model.stationaryRows().hold(0);
         } else if (node instanceof TableRow<?> row && !row.isEmpty()) {
-            model.pinnedRows().pointAt(row.getIndex());
-            model.pinnedRows().hold(row.getIndex() + rowsInSight());
+            model.stationaryRows().pointAt(row.getIndex());
+            model.stationaryRows().hold(row.getIndex() + rowsInSight());
         } else {
             pointAt(node.getParent());
         }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A worker filters and sorts the rows and returns a new order. That happens soon after rows are added or removed or
  * the filter changes, and once per second while values change. The rows that the user has selected or is looking at
- * keep their positions; see {@link PinnedRows}. Use this class only on the JavaFX thread.
+ * keep their positions; see {@link StationaryRows}. Use this class only on the JavaFX thread.
  */
 public final class KeysViewModel {
     /**
@@ -71,7 +71,7 @@ public final class KeysViewModel {
     private final ReadOnlyObjectWrapper<@Nullable KeyScope> scope = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyIntegerWrapper passing = new ReadOnlyIntegerWrapper();
     private final AtomicInteger searches = new AtomicInteger();
-    private final PinnedRows pinnedRows;
+    private final StationaryRows stationaryRows;
     private final NameLookup lookup;
     private final WindowClocks clocks;
     private final Executor worker;
@@ -116,7 +116,7 @@ public final class KeysViewModel {
         this.fx = fx;
         this.orderedNanos = clocks.paceNanos() - RESORT_EVERY_NANOS;
         this.lookup = lookup;
-        this.pinnedRows = new PinnedRows(clocks.pace());
+        this.stationaryRows = new StationaryRows(clocks.pace());
         this.examinedNanos = orderedNanos;
         filter.addListener((_, _, _) -> {
             marked.clear();
@@ -414,8 +414,8 @@ public final class KeysViewModel {
         orderNow();
     }
 
-    PinnedRows pinnedRows() {
-        return pinnedRows;
+    StationaryRows stationaryRows() {
+        return stationaryRows;
     }
 
     /** Sorts the rows again if that is due. */
@@ -474,7 +474,7 @@ public final class KeysViewModel {
             if (isAfresh) {
                 order.forEach(next::add);
             } else {
-                pinnedRows.arrange(shown, order, selectedKey.get(), rows::current, next);
+                stationaryRows.arrange(shown, order, selectedKey.get(), rows::current, next);
             }
         });
         // Rows that were held in place must move once they are no longer held, even on an idle server.

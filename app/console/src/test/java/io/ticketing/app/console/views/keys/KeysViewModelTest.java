@@ -163,14 +163,14 @@ class KeysViewModelTest {
     @Test
     void noRowMovesWhileThePointerMovesAndTheHoveredRowStaysPinned() {
         accept(true, held("b", 1, now), held("c", 2, now), held("d", 3, now));
-        model.pinnedRows().pointAt(1);
-        model.pinnedRows().hold(20);
+        model.stationaryRows().pointAt(1);
+        model.stationaryRows().hold(20);
         accept(true, held("a", 4, now), held("d", 3, now));
         passSeconds(2);
         assertThat(shownKeys()).containsExactly("b", "c", "d", "a");
         passSeconds(60);
         assertThat(shownKeys()).containsExactly("a", "c", "d");
-        model.pinnedRows().pointAt(PinnedRows.NO_ROW);
+        model.stationaryRows().pointAt(StationaryRows.NO_ROW);
         passSeconds(1);
         assertThat(shownKeys()).containsExactly("a", "d");
     }

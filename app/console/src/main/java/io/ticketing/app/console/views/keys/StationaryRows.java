@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * for a while after the user has moved in the table, all rows down to the bottom of the viewport. These rows stay even
  * if their keys are gone. Use this class only on the JavaFX thread.
  */
-final class PinnedRows {
+final class StationaryRows {
     static final int NO_ROW = -1;
     private static final long HOLD_NANOS = 3_000_000_000L;
 
@@ -22,7 +22,7 @@ final class PinnedRows {
     private int heldRows;
     private long heldUntilNanos;
 
-    PinnedRows(LongSupplier nanoTime) {
+    StationaryRows(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
@@ -64,18 +64,18 @@ final class PinnedRows {
         }
         List<KeyRow> staying =
                 Arrays.stream(places).mapToObj(shown::get).map(current).toList();
-        staying.forEach(row -> row.isPinned = true);
+        staying.forEach(row -> row.isStationary = true);
 
         int placed = 0;
         for (KeyRow row : sorted) {
             while (placed < places.length && places[placed] == next.size()) {
                 next.add(staying.get(placed++));
             }
-            if (!row.isPinned) {
+            if (!row.isStationary) {
                 next.add(row);
             }
         }
         next.addAll(staying.subList(placed, places.length));
-        staying.forEach(row -> row.isPinned = false);
+        staying.forEach(row -> row.isStationary = false);
     }
 }
