@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,7 @@ class DemoStoriesTest {
 
     @Test
     void everyKindOfFindingHasAStory() {
-        assertThat(FindingKind.values())
+        assertThat(kindsWithoutAnOperator())
                 .allMatch(kind -> Story.byLabel(kind.id()).isPresent());
     }
 
@@ -73,9 +74,13 @@ class DemoStoriesTest {
         play(Story::needsCluster);
     }
 
+    private static Stream<FindingKind> kindsWithoutAnOperator() {
+        return Arrays.stream(FindingKind.values()).filter(kind -> kind != FindingKind.OWN_LOCK);
+    }
+
     private void play(Predicate<Story> which) {
         Map<Story, Supplier<List<Finding>>> findings = new EnumMap<>(Story.class);
-        Arrays.stream(FindingKind.values())
+        kindsWithoutAnOperator()
                 .map(kind -> Story.byLabel(kind.id()).orElseThrow())
                 .filter(which)
                 .forEach(story -> findings.put(story, watch(story)));

@@ -13,6 +13,7 @@ import io.ticketing.app.console.shell.tour.TourPane;
 import io.ticketing.app.console.status.NoticeLog;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.forcerelease.ReleaseFollowUps;
 import io.ticketing.app.console.views.overview.FindingNotifier;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.console.views.overview.alarms.ThresholdsForm;
@@ -59,6 +60,7 @@ public final class ConsoleWindow extends BorderPane {
     private final CurrentServer server;
     private final KeyActions actions;
     private final NamesViewModel names;
+    private final ReleaseFollowUps followUps;
     private final KeysPage keysPage;
     private final WindowDialogs dialogs;
     private final TopBar topBar;
@@ -99,9 +101,11 @@ public final class ConsoleWindow extends BorderPane {
                 navigation::prepareAcquire,
                 this::window,
                 services.names(),
+                services.source(),
                 services.isReplay());
         this.keysPage = new KeysPage(services, navigation, actions, layouts);
         this.dialogs = dialogs();
+        this.followUps = new ReleaseFollowUps(navigation.keys(), services.names(), notices::show);
         // The file of service names gets its own thread, because a shared directory may hang and must not block the
         // worker.
         this.names = new NamesViewModel(
@@ -158,6 +162,7 @@ public final class ConsoleWindow extends BorderPane {
     private List<PaletteCommand> windowCommands(String typed) {
         List<PaletteCommand> commands = new ArrayList<>(
                 new WindowCommands(dialogs, services.intents(), this::beginTour, services.isReplay()).all());
+        commands.addFirst(keysPage.pin().command());
         if (services.recordings() instanceof WindowMode.LiveMode mode) {
             commands.addAll(
                     new SavedServerCommands(services.servers(), mode.start().openInNewWindow()).offer(typed));
@@ -201,6 +206,7 @@ public final class ConsoleWindow extends BorderPane {
                         .filter(state.target().get()::isSameServerAs)
                         .isEmpty()) {
             navigation.leaveServer();
+            services.names().own().clear();
         }
         state = frame.state();
         boolean isChosenNow = server.moveTo(state.target());
@@ -209,6 +215,7 @@ public final class ConsoleWindow extends BorderPane {
             services.names().useBuiltIn(state.sandbox() ? DemoService.names() : NameTable.EMPTY);
         }
         views.accept(frame);
+        services.names().own().update(state, frame.events(), keys().liveKeys()::state);
         topBar.accept(state);
         pseudoClassStateChanged(
                 PRODUCTION,
@@ -217,6 +224,7 @@ public final class ConsoleWindow extends BorderPane {
                         .isPresent());
         if (!services.isReplay()) {
             notices.accept(frame);
+            followUps.accept(frame);
         }
         actions.refresh();
         if (isChosenNow) {
@@ -239,6 +247,7 @@ public final class ConsoleWindow extends BorderPane {
     private void announce(long nowNanos) {
         names.tick(services.clocks().paceNanos());
         notices.tick(nowNanos);
+        followUps.tick();
         findingNotifier.tick(nowNanos);
     }
 

@@ -6,6 +6,7 @@ import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.keys.forcerelease.ForceReleaseController;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -55,8 +56,9 @@ final class KeyActions {
             Consumer<Optional<Key>> prepareAcquire,
             Supplier<@Nullable Window> window,
             NameLookup lookup,
+            InsightSource insights,
             boolean isReplay) {
-        this.dialogs = new ForceReleaseController(keys, state, intents, window, lookup);
+        this.dialogs = new ForceReleaseController(keys, state, intents, window, lookup, insights);
         this.isReplay = isReplay;
         this.keys = keys;
         this.state = state;

@@ -20,6 +20,7 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.input.ContextMenuEvent;
@@ -43,6 +44,7 @@ final class KeysPage implements View {
     private final EventsViewModel events;
     private final EventsView eventsPane;
     private final KeyActions actions;
+    private final PinAction pin;
     private final KeysView keys;
     private final DetailsView details;
     private final MasterDetailPane tables;
@@ -63,6 +65,7 @@ final class KeysPage implements View {
         this.events =
                 new EventsViewModel(services.recordings().wall(), services.names(), services.worker(), services.fx());
         this.actions = actions;
+        this.pin = new PinAction(model, layouts);
         this.keys = new KeysView(model, services::now, columns, navigation.views()::openConnect);
         this.details = new DetailsView(
                 new DetailsViewModel(
@@ -81,7 +84,8 @@ final class KeysPage implements View {
                 List.of(new SavedDivider(tables, layouts, "events"), new SavedDivider(body, layouts, "details"));
         keys.setCenter(body);
         followRightClicks();
-        keys.setRowActions(actions.menuItems());
+        keys.setRowActions(Stream.concat(actions.menuItems().stream(), Stream.of(pin.menuItem()))
+                .toList());
         keys.setMultiSelectionAction(actions.buttonForSeveral());
         navigation.requests().releaseThrough(actions::releaseTyped);
         details.setActions(actions.buttons());
@@ -175,6 +179,10 @@ final class KeysPage implements View {
 
     EventsViewModel events() {
         return events;
+    }
+
+    PinAction pin() {
+        return pin;
     }
 
     KeyActions actions() {

@@ -121,6 +121,7 @@ record ShortcutHandler(
             case A -> keysPage.actions().acquire();
             case R -> keysPage.actions().release();
             case F -> keysPage.actions().forceRelease();
+            case P -> keysPage.pin().toggle();
             case T -> navigation.showTimelineOfSelectedKey();
             case SPACE -> replay.ifPresentOrElse(ReplayBar::playOrPause, keysPage::pauseEvents);
             default -> {

@@ -167,6 +167,7 @@ final class ViewFactory {
                 (key, atNanos) -> navigation.showAt(Optional.of(key), atNanos),
                 services.isReplay() ? Optional.empty() : Optional.of(keysPage.actions()::forceReleaseOf),
                 services.isReplay() ? Optional.empty() : Optional.of(keysPage.actions()::forceReleaseClientOf),
+                services.intents()::accept,
                 connect);
         return new BlockingView(services.source(), services.names(), services.clocks(), services::now, routes);
     }

@@ -8,6 +8,7 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.shell.palette.PaletteCommand;
 import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.FakeInsights;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -33,8 +34,8 @@ class KeyActionsTest {
             new KeysViewModel(WindowClocks.live(() -> SECOND), NameTable.EMPTY, Runnable::run, Runnable::run);
     private final List<Intent> intents = new ArrayList<>();
     private final List<Optional<Key>> acquires = new ArrayList<>();
-    private final KeyActions actions =
-            new KeyActions(keys, steps::state, intents::add, acquires::add, () -> null, NameTable.EMPTY, false);
+    private final KeyActions actions = new KeyActions(
+            keys, steps::state, intents::add, acquires::add, () -> null, NameTable.EMPTY, new FakeInsights(), false);
 
     @BeforeEach
     void selectALockOfOurs() {

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** A fake source of statistics, which returns the snapshot that a test has set. */
@@ -53,6 +54,7 @@ public final class FakeInsights implements InsightSource {
                 none.patterns(),
                 List.of(),
                 KeyProfile.UNKNOWN,
+                Map.of(),
                 none.diagnosis());
     }
 }

@@ -4,7 +4,6 @@ import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -74,11 +73,13 @@ public sealed interface Intent {
             this(key, KeySet.of(key), fencingToken);
         }
 
+        public Release(SeenLock lock) {
+            this(lock.key(), lock.keys(), lock.fencingToken());
+        }
+
         /** Returns whether this console holds the key with this fencing token. */
         public boolean isOursIn(ConsoleState state) {
-            return state.requests().stream()
-                    .anyMatch(entry -> entry.key().equals(key)
-                            && entry.status().equals(new RequestStatus.Granted(fencingToken, true)));
+            return state.holds(key, fencingToken);
         }
     }
 

@@ -14,7 +14,9 @@ import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The statistics and the findings at one instant. Instances are immutable.
@@ -32,6 +34,7 @@ import java.util.List;
  *     particular order
  * @param clients the account of each client, for the same window
  * @param profile what is normal for the selected key
+ * @param holds the facts about the holds of the query's examined keys
  * @param diagnosis the findings, without the alarms of the user's thresholds
  */
 public record InsightSnapshot(
@@ -52,6 +55,7 @@ public record InsightSnapshot(
         List<PatternSummary> patterns,
         List<ClientBalance> clients,
         KeyProfile profile,
+        Map<Key, HoldFacts> holds,
         Diagnosis diagnosis) {
     /** The snapshot before anything has been observed. */
     public static final InsightSnapshot NONE = new InsightSnapshot(
@@ -72,6 +76,7 @@ public record InsightSnapshot(
             List.of(),
             List.of(),
             KeyProfile.UNKNOWN,
+            Map.of(),
             Diagnosis.NONE);
 
     /** Returns a copy whose diagnosis is marked as interrupted, for when no further snapshots will follow. */
@@ -94,6 +99,7 @@ public record InsightSnapshot(
                 patterns,
                 clients,
                 profile,
+                holds,
                 diagnosis.interrupted());
     }
 

@@ -26,6 +26,7 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineTracker;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.protocol.Key;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,8 @@ final class InsightStatistics {
             HeatMap heatMap,
             Series queue,
             List<PatternSummary> patterns,
-            List<ClientBalance> clients) {}
+            List<ClientBalance> clients,
+            Map<Key, HoldFacts> holds) {}
 
     InsightStatistics(InsightLimits limits, NodeAbsences absences) {
         tracker = new LockTracker(limits);
@@ -119,6 +121,7 @@ final class InsightStatistics {
                 slow.patterns(),
                 slow.clients(),
                 query.selected().map(patterns::profileOf).orElse(KeyProfile.UNKNOWN),
+                slow.holds(),
                 engine.diagnosis());
     }
 
@@ -136,7 +139,8 @@ final class InsightStatistics {
                         .map(key -> heat(TimeWindow.FIVE_MINUTES).queue(key, open, nowNanos))
                         .orElse(Series.NONE),
                 patterns.summaries(query.patternWindow(), nowNanos),
-                account.clients().balances(query.patternWindow(), nowNanos));
+                account.clients().balances(query.patternWindow(), nowNanos),
+                HoldFacts.of(query.examined(), tracker, patterns, nowNanos));
     }
 
     private HeatCounter heat(TimeWindow window) {

@@ -1,6 +1,10 @@
 package io.ticketing.app.operations.settings;
 
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param window the position and size of the window; null until the console has been closed once
  * @param filter the filter of the keys table
  * @param splits the position of each divider from 0 to 1, by name
+ * @param pinned the keys at the top of the keys table, as they are typed
  */
-public record Layout(Map<String, Column> columns, @Nullable Window window, Filter filter, Map<String, Double> splits) {
+public record Layout(
+        Map<String, Column> columns,
+        @Nullable Window window,
+        Filter filter,
+        Map<String, Double> splits,
+        List<String> pinned) {
     /** The default layout. */
-    public static final Layout DEFAULT = new Layout(Map.of(), null, Filter.NONE, Map.of());
+    public static final Layout DEFAULT = new Layout(Map.of(), null, Filter.NONE, Map.of(), List.of());
 
     /** A column of the keys table. */
     public record Column(boolean visible, double width) {}
@@ -40,26 +50,47 @@ public record Layout(Map<String, Column> columns, @Nullable Window window, Filte
         columns = columns == null ? Map.of() : Map.copyOf(columns);
         filter = filter == null ? Filter.NONE : filter;
         splits = splits == null ? Map.of() : Map.copyOf(splits);
+        pinned = pinned == null
+                ? List.of()
+                : pinned.stream().filter(Objects::nonNull).toList();
     }
 
     public Layout withColumn(String name, Column column) {
         Map<String, Column> next = new TreeMap<>(columns);
         next.put(name, column);
-        return new Layout(next, window, filter, splits);
+        return new Layout(next, window, filter, splits, pinned);
     }
 
     public Layout with(Window next) {
-        return new Layout(columns, next, filter, splits);
+        return new Layout(columns, next, filter, splits, pinned);
     }
 
     public Layout with(Filter next) {
-        return new Layout(columns, window, next, splits);
+        return new Layout(columns, window, next, splits, pinned);
+    }
+
+    public Layout withPinnedKeys(List<Key> keys) {
+        return new Layout(
+                columns,
+                window,
+                filter,
+                splits,
+                keys.stream().map(KeyText::forField).toList());
+    }
+
+    /** Returns the pinned keys, without any text in the file that is not a valid key. */
+    public List<Key> pinnedKeys() {
+        return pinned.stream()
+                .map(KeyText::ofField)
+                .filter(text -> Key.problemOf(text).isEmpty())
+                .map(Key::of)
+                .toList();
     }
 
     /** Returns a copy with the named divider at this position. */
     public Layout withSplit(String name, double position) {
         Map<String, Double> next = new TreeMap<>(splits);
         next.put(name, position);
-        return new Layout(columns, window, filter, next);
+        return new Layout(columns, window, filter, next, pinned);
     }
 }

@@ -2,8 +2,11 @@ package io.ticketing.app.operations.state;
 
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.client.ConnectionState;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +106,19 @@ public record ConsoleState(
             }
         }
         return tokens;
+    }
+
+    /** Returns whether this console holds the key with this fencing token. */
+    public boolean holds(Key key, long fencingToken) {
+        RequestStatus held = new RequestStatus.Granted(fencingToken, true);
+        return requests.stream()
+                .anyMatch(entry -> entry.key().equals(key) && entry.status().equals(held));
+    }
+
+    /** Returns whether the reported holder of a key is this console. */
+    public boolean holds(ReportedKey key) {
+        ObservedHolder holder = key.holder();
+        return holder != null && holds(key.key(), holder.fencingToken());
     }
 
     ConsoleState withProblem(Problem next) {

@@ -90,8 +90,13 @@ final class RequestEvidence {
         return entry.isAcquire() ? acquireEvent(entry, event) : releaseEvent(entry, event, keys);
     }
 
+    /** Returns whether a decision on the entry's key is the server's reaction to this acquire. */
+    static boolean isAnswerTo(RequestEntry entry, long owner, long decidedNanos) {
+        return owner == entry.owner() && decidedNanos - entry.startedNanos() >= 0;
+    }
+
     private static RequestEntry acquireEvent(RequestEntry entry, ReportedEvent event) {
-        boolean answer = event.owner() == entry.owner() && event.atNanos() - entry.startedNanos() >= 0;
+        boolean answer = isAnswerTo(entry, event.owner(), event.atNanos());
         return switch (event.kind()) {
             case GRANTED -> answer ? granted(entry, event.fencingToken(), true) : entry;
             case TIMED_OUT -> answer ? entry.withObservedStatus(new RequestStatus.TimedOut()) : entry;

@@ -36,7 +36,9 @@ public final class ContactPane extends VBox {
      * address may be empty. This method is cheap enough to call many times per second.
      */
     public void show(String holderAddress, Key key) {
-        List<Service> next = Stream.concat(lookup.ofAddress(holderAddress).stream(), lookup.ofKey(key.text()).stream())
+        List<Service> next = Stream.concat(
+                        lookup.ofAddress(holderAddress).stream().filter(_ -> !lookup.isOwn(holderAddress)),
+                        lookup.ofKey(key.text()).stream())
                 .distinct()
                 .toList();
         if (!next.equals(shown)) {

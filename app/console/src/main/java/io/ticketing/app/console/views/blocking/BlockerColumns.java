@@ -77,7 +77,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         blocker -> new Cell.Text(blocker.holder().presence().name()))
                 .shown("PRESENCE", 104, (row, _) -> presence("presence.", row))
                 .essential()
-                .withTooltip(row -> presence("presence.hint.", row));
+                .withTooltip(row -> lookup.isOwn(row.snapshot().address()) ? "" : presence("presence.hint.", row));
         holderColumn("heldKeys", blocker -> new Cell.Whole(blocker.heldKeys()));
         blockerColumn("turns", blocker -> blocker.convoy()
                 .<Cell>map(convoy -> new Cell.Whole(convoy.turns()))

@@ -15,6 +15,8 @@ import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.pages.names.ContactPane;
 import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.console.views.blocking.waitgraph.CyclesPane;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -23,8 +25,10 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
-import io.ticketing.app.operations.state.UndatedWaits;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -62,10 +66,12 @@ final class BlockersPane extends BorderPane implements View {
     private final Label client = Labels.of("", Labels.CUT_IN_MIDDLE);
     private final Button release = Buttons.of(
             "blocker-release", texts.text("release"), MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, this::release);
+    private final Button releaseOwn = Buttons.of(
+            "blocker-release-own", texts.text("own.release"), MaterialDesignL.LOCK_OPEN_OUTLINE, this::releaseOwn);
     private final HBox selectionBar;
     private final Label leftOut = Labels.paragraph("", "hint", "left-out");
     private boolean mayRelease;
-    private UndatedWaits undated = UndatedWaits.NONE;
+    private ConsoleState state = ConsoleState.EMPTY;
 
     BlockersPane(
             BlockersViewModel model,
@@ -83,11 +89,13 @@ final class BlockersPane extends BorderPane implements View {
                 Buttons.of("blocker-timeline", texts.text("timeline"), MaterialDesignC.CHART_TIMELINE, () -> selected()
                         .ifPresent(row -> routes.open().accept(row.snapshot().subject()))),
                 release,
+                releaseOwn,
                 client,
                 contact);
         client.setId("blocker-client");
         release.getStyleClass().add("danger-button");
         release.managedProperty().bind(release.visibleProperty());
+        releaseOwn.managedProperty().bind(releaseOwn.visibleProperty());
         Ems.prefWidth(contact, 400);
         HBox.setHgrow(contact, Priority.ALWAYS);
         contact.setAlignment(Pos.CENTER_LEFT);
@@ -113,7 +121,7 @@ final class BlockersPane extends BorderPane implements View {
         table.rowState("convoy", row -> row.value().kind() == BlockerRow.Kind.CONVOY);
         table.rowState("key", row -> row.value().kind() == BlockerRow.Kind.KEY);
         table.decorate(
-                "CAUSED", (cell, row) -> LowerBounds.mark(cell, row.value().isLowerBound(undated)));
+                "CAUSED", (cell, row) -> LowerBounds.mark(cell, row.value().isLowerBound(state.undated())));
         table.decorate("WHO", (cell, row) -> indent(cell, row.value()));
         table.decorate(
                 "TREND",
@@ -166,6 +174,22 @@ final class BlockersPane extends BorderPane implements View {
                 .ifPresent(ask -> ask.accept(row.blocker().keys().getFirst().state())));
     }
 
+    private void releaseOwn() {
+        selected()
+                .flatMap(this::ownKeyOf)
+                .flatMap(SeenLock::of)
+                .map(Intent.Release::new)
+                .ifPresent(routes.releaseOwn());
+    }
+
+    /** Returns the key that a row names, if this console holds it. */
+    private Optional<ReportedKey> ownKeyOf(BlockerRow row) {
+        return row.blocker().keys().stream()
+                .map(Blocker.BlockedKey::state)
+                .filter(key -> row.kind() != BlockerRow.Kind.VICTIM && key.key().equals(row.key()) && state.holds(key))
+                .findFirst();
+    }
+
     private Optional<BlockerRow> selected() {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem()).map(LiveRow::value);
     }
@@ -189,7 +213,7 @@ final class BlockersPane extends BorderPane implements View {
 
     @Override
     public void accept(Frame frame) {
-        undated = frame.state().undated();
+        state = frame.state();
         table.setStale(!frame.state().link().isLive());
         mayRelease = routes.forceReleaseClient().isPresent() && CyclesPane.allowsRelease(frame.state());
         explain(EmptyReason.of(frame.state()));
@@ -209,12 +233,15 @@ final class BlockersPane extends BorderPane implements View {
     }
 
     private void describe(BlockerRow row) {
+        Optional<ReportedKey> own = ownKeyOf(row);
         Optional<Blocker.Convoy> convoy = row.blocker().convoy().filter(_ -> row.isConvoyHolder());
-        client.setText(
-                convoy.map(turns -> texts.text("convoy.why", turns.turns(), Formats.duration(turns.meanTurnNanos())))
-                        .orElseGet(() -> row.snapshot().name(NameTable.EMPTY)));
-        contact.show(convoy.isPresent() ? "" : row.snapshot().address(), row.key());
-        release.setVisible(mayRelease && row.isHolder());
+        client.setText(own.map(key -> texts.text("own", KeyText.escaped(key.key()), key.waiters()))
+                .or(() -> convoy.map(
+                        turns -> texts.text("convoy.why", turns.turns(), Formats.duration(turns.meanTurnNanos()))))
+                .orElseGet(() -> row.snapshot().name(NameTable.EMPTY)));
+        contact.show(convoy.isPresent() || own.isPresent() ? "" : row.snapshot().address(), row.key());
+        release.setVisible(mayRelease && row.isHolder() && own.isEmpty());
+        releaseOwn.setVisible(mayRelease && own.isPresent());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.blocking;
 
+import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -23,4 +24,5 @@ public record BlockingRoutes(
         ObjLongConsumer<Key> openAt,
         Optional<ObjLongConsumer<Key>> forceRelease,
         Optional<Consumer<ReportedKey>> forceReleaseClient,
+        Consumer<Intent.Release> releaseOwn,
         Runnable connect) {}

@@ -6,6 +6,7 @@ import io.ticketing.app.console.kit.LeaseBar;
 import io.ticketing.app.console.kit.LiveCell;
 import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.status.LowerBounds;
+import io.ticketing.app.operations.columns.Column;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.output.export.Cell;
@@ -15,6 +16,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.css.PseudoClass;
@@ -27,6 +29,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** Renders the cells of the key table that show more than text. */
@@ -55,17 +58,21 @@ final class KeyCells {
                 "WAITERS",
                 (cell, row) ->
                         cell.icon(row.state().waiters() > 0 ? MaterialDesignC.CLOCK_OUTLINE : null, "waiting-icon"));
+        table.draw("CHANGED", KeyCells::lastChange);
         table.decorate("LONGEST_WAIT", this::markLowerBound);
         table.draw("STATE", cell -> (row, nowNanos) -> showStatus(cell, row.status(nowNanos)));
         table.draw("REMAINING", this::lease);
     }
 
     /**
-     * Adds an icon if this console holds the lock, or another icon if the key was requested together with other keys.
+     * Adds an icon if the key is pinned, held by this console, or was requested together with other keys.
      */
     private void markKey(LiveCell<KeyRow> cell, KeyRow row) {
         int together = row.state().setKeys().size();
-        if (row.isOurs()) {
+        if (row.isPinned) {
+            cell.icon(MaterialDesignP.PIN, "pin-icon");
+            cell.hint("pinned", () -> texts.text("pin.hint"));
+        } else if (row.isOurs()) {
             cell.icon(MaterialDesignA.ACCOUNT_CHECK, "ours-icon");
             cell.hint("ours", () -> texts.text("ours"));
         } else {
@@ -74,12 +81,25 @@ final class KeyCells {
         }
     }
 
+    /** Renders the time since the last change, which the placeholder of a pinned key does not have. */
+    private static LiveCell.Renderer<KeyRow> lastChange(LiveCell<KeyRow> cell) {
+        Column<ReportedKey> column = KeyColumns.ALL.get("CHANGED");
+        return (row, nowNanos) ->
+                cell.setText(row.isGone() && row.holder() == null ? "" : column.text(row.state(), nowNanos));
+    }
+
     private void markLowerBound(LiveCell<KeyRow> cell, KeyRow row) {
         LowerBounds.mark(cell, state.get().undated().isLowerBound(row.state()));
     }
 
     private void markHolder(LiveCell<KeyRow> cell, KeyRow row) {
         ObservedHolder holder = row.holder();
+        if (holder != null && row.isOurs()) {
+            cell.setText(names.get().ownClient(holder.address()));
+            cell.icon(null, "ours-icon");
+            cell.hint("ours", () -> texts.text("ours"));
+            return;
+        }
         Optional<String> last =
                 holder == null ? Optional.empty() : state.get().inherited().lastAddress(row.key(), holder);
 

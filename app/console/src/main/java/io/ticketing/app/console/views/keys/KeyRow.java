@@ -35,6 +35,9 @@ public final class KeyRow {
     /** Used by {@link StationaryRows} to mark the rows that keep their positions. */
     boolean isStationary;
 
+    /** Used by {@link KeysViewModel} to mark the rows of the {@link PinnedKeys}. */
+    boolean isPinned;
+
     /** Used by {@link MarkedRows} to mark the rows of a multiple selection. */
     boolean isMarked;
 

@@ -8,12 +8,12 @@ import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.InheritedHolders;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +98,13 @@ public final class KeysViewModel {
     private KeyFilter filterBeforeScope = KeyFilter.NONE;
 
     private boolean selectsFirstOfScope;
+    private boolean revealsNewPin;
+    private PinnedKeys pins = PinnedKeys.NONE;
+    private List<KeyRow> pinnedRows = List.of();
+
+    /** The rows that are shown only because they are pinned. Exports and "select all" leave them out. */
+    private List<KeyRow> onlyPinned = List.of();
+
     private int examinations;
     private long examinedNanos;
 
@@ -138,13 +145,44 @@ public final class KeysViewModel {
     /** Returns the keys that pass the filter, in display order. Writing the result fails until all keys are loaded. */
     Sheet<ReportedKey> sheet(ClockMapping now) {
         Sheet<ReportedKey> sheet = KeyColumns.ALL.sheet(
-                shown.stream().filter(row -> !row.isGone()).map(KeyRow::state).toList(), now);
+                passingRows().filter(row -> !row.isGone()).map(KeyRow::state).toList(), now);
         if (isPartial() || (shown.isEmpty() && state.link().isReading())) {
             return new Sheet<>(sheet.fields(), _ -> {
                 throw new ProblemException(AppProblem.of("keys.loading"));
             });
         }
         return sheet;
+    }
+
+    private Stream<KeyRow> passingRows() {
+        return shown.stream().filter(row -> !row.isPinned || !onlyPinned.contains(row));
+    }
+
+    /** Returns the keys that stay at the top, whatever the filter and the order, even while nobody holds them. */
+    public List<Key> pinnedKeys() {
+        return pins.keys();
+    }
+
+    public void setPinnedKeys(List<Key> keys) {
+        if (!keys.equals(pins.keys())) {
+            pins = new PinnedKeys(keys);
+            orderFromScratch();
+        }
+    }
+
+    /** Pins a key and scrolls to the selection, or unpins a key that is pinned. */
+    public void togglePin(Key key) {
+        List<Key> next = new ArrayList<>(pins.keys());
+        if (!next.remove(key)) {
+            next.add(key);
+            revealsNewPin = true;
+        }
+        setPinnedKeys(next);
+    }
+
+    /** Returns the instant that the table shows. */
+    public long nowNanos() {
+        return clocks.shownNanos();
     }
 
     /** Returns the number of keys before filtering, at the time when the displayed rows were computed. */
@@ -185,6 +223,9 @@ public final class KeysViewModel {
      * filter is assumed to hide every key that is not already shown.
      */
     private boolean isHidden(Key key) {
+        if (pins.contains(key)) {
+            return false;
+        }
         if (filter.get().goneOnly()) {
             return shown.indexOfKey(key) < 0;
         }
@@ -270,7 +311,7 @@ public final class KeysViewModel {
 
     /** Returns a view of the keys for single lookups. Use {@link #examine} for work that reads all keys. */
     public LiveKeys liveKeys() {
-        return new LiveKeys(rows, state.inherited(), InheritedHolders.inheritedUntilNanos(state));
+        return new LiveKeys(rows, state);
     }
 
     /**
@@ -315,10 +356,12 @@ public final class KeysViewModel {
         if (isPartial()) {
             return;
         }
-        if (!shown.isEmpty() && shown.indexOfKey(selectedKey.get()) < 0) {
-            selectedKey.set(shown.getFirst().key());
+        List<KeyRow> all = onlyPinned.isEmpty() ? shown : passingRows().toList();
+        int selected = shown.indexOfKey(selectedKey.get());
+        if (!all.isEmpty() && (selected < 0 || onlyPinned.contains(shown.get(selected)))) {
+            selectedKey.set(all.getFirst().key());
         }
-        marked.set(shown);
+        marked.set(all);
     }
 
     /** Returns the key with the most waiters, ignoring the filter. */
@@ -455,26 +498,46 @@ public final class KeysViewModel {
         Comparator<ReportedKey> byColumn = sortColumn.equals(CONTENDED_FIRST)
                 ? (one, other) -> Boolean.compare(one.waiters() == 0, other.waiters() == 0)
                 : KeyColumns.ALL.get(sortColumn).order(ascending, now);
+        List<KeyRow> pinned = pins.rowsIn(rows, !isPreview && (state.link().isLive() || !isEmpty()));
         worker.execute(() -> {
             List<KeyRow> all = rowOrder.update(changed, byColumn, sortsAll);
-            List<KeyRow> passed =
-                    wanted.map(Supplier::get).map(rowOrder::passing).orElse(all);
+            Optional<Predicate<KeyRow>> test = wanted.map(Supplier::get);
+            List<KeyRow> passed = test.map(rowOrder::passing).orElse(all);
+            List<KeyRow> failed = pinned.stream()
+                    .filter(row ->
+                            row.isGone() || (test.isPresent() && !test.get().test(row)))
+                    .toList();
+            List<KeyRow> order = rowOrder.pinnedFirst(pinned, passed);
             fx.execute(() -> {
                 showsPreview = isPreview;
-                ordered(passed, all.size(), isAfresh);
+                total.set(all.size());
+                passing.set(passed.size());
+                markPinned(pinned, failed);
+                ordered(order, isAfresh);
             });
         });
     }
 
-    private void ordered(List<KeyRow> order, int all, boolean isAfresh) {
-        total.set(all);
+    private void markPinned(List<KeyRow> pinned, List<KeyRow> notPassing) {
+        pinnedRows.forEach(row -> row.isPinned = false);
+        pinned.forEach(row -> row.isPinned = true);
+        pinnedRows = pinned;
+        onlyPinned = notPassing;
+    }
+
+    private void ordered(List<KeyRow> order, boolean isAfresh) {
         marked.dropGone();
-        passing.set(order.size());
         shown.swap(next -> {
             if (isAfresh) {
                 order.forEach(next::add);
             } else {
-                stationaryRows.arrange(shown, order, selectedKey.get(), rows::current, next);
+                stationaryRows.arrange(
+                        shown,
+                        order,
+                        pinnedRows.stream().map(KeyRow::key).toList(),
+                        selectedKey.get(),
+                        rows::current,
+                        next);
             }
         });
         // Rows that were held in place must move once they are no longer held, even on an idle server.
@@ -484,9 +547,12 @@ public final class KeysViewModel {
             // The filter or the set of keys to show changed while the worker was busy, so this order is already out of
             // date.
             orderNow();
-        } else if (selectsFirstOfScope && !shown.isEmpty()) {
+        } else if (selectsFirstOfScope && shown.size() > onlyPinned.size()) {
             selectsFirstOfScope = false;
-            selectedKey.set(shown.getFirst().key());
+            selectedKey.set(passingRows().findFirst().orElseThrow().key());
+            revealed.run();
+        } else if (revealsNewPin) {
+            revealsNewPin = false;
             revealed.run();
         }
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.keys;
 
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.InheritedHolders;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.ClientLocks;
@@ -17,13 +18,15 @@ import java.util.stream.Stream;
  */
 public final class LiveKeys {
     private final KeyRows rows;
+    private final ConsoleState console;
     private final InheritedHolders inherited;
     private final long inheritedUntilNanos;
 
-    LiveKeys(KeyRows rows, InheritedHolders inherited, long inheritedUntilNanos) {
+    LiveKeys(KeyRows rows, ConsoleState console) {
+        this.console = console;
         this.rows = rows;
-        this.inherited = inherited;
-        this.inheritedUntilNanos = inheritedUntilNanos;
+        this.inherited = console.inherited();
+        this.inheritedUntilNanos = InheritedHolders.inheritedUntilNanos(console);
     }
 
     /** Returns the key's state, or empty if the server has no such key. */
@@ -67,6 +70,11 @@ public final class LiveKeys {
                 .lastAddress(key, holder)
                 .map(address -> ClientId.lastSeenAt(address, holder))
                 .orElseGet(() -> ClientId.of(holder, inheritedUntilNanos));
+    }
+
+    /** Returns whether this console holds the key. */
+    public boolean isOurs(ReportedKey key) {
+        return console.holds(key);
     }
 
     /** Returns the keys that the client surely or probably holds. */

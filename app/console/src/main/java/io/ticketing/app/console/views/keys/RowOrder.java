@@ -1,13 +1,16 @@
 package io.ticketing.app.console.views.keys;
 
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Keeps all rows sorted. While the sort column stays the same, only changed rows are sorted again. The lists are
@@ -17,6 +20,7 @@ import java.util.function.Predicate;
 final class RowOrder {
     private final List<KeyRow> sorted = new ArrayList<>();
     private final List<KeyRow> passing = new ArrayList<>();
+    private final List<KeyRow> pinnedFirst = new ArrayList<>();
 
     /**
      * Returns the order after the given rows were added, changed or removed. Ties are broken by key. The result is
@@ -58,6 +62,18 @@ final class RowOrder {
             }
             sorted.set(place + i, moved[i]);
         }
+    }
+
+    /** Returns the pinned rows, followed by the rows of all other keys. The result is valid until the next call. */
+    List<KeyRow> pinnedFirst(List<KeyRow> pinned, List<KeyRow> rows) {
+        pinnedFirst.clear();
+        if (pinned.isEmpty()) {
+            return rows;
+        }
+        Set<Key> keys = pinned.stream().map(KeyRow::key).collect(Collectors.toSet());
+        pinnedFirst.addAll(pinned);
+        rows.stream().filter(row -> !keys.contains(row.key())).forEachOrdered(pinnedFirst::add);
+        return pinnedFirst;
     }
 
     /** Returns the rows that pass the filter, in order. The result is valid until the next call. */

@@ -42,11 +42,13 @@ final class StationaryRows {
      * Fills the empty list {@code next} with the sorted rows, arranged around the rows that keep their positions. A
      * kept row moves up only if too few rows remain to fill the positions above it.
      *
+     * @param pinned the keys at the top of {@code sorted}, whose positions no other row may keep
      * @param current maps a displayed row to the row that now represents its key
      */
     void arrange(
             RowList shown,
             List<KeyRow> sorted,
+            List<Key> pinned,
             @Nullable Key selected,
             UnaryOperator<KeyRow> current,
             List<KeyRow> next) {
@@ -56,7 +58,8 @@ final class StationaryRows {
                 .sorted()
                 .distinct();
         int[] places = IntStream.concat(IntStream.range(0, held), below)
-                .filter(place -> place < shown.size())
+                .filter(place -> place >= pinned.size() && place < shown.size())
+                .filter(place -> !pinned.contains(shown.get(place).key()))
                 .toArray();
         if (places.length == 0) {
             sorted.forEach(next::add);

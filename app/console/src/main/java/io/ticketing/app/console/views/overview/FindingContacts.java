@@ -18,7 +18,9 @@ public final class FindingContacts {
     /** Returns a line that names the first few clients involved in a finding, or an empty string if there are none. */
     public static String line(Finding finding, NameLookup lookup) {
         Texts texts = Texts.forPackageOf(FindingContacts.class);
-        List<String> all = addresses(finding);
+        List<String> all = finding.clients().stream().anyMatch(client -> lookup.isOwn(client.address()))
+                ? withPorts(finding.clients())
+                : addresses(finding);
         String some = all.stream().limit(MAX_NAMED).map(lookup::client).collect(Collectors.joining(", "));
         if (all.isEmpty()) {
             return "";
@@ -37,6 +39,10 @@ public final class FindingContacts {
         if (hosts.size() == clients.size() || clients.size() > MAX_NAMED) {
             return hosts;
         }
+        return withPorts(clients);
+    }
+
+    private static List<String> withPorts(List<ClientSnapshot> clients) {
         return clients.stream()
                 .map(client -> client.address().isEmpty() ? client.host() : client.address())
                 .sorted()

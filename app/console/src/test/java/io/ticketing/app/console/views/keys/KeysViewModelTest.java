@@ -38,6 +38,43 @@ class KeysViewModelTest {
     }
 
     @Test
+    void aPinnedKeyStaysAtTheTopWhileItComesAndGoes() {
+        accept(true, held("a", 1, now), held("z", 2, now));
+        model.selectedKeyProperty().set(Key.of("z"));
+        model.togglePin(Key.of("z"));
+        model.stationaryRows().hold(5);
+        gone("z");
+        passSeconds(1);
+        assertThat(shownKeys()).containsExactly("z", "a");
+        assertThat(model.shown().getFirst().holder()).isNull();
+
+        accept(false, held("z", 3, now + 9 * SECOND));
+        passSeconds(1);
+        assertThat(shownKeys()).containsExactly("z", "a");
+        assertThat(model.shown().getFirst().status(now)).isEqualTo(KeyStatus.HELD);
+
+        model.togglePin(Key.of("z"));
+        assertThat(shownKeys()).containsExactly("a", "z");
+    }
+
+    @Test
+    void aPinnedKeyThatFailsTheFilterIsShownButNotSelectedWithTheMatches() {
+        accept(true, held("a1", 1, now), held("a2", 2, now), held("z", 3, now));
+        model.togglePin(Key.of("z"));
+        model.showOnly("a", key -> key.text().startsWith("a"));
+        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("a1"));
+        model.markAll();
+        assertThat(shownKeys()).containsExactly("z", "a1", "a2");
+        assertThat(model.marked().states().map(key -> key.key().text())).containsExactly("a1", "a2");
+    }
+
+    @Test
+    void aPinnedKeyIsNotCalledFreeBeforeTheKeysAreKnown() {
+        model.togglePin(Key.of("z"));
+        assertThat(shownKeys()).isEmpty();
+    }
+
+    @Test
     void rowsComeInTheOrderOfTheirKeys() {
         accept(true, held("b", 2, now + SECOND), held("a", 1, now + SECOND));
 

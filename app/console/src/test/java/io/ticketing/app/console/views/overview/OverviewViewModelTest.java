@@ -43,6 +43,7 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -115,6 +116,7 @@ class OverviewViewModelTest {
                 none.patterns(),
                 List.of(),
                 KeyProfile.UNKNOWN,
+                Map.of(),
                 diagnosis);
         return new OverviewSnapshot(
                 store.state(),

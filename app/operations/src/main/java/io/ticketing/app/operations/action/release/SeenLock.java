@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.action.release;
 
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -66,6 +67,11 @@ public record SeenLock(Key key, KeySet keys, long fencingToken) {
     /** Returns the keys other than {@link #key} that the same lock covers. */
     public List<Key> otherKeys() {
         return keys.keys().stream().filter(other -> !other.equals(key)).toList();
+    }
+
+    /** Returns whether this console holds the lock. */
+    public boolean isOursIn(ConsoleState state) {
+        return state.holds(key, fencingToken);
     }
 
     ReleaseRequest request() {

@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.client;
 
 import io.ticketing.app.operations.state.clients.ClientId;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ public final class Client {
     private boolean queuesBehindItself;
     private boolean sharesOwnersWithOtherHosts;
     private long lastAcquireNanos = NEVER;
+    private long lastRequestNanos = NEVER;
     private long disconnectedNanos = NEVER;
     private boolean wasDisconnectSeen;
 
@@ -48,6 +50,7 @@ public final class Client {
         mergedInto = other;
         other.acquires += acquires;
         other.grants += grants;
+        other.noteRequest(lastRequestNanos);
         other.openWaits += openWaits;
         other.isConcurrent |= isConcurrent;
         other.queuesBehindItself |= queuesBehindItself;
@@ -108,8 +111,19 @@ public final class Client {
      */
     public void noteAcquire(long atNanos) {
         acquires++;
+        noteRequest(atNanos);
         lastAcquireNanos = Math.max(lastAcquireNanos, atNanos);
         isConcurrent |= openWaits > 0;
+    }
+
+    /** Records the time of an acquire or a release. */
+    public void noteRequest(long atNanos) {
+        lastRequestNanos = Math.max(lastRequestNanos, atNanos);
+    }
+
+    /** Returns when the client was last seen to acquire or release any key. */
+    public OptionalLong lastRequestNanos() {
+        return lastRequestNanos == NEVER ? OptionalLong.empty() : OptionalLong.of(lastRequestNanos);
     }
 
     /** Records a release that the client sent itself. */

@@ -74,7 +74,7 @@ final class DeadHolderCheck implements Check {
                 // A relay also sees the connections close when their node dies, which says nothing about the client.
                 .filter(key ->
                         !now.state().nodes().isRelay() || holder(key).presence() != ObservedHolder.Presence.NOT_SEEN)
-                .filter(key -> !isMeantToOutlastHolder(key, now))
+                .filter(key -> !isMeantToOutlastHolder(key, now) && !now.state().holds(key))
                 .sorted(Comparator.comparing(ReportedKey::key))
                 .toList();
         if (keys.isEmpty()

@@ -39,6 +39,7 @@ public final class DiagnosisEngine {
                 new NodeDownCheck(absences, nodes),
                 new ReplicasDifferCheck(),
                 new RestartCheck(observations),
+                new OwnLockCheck(),
                 new OrphanedGrantCheck(observations.tracker()),
                 new ShortDeadlocksCheck(observations.tracker().listen(new BrokenCycles(observations))),
                 new UnreleasedLocksCheck(),

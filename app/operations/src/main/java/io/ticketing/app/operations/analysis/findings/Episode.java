@@ -131,7 +131,7 @@ final class Episode {
                 worst.lostNanos(),
                 worst.summary(),
                 worst.advice(),
-                worst.nextStep() instanceof NextStep.Release
+                worst.nextStep() instanceof NextStep.Release || worst.nextStep() instanceof NextStep.ReleaseOwn
                         ? new NextStep.ShowTimeline(worst.keys().getFirst())
                         : worst.nextStep(),
                 worst.evidence(),

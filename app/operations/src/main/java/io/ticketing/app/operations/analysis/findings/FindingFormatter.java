@@ -95,6 +95,7 @@ public final class FindingFormatter {
         return switch (step) {
             case NextStep.Release release ->
                 texts.text("step.release", release.keys().size());
+            case NextStep.ReleaseOwn _ -> texts.text("step.own");
             case NextStep.ShowKeys _ -> texts.text("step.keys");
             case NextStep.ShowTimeline _ -> texts.text("step.timeline");
             case NextStep.ShowPattern _ -> texts.text("step.pattern");
@@ -209,6 +210,7 @@ public final class FindingFormatter {
         return switch (part) {
             case Key key -> lookup.key(key);
             case KeyPattern pattern -> pattern.shown();
+            case ClientSnapshot snapshot when lookup.isOwn(snapshot.address()) -> texts.text("own.client");
             case ClientSnapshot snapshot -> lookup.client(snapshot.host());
             case Subject subject -> SubjectNames.name(subject, lookup);
             case FindingMessage.Span span -> Formats.duration(span.nanos());

@@ -7,6 +7,8 @@ import java.util.Set;
 public enum FindingKind {
     /** One grant lasts far longer than usual while other clients want its key. */
     HANGING_HOLDER,
+    /** The operator holds a key in this console while other clients want it. Only that console can tell. */
+    OWN_LOCK,
     /** Holders take turns, but the queue never empties. */
     HOT_KEY,
     /** Holders keep working after their lease has ended, or come close to doing so. */

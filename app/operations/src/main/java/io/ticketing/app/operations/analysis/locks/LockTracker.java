@@ -374,6 +374,7 @@ public final class LockTracker {
         if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED) {
             registry.noteRelease(event, hold.client());
             lastReleaser = hold.client().current();
+            lastReleaser.noteRequest(event.atNanos());
             if (hold.leaseNanos() > 0 && hold.lastedNanos() > hold.leaseNanos() && showsWork(hold)) {
                 releasedLate(new LateRelease(
                         event.keys().getFirst(),

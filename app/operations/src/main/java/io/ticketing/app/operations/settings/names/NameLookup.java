@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.settings.names;
 
+import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -31,11 +32,28 @@ public interface NameLookup {
     /** Returns whether there are no names to look up: no services are configured, and reverse DNS lookups are off. */
     boolean isEmpty();
 
+    /** Returns whether this {@code host:port} is a connection of the console that shows it. A host alone never is. */
+    default boolean isOwn(String address) {
+        return false;
+    }
+
+    /** Formats the holder of a lock that is known to be the console's own, even if the server has lost its address. */
+    default String ownClient(String address) {
+        return isOwn(address) ? client(address) : ownName();
+    }
+
+    private static String ownName() {
+        return Texts.forPackageOf(NameLookup.class).text("you");
+    }
+
     /**
      * Returns the name of the client's token, which the server has verified. Without one, returns the service name of
-     * the {@code host:port} or host, or else its reverse DNS name.
+     * the {@code host:port} or host, or else its reverse DNS name. The console itself is called "you".
      */
     default Optional<String> clientName(String address) {
+        if (isOwn(address)) {
+            return Optional.of(ownName());
+        }
         String tokenName = ClientAddress.tokenName(address);
         return tokenName.isEmpty()
                 ? ofAddress(address).map(Service::name).or(() -> hostName(address))

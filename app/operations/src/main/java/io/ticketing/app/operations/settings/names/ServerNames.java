@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.settings.names;
 
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.OwnAddresses;
 import io.ticketing.observer.ClientAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
  */
 public final class ServerNames implements NameLookup {
     private final ReverseDnsCache reverse;
+    private final OwnAddresses own = new OwnAddresses();
     private NameTable table = NameTable.EMPTY;
     private volatile NameTable builtIn = NameTable.EMPTY;
     private volatile NameTable current = NameTable.EMPTY;
@@ -97,6 +99,16 @@ public final class ServerNames implements NameLookup {
         return isLookupAllowed
                 ? AddressRange.address(ClientAddress.withoutName(address)).flatMap(reverse::of)
                 : Optional.empty();
+    }
+
+    /** Returns the addresses that are called "you". The window keeps them up to date. */
+    public OwnAddresses own() {
+        return own;
+    }
+
+    @Override
+    public boolean isOwn(String address) {
+        return own.contains(address);
     }
 
     @Override

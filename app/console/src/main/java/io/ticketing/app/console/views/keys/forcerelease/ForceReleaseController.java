@@ -8,6 +8,7 @@ import io.ticketing.app.console.views.keys.LiveKeys;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -39,6 +40,7 @@ public final class ForceReleaseController {
     private final Consumer<Intent> intents;
     private final Supplier<@Nullable Window> window;
     private final NameLookup lookup;
+    private final InsightSource insights;
     private @Nullable LiveReleaseDialog dialog;
     private Optional<Target> dialogTarget = Optional.empty();
 
@@ -62,7 +64,9 @@ public final class ForceReleaseController {
             Supplier<ConsoleState> state,
             Consumer<Intent> intents,
             Supplier<@Nullable Window> window,
-            NameLookup lookup) {
+            NameLookup lookup,
+            InsightSource insights) {
+        this.insights = insights;
         this.keys = keys;
         this.state = state;
         this.intents = intents;
@@ -151,7 +155,7 @@ public final class ForceReleaseController {
         if (locks.isEmpty()) {
             return () -> refuse(texts.text(state.get().link().isLive() ? "list.none" : "list.stale"));
         }
-        ReleaseList list = ReleaseList.of(locks, now);
+        ReleaseList list = ReleaseList.of(locks, now, context::factsOf);
         return () -> {
             ReleaseListDialog next = new ReleaseListDialog(list, origin, context);
             if (!choice.probable().isEmpty()) {
@@ -174,7 +178,9 @@ public final class ForceReleaseController {
     private Optional<ReleaseContext> context() {
         return openDialog().isPresent()
                 ? Optional.empty()
-                : state.get().target().map(server -> new ReleaseContext(server, keys, lookup, intents, window.get()));
+                : state.get()
+                        .target()
+                        .map(server -> new ReleaseContext(server, keys, lookup, insights, intents, window.get()));
     }
 
     private Optional<LiveReleaseDialog> openDialog() {

@@ -1,12 +1,14 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.Ems;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.NamedValue;
 import io.ticketing.app.console.pages.names.ContactPane;
 import io.ticketing.app.console.views.keys.LiveKeys;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
+import io.ticketing.app.operations.analysis.HoldFacts;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -14,8 +16,10 @@ import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -23,11 +27,12 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 
 /**
- * Asks for confirmation before it releases one lock of another client. While it is open, it follows the key and warns
+ * Shows the facts about one lock, and asks whether to release it. While it is open, it follows the key and warns
  * if the holder changes.
  */
 final class ForceReleaseDialog implements LiveReleaseDialog {
-    private static final double TEXT_WIDTH = 520;
+    private static final double TEXT_WIDTH = 560;
+    private static final double CONTACT_WIDTH = 340;
 
     private final Texts texts = Texts.forPackageOf(ForceReleaseDialog.class);
     private final Label sentence = Labels.note("force-sentence");
@@ -35,6 +40,7 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
     private final Label warning = Labels.note("force-standing", "problem", "force-standing");
     private final Label next = Labels.note("force-next");
     private final NamedValue nextRow = new NamedValue(texts.text("next"), next);
+    private final HoldFactsPane hold = new HoldFactsPane();
     private final ReleaseConfirmation confirmation;
     private final Button wholeClient;
     private final ReleaseContext context;
@@ -42,6 +48,9 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
     private final String address;
     private ForceReleaseModel model;
     private HolderState holderState;
+
+    /** Whether the lock was granted to this console. That stays true when the lock ends. */
+    private boolean isOwn;
 
     /**
      * Creates the dialog.
@@ -54,8 +63,7 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
         this.context = context;
         this.address = context.keys().liveKeys().addressOf(opened.lock().key(), opened.seen());
         this.holderState = HolderStates.among(Stream::empty).of(opened.seen());
-        this.confirmation =
-                new ReleaseConfirmation(List.of(opened.lock()), context.server(), context.owner(), this::release);
+        this.confirmation = new ReleaseConfirmation(List.of(opened.lock()), context, this::release);
         this.wholeClient = confirmation.addButton("force-client", () -> {
             confirmation.close();
             askForClient.run();
@@ -75,11 +83,10 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
 
     @Override
     public void show() {
-        ContactPane contact = new ContactPane(context.lookup());
-        contact.show(address, opened.lock().key());
+
         sentence.setText(texts.text("sentence", ReleaseConfirmation.nameOf(context.server())));
         render();
-        confirmation.show(TEXT_WIDTH, sentence, facts(), holder, contact, warning);
+        confirmation.show(TEXT_WIDTH, sentence, facts(), holder, warning);
     }
 
     private Node facts() {
@@ -95,12 +102,26 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
                                 texts.text("column.key"),
                                 Labels.paragraph(KeyText.escaped(opened.lock().key()), "details-key")),
                         set,
-                        new NamedValue(texts.text("column.holder"), Labels.paragraph(who(address))),
+                        new NamedValue(
+                                texts.text("column.holder"),
+                                Labels.paragraph(isOwn ? context.lookup().ownClient(address) : who(address))),
                         new NamedValue(
                                 texts.text("column.token"),
                                 Labels.uncut(Formats.unsigned(opened.seen().fencingToken()), "mono")),
-                        nextRow);
+                        hold,
+                        nextRow,
+                        contactRow());
         return facts;
+    }
+
+    private Node contactRow() {
+        ContactPane contact = new ContactPane(context.lookup());
+        contact.show(address, opened.lock().key());
+        Ems.prefWidth(contact, CONTACT_WIDTH);
+        Node row = new NamedValue(
+                texts.text("contact"), contact.isVisible() ? contact : Labels.paragraph(texts.text("contact.none")));
+        row.setVisible(!isOwn);
+        return row;
     }
 
     @Override
@@ -108,11 +129,30 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
         ForceReleaseModel current = model.with(
                 context.keys().liveKeys().state(opened.lock().key()).orElse(null),
                 state.link().isLive());
+        isOwn |= opened.lock().isOursIn(state);
+        showHold(current, state);
         if (!current.equals(model)) {
             model = current;
             render();
             confirmation.fit();
         }
+    }
+
+    private void showHold(ForceReleaseModel current, ConsoleState state) {
+        Optional<HoldFacts> facts = context.factsOf(opened.lock());
+        ReportedKey key = current.now();
+        hold.setVisible(current.isAllowed());
+        if (key != null && current.isAllowed()) {
+            hold.show(key, facts, state, context.keys().nowNanos());
+        }
+        confirmation.advise(
+                isOwn && current.isAllowed() ? List.of(opened.lock()) : List.of(),
+                current.waiters(),
+                !isOwn,
+                facts.filter(_ -> !isOwn)
+                        .flatMap(UseWarning::of)
+                        .map(use -> texts.text("use." + use))
+                        .orElse(""));
     }
 
     @Override
@@ -141,7 +181,7 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
     private void render() {
         next.setText(nextWaiterText());
         nextRow.setVisible(model.isAllowed());
-        holder.setText(model.isAllowed() ? texts.text("holder." + holderState) : "");
+        holder.setText(model.isAllowed() && !isOwn ? texts.text("holder." + holderState) : "");
         warning.setText(warningText());
         confirmation.setPossible(model.isAllowed());
     }

@@ -2,8 +2,12 @@ package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.analysis.HoldFacts;
+import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -15,4 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param owner the window that the dialog belongs to
  */
 record ReleaseContext(
-        Target server, KeysViewModel keys, NameLookup lookup, Consumer<Intent> intents, @Nullable Window owner) {}
+        Target server,
+        KeysViewModel keys,
+        NameLookup lookup,
+        InsightSource insights,
+        Consumer<Intent> intents,
+        @Nullable Window owner) {
+    /** Returns what the analysis knows about a lock of the open dialog. Any thread may call this. */
+    Optional<HoldFacts> factsOf(SeenLock lock) {
+        return Optional.ofNullable(insights.newest().holds().get(lock.key()))
+                .filter(facts -> facts.fencingToken() == lock.fencingToken());
+    }
+}

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * them all. It then shows the outcome for each lock.
  */
 final class ReleaseListDialog implements LiveReleaseDialog {
-    private static final double WIDTH = 720;
+    private static final double WIDTH = 1_000;
     private static final double ROW_HEIGHT = 24;
     private static final int MAX_ROWS_IN_SIGHT = 8;
 
@@ -50,6 +50,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
     private final ReleaseListFormatter formatter = new ReleaseListFormatter();
     private final Label sentence = Labels.note("force-sentence");
     private final Label holders = Labels.note("force-holder");
+    private final Label activity = Labels.note("force-activity");
     private final Label doubt = Labels.note("force-probable");
     private final Label warning = Labels.note("force-standing", "problem", "force-standing");
     private final ReleaseContext context;
@@ -70,14 +71,15 @@ final class ReleaseListDialog implements LiveReleaseDialog {
         this.list = list;
         this.origin = origin;
         this.context = context;
-        this.confirmation = new ReleaseConfirmation(list.locks(), context.server(), context.owner(), this::release);
+        this.confirmation = new ReleaseConfirmation(list.locks(), context, this::release);
         this.table = new LiveTable<>(
                 "force-locks",
-                new ReleaseListColumns(context.lookup()),
+                new ReleaseListColumns(
+                        context.lookup(), context.keys().state().nodes().isRelay()),
                 FXCollections.observableArrayList(
                         rowIndexes().sorted(Comparator.comparing(this::riskAt)).toList()),
                 this::line,
-                () -> 0);
+                context.keys()::nowNanos);
         doubt.setText(origin == Origin.PROBABLE ? texts.text("probable.added") : "");
     }
 
@@ -146,7 +148,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
             contact.show(first.address(), first.lock().key());
         }
         render();
-        confirmation.show(WIDTH, sentence, holders, contact, table, doubt, warning);
+        confirmation.show(WIDTH, sentence, holders, activity, contact, table, doubt, warning);
     }
 
     @SuppressWarnings("ReferenceEquality") // The status is large, and is the same object while unchanged.
@@ -194,7 +196,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
 
     @Override
     public Runnable examineKeys(LiveKeys keys) {
-        ReleaseList next = list.at(keys);
+        ReleaseList next = list.at(keys, context::factsOf);
         return () -> {
             list = next;
             render();
@@ -209,15 +211,30 @@ final class ReleaseListDialog implements LiveReleaseDialog {
             holders.setText(isLive ? formatter.holders(list) : "");
             warning.setText(disabledReason().orElseGet(() -> isLive ? "" : texts.text("list.blind")));
             confirmation.setPossible(disabledReason().isEmpty());
+            showStakes();
         } else {
             sentence.setText(new RequestStatusFormatter(context.lookup()).of(known));
             holders.setText(texts.text("list.audited", ReleaseConfirmation.nameOf(context.server())));
             warning.setText("");
+            activity.setText("");
         }
-        table.render(0);
+        table.render(context.keys().nowNanos());
         if (!displayedTexts().equals(before)) {
             confirmation.fit();
         }
+    }
+
+    private void showStakes() {
+        Stakes stakes = list.stakes();
+        activity.setText(
+                isLive && list.held() > 0
+                        ? formatter.activity(stakes, context.keys().nowNanos())
+                        : "");
+        confirmation.advise(
+                isLive ? stakes.own() : List.of(),
+                stakes.waitersOfOwn(),
+                !list.counts().isEmpty() || origin == Origin.TYPED,
+                formatter.useWarnings(stakes));
     }
 
     private List<String> displayedTexts() {

@@ -19,6 +19,7 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -139,6 +140,7 @@ class ContentionViewModelTest {
                         List.of(),
                         List.of(),
                         KeyProfile.UNKNOWN,
+                        Map.of(),
                         InsightSnapshot.NONE.diagnosis())))
                 .isEqualTo("17 events missed, 1,200 quieter rows not shown, 30 waits not tracked, 4 holds not tracked");
     }

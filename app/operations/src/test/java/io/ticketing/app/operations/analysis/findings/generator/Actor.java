@@ -83,6 +83,10 @@ public final class Actor {
         program = processes.get();
     }
 
+    Ticket lastTaken() {
+        return kept.getLast();
+    }
+
     private Job job(String key, double holdSeconds, double pauseSeconds) {
         return new Job(() -> key, waitSeconds, leaseSeconds, () -> holdSeconds, () -> pauseSeconds);
     }

@@ -9,6 +9,8 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.WireVersion;
@@ -187,5 +189,23 @@ public final class Scene {
 
     public Findings findings() {
         return new Findings(assess());
+    }
+
+    /** Makes the lock that a client has taken last the console's own. */
+    public void adopt(Actor operator) {
+        Ticket ticket = operator.lastTaken();
+        store.dispatch(new Action.RequestStarted(
+                RequestEntry.acquire(ticket.token(), ticket.keys().first(), 0, 600, 0, observedNanos)));
+        store.dispatch(new Action.RequestEnded(
+                ticket.token(), new RequestStatus.Granted(ticket.token(), true), observedNanos));
+    }
+
+    /** Delivers the reply to the console's release of that lock, of which the observer knows nothing yet. */
+    public void confirmRelease(Actor operator) {
+        Ticket ticket = operator.lastTaken();
+        store.dispatch(new Action.RequestStarted(RequestEntry.release(
+                0, RequestEntry.Kind.RELEASE, ticket.keys().first(), ticket.token(), "", observedNanos)));
+        store.dispatch(new Action.RequestEnded(
+                0, new RequestStatus.Released(new RequestStatus.NextHolder.NotYetKnown()), observedNanos));
     }
 }

@@ -1,0 +1,45 @@
+package io.ticketing.app.console.views.keys.forcerelease;
+
+import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.analysis.HoldFacts;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Sums up what depends on a list of locks. It is computed on the worker thread, because the list can be long.
+ *
+ * @param own the locks that this console holds
+ * @param warnings the number of other clients' locks to which each warning applies
+ * @param lastActive the facts of the other client that has sent a request most recently, or of any if none has
+ */
+record Stakes(
+        long waiters,
+        List<SeenLock> own,
+        long waitersOfOwn,
+        SortedMap<UseWarning, Long> warnings,
+        Optional<HoldFacts> lastActive) {
+    static Stakes of(List<ReleaseList.Row> rows) {
+        List<ReleaseList.Row> own = rows.stream().filter(ReleaseList.Row::isOwn).toList();
+        List<HoldFacts> others = rows.stream()
+                .filter(row -> !row.isOwn())
+                .flatMap(row -> row.facts().stream())
+                .toList();
+        return new Stakes(
+                waitersOf(rows),
+                own.stream().map(ReleaseList.Row::lock).toList(),
+                waitersOf(own),
+                others.stream()
+                        .flatMap(facts -> UseWarning.of(facts).stream())
+                        .collect(Collectors.groupingBy(use -> use, TreeMap::new, Collectors.counting())),
+                others.stream().max(Comparator.comparingLong(facts -> facts.lastRequestNanos()
+                        .orElse(Long.MIN_VALUE))));
+    }
+
+    private static long waitersOf(List<ReleaseList.Row> rows) {
+        return rows.stream().mapToLong(ReleaseList.Row::waiters).sum();
+    }
+}

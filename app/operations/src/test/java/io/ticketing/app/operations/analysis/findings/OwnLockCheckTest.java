@@ -1,0 +1,63 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import static io.ticketing.app.operations.analysis.findings.FindingKind.OWN_LOCK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Findings;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class OwnLockCheckTest {
+    private final Scene scene = new Scene();
+    private final Actor operator = scene.client();
+
+    @BeforeEach
+    void acquireInTheConsole() {
+        scene.usuallyHeld("stock", 0.1);
+        operator.take("stock");
+        scene.run(2);
+        scene.adopt(operator);
+    }
+
+    @Test
+    void waitersBehindTheOperatorGetOneFindingWithAPlainRelease() {
+        scene.watch("waiters>10");
+        scene.queue(15, "stock");
+        scene.run(90);
+        Findings findings = scene.findings().assertWarnings(OWN_LOCK).assertOffers();
+        assertThat(findings.text(OWN_LOCK)).startsWith("You hold stock, and 15 are waiting.");
+        assertThat(findings.only(OWN_LOCK).nextStep()).isInstanceOf(NextStep.ReleaseOwn.class);
+    }
+
+    @Test
+    void aLockThatNobodyWantsIsNoFindingEvenIfItsConnectionCloses() {
+        scene.run(10);
+        operator.crash();
+        scene.run(30);
+        scene.findings().assertSeverity(OWN_LOCK, null).assertSeverity(FindingKind.DEAD_HOLDER, null);
+    }
+
+    @Test
+    void anotherProgramOnTheSameHostStillHangs() {
+        scene.usuallyHeld("ledger", 0.1);
+        operator.fork().take("ledger");
+        scene.run(1);
+        scene.queue(3, "ledger");
+        scene.run(30);
+        scene.findings().assertWarnings(FindingKind.HANGING_HOLDER).assertOffers("ledger");
+    }
+
+    @Test
+    void theReleaseLeavesNoOtherFindingBehind() {
+        scene.clients(5).forEach(client -> client.repeat("stock", 0.1, 2));
+        scene.run(30);
+        scene.confirmRelease(operator);
+        scene.findings().assertWarnings(OWN_LOCK);
+        operator.release();
+        scene.run(30);
+        assertThat(scene.findings().assertCalm().endedKinds()).containsExactly(OWN_LOCK);
+        assertThat(scene.findings().text(OWN_LOCK)).startsWith("You held stock");
+    }
+}

@@ -1,0 +1,49 @@
+package io.ticketing.app.operations.state;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OwnAddressesTest {
+    private final OwnAddresses own = new OwnAddresses();
+    private final ConsoleState holding = ConsoleState.EMPTY.withRequests(
+            List.of(RequestEntry.acquire(1, Key.of("k"), 0, 30, 7, 0).ended(new RequestStatus.Granted(12, true), 0)));
+
+    @Test
+    void onlyTheConnectionOfAnOwnLockIsOwn() {
+        own.update(holding, List.of(), _ -> Optional.of(held("k", 11, SECOND)));
+        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
+        assertThat(List.of("10.0.3.11:4000", "10.0.3.12:4000", "10.0.3.12:4001", "10.0.3.12"))
+                .filteredOn(own::contains)
+                .containsExactly("10.0.3.12:4000");
+    }
+
+    @Test
+    void aPortThatAnotherConnectionUsesIsNoLongerOwn() {
+        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
+        EventScript script = new EventScript(0);
+        script.addresses = _ -> "10.0.3.12:4000";
+        own.update(holding, script.queued(99, "other").take(), _ -> Optional.of(held("k", 12, SECOND)));
+        assertThat(own.contains("10.0.3.12:4000")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "1099511627777, true"})
+    void aWaitIsRecognisedUnlessItsOwnerMayBeShared(long owner, boolean expected) {
+        List<ReportedEvent> events = new EventScript(SECOND).queued(owner, "k").take();
+        own.update(
+                ConsoleState.EMPTY.withRequests(List.of(RequestEntry.acquire(1, Key.of("k"), 9, 30, owner, 0))),
+                events,
+                _ -> Optional.empty());
+        assertThat(own.contains(events.getFirst().address())).isEqualTo(expected);
+    }
+}
