@@ -37,6 +37,8 @@ final class NodeProcessLauncher {
             "-XX:CompilationMode=",
             "-XX:InitialRAMPercentage=",
             "-XX:MaxNewSize=",
+            "-XX:G1HeapRegionSize=",
+            "-XX:GCTimeRatio=",
             "-XX:-G1UseAdaptiveIHOP",
             "-XX:InitiatingHeapOccupancyPercent=",
             "-XX:TrimNativeHeapInterval=",
