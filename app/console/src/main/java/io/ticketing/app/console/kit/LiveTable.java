@@ -25,8 +25,6 @@ import javafx.scene.control.Skin;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
-import javafx.scene.control.skin.TableViewSkin;
-import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -214,12 +212,7 @@ public class LiveTable<R> extends TableView<R> {
 
     @Override
     protected Skin<?> createDefaultSkin() {
-        return new TableViewSkin<>(this) {
-            @Override
-            protected VirtualFlow<TableRow<R>> createVirtualFlow() {
-                return new RowFlow<>();
-            }
-        };
+        return new LiveTableSkin<>(this);
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.SnapshotProgress;
+import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableRow;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,6 +124,22 @@ class CostUiTest extends ConsoleTestBase {
         await().until(() -> onFx(() ->
                 console.window.lookupAll("#keys-table .table-row-cell:filled").size() == 2));
         assertThat(indexes).isEmpty();
+    }
+
+    @Test
+    void aLongTableFillsItsHeightAndShowsTheKeyThatWasAskedFor() {
+        robot.interact(() -> console.window.show(Key.of("order:1500")));
+
+        console.network.snapshot(IntStream.range(1_000, 2_000)
+                .mapToObj(id -> held("order:" + id, id, System.nanoTime() + 60 * SECOND))
+                .toArray(ReportedKey[]::new));
+
+        await().untilAsserted(
+                        () -> assertThat(onFx(() -> console.window.lookupAll("#keys-table .sheet .key-cell").stream()
+                                        .map(cell -> ((Labeled) cell).getText())
+                                        .toList()))
+                                .hasSizeGreaterThan(20)
+                                .contains("order:1500"));
     }
 
     @Test
