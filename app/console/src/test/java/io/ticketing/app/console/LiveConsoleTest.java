@@ -45,11 +45,10 @@ class LiveConsoleTest extends ConsoleTestBase {
                 TicketingClient client = Servers.client(server)) {
             console.connect(targetOf("orders", server));
             await().until(() -> onFx(console.stage::getTitle).startsWith("orders"));
-            robot.clickOn("#rail-actions").clickOn("#acquire-key").write("order:1");
+            robot.clickOn("#rail-keys").clickOn("#keys-acquire").write("order:1");
             // The third field is the lease, which must outlast the test.
             robot.type(KeyCode.TAB, KeyCode.TAB).write("600");
             clickWhenEnabled("#acquire-button");
-            robot.clickOn("#rail-keys");
             await().until(() -> textsOf(".keys-table").contains("order:1"));
             robot.clickOn(".keys-table .table-row-cell:filled");
             CompletableFuture<AcquireOutcome> first = acquire(client, 801);
@@ -58,7 +57,7 @@ class LiveConsoleTest extends ConsoleTestBase {
             await().untilAsserted(() ->
                     assertThat(textsOf(".details-view .queue")).anyMatch(text -> text.contains("127.0.0.1")));
 
-            clickWhenEnabled("#action-release");
+            clickWhenEnabled("#own-key .button");
             await().until(first::isDone);
             assertThat(first.join()).isInstanceOf(AcquireOutcome.Granted.class);
             awaitHolderAndQueue("801", "1 waiting");

@@ -13,6 +13,7 @@ import io.ticketing.app.console.shell.tour.TourPane;
 import io.ticketing.app.console.status.NoticeLog;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.acquire.OwnRequestsBar;
 import io.ticketing.app.console.views.keys.forcerelease.ReleaseFollowUps;
 import io.ticketing.app.console.views.overview.FindingNotifier;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
@@ -33,8 +34,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +65,7 @@ public final class ConsoleWindow extends BorderPane {
     private final NamesViewModel names;
     private final ReleaseFollowUps followUps;
     private final KeysPage keysPage;
+    private final OwnRequestsBar ownRequests;
     private final WindowDialogs dialogs;
     private final TopBar topBar;
     private final Footer footer;
@@ -98,12 +102,14 @@ public final class ConsoleWindow extends BorderPane {
                 navigation.keys(),
                 () -> state,
                 services.intents(),
-                navigation::prepareAcquire,
+                this::openAcquireForm,
                 this::window,
                 services.names(),
                 services.source(),
                 services.isReplay());
         this.keysPage = new KeysPage(services, navigation, actions, layouts);
+        this.ownRequests = new OwnRequestsBar(navigation.ownRequests(), () -> open("requests"));
+        views.openProperty().addListener((_, _, _) -> ownRequests.dismissEnded());
         this.dialogs = dialogs();
         this.followUps = new ReleaseFollowUps(navigation.keys(), services.names(), notices::show);
         // The file of service names gets its own thread, because a shared directory may hang and must not block the
@@ -151,6 +157,16 @@ public final class ConsoleWindow extends BorderPane {
                 services.fx());
     }
 
+    private void openAcquireForm(Optional<Node> pressed) {
+        if (pressed.isEmpty()) {
+            views.open(Views.KEYS);
+            // The toolbar's button needs its place on the screen before the form can point to it.
+            applyCss();
+            layout();
+        }
+        navigation.acquireForm().open(pressed.orElseGet(keysPage::acquireButton));
+    }
+
     private void beginTour() {
         tour.begin();
     }
@@ -178,7 +194,7 @@ public final class ConsoleWindow extends BorderPane {
         setTop(topBar);
         setLeft(new NavigationBar(views, dialogs, palette::open));
         setCenter(new ViewContainer(views));
-        setBottom(footer);
+        setBottom(new VBox(ownRequests, footer));
         getChildren().add(tour.frame());
     }
 
@@ -256,6 +272,8 @@ public final class ConsoleWindow extends BorderPane {
         footer.tick(state, nowNanos);
         announce(nowNanos);
         views.tick(nowNanos);
+        ownRequests.tick(nowNanos);
+        navigation.acquireForm().tick();
         topBar.tick(state, overview.situation(), nowNanos);
         tour.tick();
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.shell;
 
+import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.shell.palette.PaletteCommand;
 import io.ticketing.app.console.views.keys.KeyRow;
@@ -12,6 +13,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -28,7 +30,6 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /**
@@ -41,11 +42,15 @@ final class KeyActions {
     private final ForceReleaseController dialogs;
     private final Supplier<ConsoleState> state;
     private final Consumer<Intent> intents;
-    private final Consumer<Optional<Key>> prepareAcquire;
+
+    /** Opens the acquire form at the button that was pressed, or else at the one in the Keys view. */
+    private final Consumer<Optional<Node>> openAcquireForm;
+
     private final ReadOnlyStringWrapper releaseDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper forceDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper clientDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper acquireDisabledReason = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper cancelDisabledReason = new ReadOnlyStringWrapper("");
     /** Whether the window shows a recording or an earlier state of the server, where no action is possible. */
     private final boolean isReplay;
 
@@ -53,7 +58,7 @@ final class KeyActions {
             KeysViewModel keys,
             Supplier<ConsoleState> state,
             Consumer<Intent> intents,
-            Consumer<Optional<Key>> prepareAcquire,
+            Consumer<Optional<Node>> openAcquireForm,
             Supplier<@Nullable Window> window,
             NameLookup lookup,
             InsightSource insights,
@@ -63,7 +68,7 @@ final class KeyActions {
         this.keys = keys;
         this.state = state;
         this.intents = intents;
-        this.prepareAcquire = prepareAcquire;
+        this.openAcquireForm = openAcquireForm;
         keys.marked().countProperty().addListener((_, _, _) -> refresh());
         keys.selectedKeyProperty().addListener(_ -> refresh());
         refresh();
@@ -74,7 +79,9 @@ final class KeyActions {
         Optional<KeyRow> row = selectedRow();
         String none = keys.selectedKeyProperty().get() == null ? texts.text("off.none") : "";
         String never = whyAllDisabled().orElse(none);
-        acquireDisabledReason.set(never);
+        acquireDisabledReason.set(
+                whyAllDisabled().orElse(state.get().target().isEmpty() ? texts.text("off.unconnected") : ""));
+        cancelDisabledReason.set(never.isEmpty() && selectedWait().isEmpty() ? texts.text("off.notwaiting") : never);
         String held = never.isEmpty() ? whyNotHeld(row) : never;
         boolean ours = row.map(KeyRow::isOurs).orElse(false);
         releaseDisabledReason.set(held.isEmpty() && !ours ? texts.text("off.notours") : held);
@@ -119,8 +126,20 @@ final class KeyActions {
 
     void acquire() {
         if (acquireDisabledReason.get().isEmpty()) {
-            prepareAcquire.accept(Optional.ofNullable(keys.selectedKeyProperty().get()));
+            openAcquireForm.accept(Optional.empty());
         }
+    }
+
+    /** Cancels the console's newest request that waits for the selected key. */
+    void cancelWait() {
+        selectedWait().ifPresent(entry -> intents.accept(new Intent.CancelAcquire(entry.id())));
+    }
+
+    private Optional<RequestEntry> selectedWait() {
+        Key selected = keys.selectedKeyProperty().get();
+        return state.get().requests().stream()
+                .filter(entry -> entry.isWaiting() && entry.key().equals(selected))
+                .findFirst();
     }
 
     void release() {
@@ -202,6 +221,7 @@ final class KeyActions {
     List<MenuItem> menuItems() {
         return List.of(
                 item(texts.text("action.acquire"), acquireDisabledReason, this::acquire),
+                item(texts.text("action.cancel"), cancelDisabledReason, this::cancelWait),
                 item(texts.text("action.release"), releaseDisabledReason, this::release),
                 item(texts.text("action.force"), forceDisabledReason, this::forceRelease),
                 item(dialogs.clientActionTitle(), clientDisabledReason, this::forceReleaseSelectedClient));
@@ -218,6 +238,7 @@ final class KeyActions {
     List<PaletteCommand> commands() {
         return List.of(
                 command("action.acquire", "A", acquireDisabledReason, this::acquire),
+                command("action.cancel", "C", cancelDisabledReason, this::cancelWait),
                 command("action.release", "R", releaseDisabledReason, this::release),
                 command("action.force", "F", forceDisabledReason, this::forceRelease),
                 new PaletteCommand(
@@ -234,28 +255,28 @@ final class KeyActions {
     }
 
     private Node forceButton(String id) {
-        Node force = button(
-                "action.force", MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceDisabledReason, this::forceRelease);
-        force.lookupAll(".button").forEach(node -> {
-            node.setId(id);
-            node.getStyleClass().add("danger-button");
-        });
-        return force;
+        Button button =
+                Buttons.of(id, texts.text("action.force"), MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, this::forceRelease);
+        button.getStyleClass().add("danger-button");
+        return withReason(button, forceDisabledReason);
     }
 
     List<Node> buttons() {
-        return List.of(
-                button("action.acquire", MaterialDesignL.LOCK_PLUS_OUTLINE, acquireDisabledReason, this::acquire),
-                button("action.release", MaterialDesignL.LOCK_OPEN_OUTLINE, releaseDisabledReason, this::release),
-                forceButton("action-force"));
+        return List.of(forceButton("action-force"));
     }
 
-    /** Creates a button in a wrapper. The wrapper carries the tooltip, because a disabled button shows none. */
-    private Node button(String name, Ikon icon, ReadOnlyStringWrapper off, Runnable action) {
-        Button button = new Button(texts.text(name), Icons.of(icon));
-        button.setId(name.replace('.', '-'));
+    /** Returns a button for a toolbar, below which the acquire form opens. */
+    Node acquireButton(String id) {
+        Button button = new Button(texts.text("action.acquire"), Icons.of(MaterialDesignL.LOCK_PLUS_OUTLINE));
+        button.setId(id);
+        button.setTooltip(new Tooltip(texts.text("shortcuts.acquire")));
+        button.setOnAction(_ -> openAcquireForm.accept(Optional.of(button)));
+        return withReason(button, acquireDisabledReason);
+    }
+
+    /** Puts a button into a wrapper. The wrapper carries the tooltip, because a disabled button shows none. */
+    private static Node withReason(Button button, ReadOnlyStringWrapper off) {
         button.disableProperty().bind(off.isNotEmpty());
-        button.setOnAction(_ -> action.run());
         button.accessibleHelpProperty().bind(off);
         button.setMinWidth(0);
         StackPane place = new StackPane(button);

@@ -8,6 +8,7 @@ import io.ticketing.app.console.views.events.EventsViewModel;
 import io.ticketing.app.console.views.keys.KeyFilter;
 import io.ticketing.app.console.views.keys.KeysView;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.acquire.OwnKeyPane;
 import io.ticketing.app.console.views.keys.details.DetailsView;
 import io.ticketing.app.console.views.keys.details.DetailsViewModel;
 import io.ticketing.app.operations.action.Intent;
@@ -45,6 +46,8 @@ final class KeysPage implements View {
     private final EventsView eventsPane;
     private final KeyActions actions;
     private final PinAction pin;
+    private final Node acquireButton;
+    private final OwnKeyPane ownKey;
     private final KeysView keys;
     private final DetailsView details;
     private final MasterDetailPane tables;
@@ -66,7 +69,9 @@ final class KeysPage implements View {
                 new EventsViewModel(services.recordings().wall(), services.names(), services.worker(), services.fx());
         this.actions = actions;
         this.pin = new PinAction(model, layouts);
-        this.keys = new KeysView(model, services::now, columns, navigation.views()::openConnect);
+        this.acquireButton = actions.acquireButton("keys-acquire");
+        this.ownKey = new OwnKeyPane(navigation.ownRequests());
+        this.keys = new KeysView(model, services::now, columns, navigation.views()::openConnect, acquireButton);
         this.details = new DetailsView(
                 new DetailsViewModel(
                         model,
@@ -88,7 +93,7 @@ final class KeysPage implements View {
                 .toList());
         keys.setMultiSelectionAction(actions.buttonForSeveral());
         navigation.requests().releaseThrough(actions::releaseTyped);
-        details.setActions(actions.buttons());
+        details.setActions(ownKey, actions.buttons());
         layouts.add(new ServerLayouts.Part(this::saveTable, this::arrangeTable));
     }
 
@@ -146,6 +151,7 @@ final class KeysPage implements View {
         keys.tick(nowNanos);
         eventsPane.tick(nowNanos);
         details.tick(nowNanos);
+        ownKey.tick(nowNanos);
         actions.refresh();
     }
 
@@ -167,6 +173,10 @@ final class KeysPage implements View {
     /** Returns the root node of the page. */
     Node view() {
         return keys;
+    }
+
+    Node acquireButton() {
+        return acquireButton;
     }
 
     KeysView keys() {

@@ -3,6 +3,8 @@ package io.ticketing.app.console.shell;
 import io.ticketing.app.console.views.actions.requests.RequestsView;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.acquire.AcquirePopOver;
+import io.ticketing.app.console.views.keys.acquire.OwnRequests;
 import io.ticketing.app.console.views.patterns.PatternsView;
 import io.ticketing.app.console.views.patterns.PatternsViewModel;
 import io.ticketing.app.console.views.timeline.TimelineView;
@@ -26,6 +28,8 @@ record Navigation(
         TimelineView timeline,
         PatternsView patterns,
         RequestsView requests,
+        AcquirePopOver acquireForm,
+        OwnRequests ownRequests,
         ConsoleServices services) {
     /** Creates the navigation, together with the models and views that it navigates to. */
     static Navigation create(Views views, ConsoleServices services) {
@@ -54,7 +58,15 @@ record Navigation(
                             views.open("timeline");
                         },
                         views::openConnect),
-                new RequestsView(services.intents(), services.names(), services.owners()),
+                new RequestsView(services.intents(), services.names()),
+                new AcquirePopOver(
+                        keys,
+                        services.names(),
+                        services.source(),
+                        services.clocks().shown(),
+                        services.intents(),
+                        services.owners()),
+                new OwnRequests(keys, services.names(), services.intents()),
                 services);
     }
 
@@ -117,16 +129,12 @@ record Navigation(
         }
     }
 
-    void prepareAcquire(Optional<Key> key) {
-        views.open("requests");
-        requests.prepareAcquire(key);
-    }
-
     /** Clears all selections and forms, because the same key on another server is a different lock. */
     void leaveServer() {
         keys.leaveServer();
         timeline.clear();
         patterns.clear();
-        requests.clearForms();
+        requests.clearForm();
+        acquireForm.close();
     }
 }

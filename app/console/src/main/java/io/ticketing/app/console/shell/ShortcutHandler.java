@@ -119,6 +119,7 @@ record ShortcutHandler(
     private boolean tableLetter(KeyCode code) {
         switch (code) {
             case A -> keysPage.actions().acquire();
+            case C -> keysPage.actions().cancelWait();
             case R -> keysPage.actions().release();
             case F -> keysPage.actions().forceRelease();
             case P -> keysPage.pin().toggle();

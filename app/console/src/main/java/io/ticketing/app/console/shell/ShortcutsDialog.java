@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ShortcutsDialog {
     private static final List<Group> GROUPS = List.of(
             new Group("window", List.of("palette", "view", "export", "theme", "size", "help")),
-            new Group("keys", List.of("filter", "acquire", "release", "force", "timeline", "pin", "pause")),
+            new Group("keys", List.of("filter", "acquire", "cancel", "release", "force", "timeline", "pin", "pause")),
             new Group("tables", List.of("tab", "down", "enter", "menu", "escape")));
 
     /** In the strings that name keys, two spaces separate one combination from the next. */

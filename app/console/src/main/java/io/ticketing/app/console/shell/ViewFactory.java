@@ -133,7 +133,10 @@ final class ViewFactory {
 
     private ActionsView actions() {
         AuditViewModel audit = new AuditViewModel(services.audit(), services.worker(), services.fx());
-        return new ActionsView(navigation.requests(), new AuditView(audit, dialogs::openExport));
+        return new ActionsView(
+                navigation.requests(),
+                new AuditView(audit, dialogs::openExport),
+                keysPage.actions().acquireButton("actions-acquire"));
     }
 
     private OverviewView overview(OverviewViewModel model, NamesViewModel names, Consumer<String> say) {

@@ -44,7 +44,7 @@ class ScreenshotsTest extends ConsoleTestBase {
         open("events");
         take("events-" + suffix);
         open("requests");
-        robot.clickOn("#acquire-key").write("mine:1").clickOn("#acquire-button");
+        robot.clickOn("#actions-acquire").write("mine:1").clickOn("#acquire-button");
         robot.clickOn("#release-key").write("a b");
         UiRobot.settle();
         take("requests-" + suffix);

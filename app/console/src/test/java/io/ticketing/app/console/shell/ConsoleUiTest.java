@@ -137,7 +137,10 @@ class ConsoleUiTest extends ConsoleTestBase {
     void anAcquireIsSentAndItsOutcomeIsShown() {
         network.acquireOutcome = new AcquireOutcome.Granted(99);
         showKeys();
-        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("mine:1").clickOn("#acquire-button");
+        robot.clickOn("#rail-actions")
+                .clickOn("#actions-acquire")
+                .write("mine:1")
+                .clickOn("#acquire-button");
 
         await().until(() -> isShown(robot, "granted with token 99"));
         assertThat(robot.lookup(".request-bytes .label").queryAll()).isEmpty();
@@ -152,7 +155,7 @@ class ConsoleUiTest extends ConsoleTestBase {
     @Test
     void aKeyWithASpaceIsFlaggedWhileItIsTyped() {
         showKeys();
-        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("a b");
+        robot.clickOn("#rail-actions").clickOn("#actions-acquire").write("a b");
 
         assertThat(isShown(robot, "A key cannot contain a space.")).isTrue();
         assertThat(robot.lookup("#acquire-button").queryButton().isDisabled()).isTrue();

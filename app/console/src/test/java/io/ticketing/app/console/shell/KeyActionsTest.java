@@ -18,11 +18,11 @@ import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.Steps;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
-import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.scene.Node;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ class KeyActionsTest {
     private final KeysViewModel keys =
             new KeysViewModel(WindowClocks.live(() -> SECOND), NameTable.EMPTY, Runnable::run, Runnable::run);
     private final List<Intent> intents = new ArrayList<>();
-    private final List<Optional<Key>> acquires = new ArrayList<>();
+    private final List<Optional<Node>> acquires = new ArrayList<>();
     private final KeyActions actions = new KeyActions(
             keys, steps::state, intents::add, acquires::add, () -> null, NameTable.EMPTY, new FakeInsights(), false);
 
@@ -58,7 +58,7 @@ class KeyActionsTest {
 
     @Test
     void aLockOfOursCanBeReleasedWhileItIsSeen() {
-        assertThat(whyOff()).containsOnly("");
+        assertThat(whyOff()).containsExactly("", "You are not waiting for this key.", "", "", "");
         actions.release();
 
         assertThat(intents).singleElement().isInstanceOf(Intent.Release.class);
@@ -76,10 +76,11 @@ class KeyActionsTest {
         assertThat(whyOff())
                 .satisfiesExactly(
                         acquire -> assertThat(acquire).isEmpty(),
+                        cancel -> assertThat(cancel).startsWith("You are not waiting"),
                         release -> assertThat(release).startsWith("The data is not live"),
                         force -> assertThat(force).startsWith("The data is not live"),
                         client -> assertThat(client).startsWith("The data is not live"));
         assertThat(intents).isEmpty();
-        assertThat(acquires).containsExactly(Optional.of(OURS.key()));
+        assertThat(acquires).hasSize(1);
     }
 }

@@ -60,6 +60,9 @@ public sealed interface Intent {
     /** Acquires a key. The owner id is an unsigned number. */
     record Acquire(Key key, int waitSeconds, int leaseSeconds, long owner) implements Request {}
 
+    /** Takes the acquire with this id out of its queue. If the key has been granted meanwhile, it is released. */
+    record CancelAcquire(long requestId) implements Intent {}
+
     /**
      * Releases a lock that was granted to this console. A release of any other lock is refused; that needs a
      * {@link ForceRelease}.
@@ -94,7 +97,7 @@ public sealed interface Intent {
         }
     }
 
-    /** Removes the finished requests from the console's list of requests. */
+    /** Removes the finished requests from the console's list, except those whose locks are still held. */
     record ClearRequests() implements Intent {}
 
     /**

@@ -32,8 +32,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +44,11 @@ import org.jspecify.annotations.Nullable;
  * is sent. Results are reported by updating the console's state.
  */
 public final class IntentRunner implements AutoCloseable {
+    /** The observer protocol reports the queues of at most this many keys. */
+    private static final int MAX_WATCHED_QUEUES = 64;
+
     private final ExecutorService thread = new SerialExecutor("console-intents");
+    private final AcquireClients acquireClients = new AcquireClients();
     private final Store store;
     private final Network network;
     private final Sandbox sandbox;
@@ -87,7 +93,11 @@ public final class IntentRunner implements AutoCloseable {
         if (!state.requests().equals(lastRequests)) {
             lastRequests = state.requests();
             List<RequestEntry> requests = lastRequests;
-            thread.execute(() -> audit.follow(requests));
+            thread.execute(() -> {
+                audit.follow(requests);
+                acquireClients.closeFinished(requests);
+                watchQueues(watched);
+            });
         }
     }
 
@@ -127,8 +137,9 @@ public final class IntentRunner implements AutoCloseable {
             case Intent.Disconnect _ -> disconnect();
             case Intent.WatchQueues watch -> watchQueues(watch.keys());
             case Intent.RequestTo(Optional<Target> shown, Intent.Request request) ->
-                runNow(request, target().flatMap(target -> guard.refusalReason(target, shown)));
+                runNow(request, refusalUnlessAt(shown));
             case Intent.Request request -> runNow(request, Optional.empty());
+            case Intent.CancelAcquire cancel -> cancel(cancel.requestId());
             case Intent.ClearRequests _ -> store.dispatch(new Action.RequestsCleared());
             case Intent.ShowReplica show -> store.dispatch(new Action.ReplicaChosen(show.node()));
             case Intent.AcknowledgeDivergences _ -> store.dispatch(new Action.DivergencesAcknowledged());
@@ -138,7 +149,7 @@ public final class IntentRunner implements AutoCloseable {
     private void runNow(Intent.Request request, Optional<Problem> whyNot) {
         switch (request) {
             case Intent.Acquire acquire -> acquire(acquire, whyNot);
-            case Intent.Release release -> release(release, whyNot);
+            case Intent.Release release -> release(release, release.isOursIn(store.state()), whyNot);
             case Intent.ForceRelease force -> forceRelease(force.request(), whyNot);
         }
     }
@@ -177,11 +188,20 @@ public final class IntentRunner implements AutoCloseable {
         store.dispatch(new Action.TargetLeft());
     }
 
-    /** Remembers the keys, so that their queues are also watched after the next connect. */
+    /**
+     * Watches these queues, also after the next connect. It adds those in which the console waits, because they show its
+     * place.
+     */
     private void watchQueues(Set<Key> keys) {
         watched = keys;
         if (connections != null) {
-            connections.watchQueues(keys);
+            Stream<Key> awaited = store.state().requests().stream()
+                    .filter(RequestEntry::isWaiting)
+                    .map(RequestEntry::key);
+            connections.watchQueues(Stream.concat(keys.stream(), awaited)
+                    .distinct()
+                    .limit(MAX_WATCHED_QUEUES)
+                    .collect(Collectors.toSet()));
         }
     }
 
@@ -196,12 +216,28 @@ public final class IntentRunner implements AutoCloseable {
         AcquireRequest request = new AcquireRequest(
                 KeySet.of(wanted.key()), wanted.waitSeconds(), wanted.leaseSeconds(), wanted.owner());
         start(entry, whyNot)
-                .ifPresent(route ->
-                        send(route, entry, request.keys(), client -> client.acquire(request, tap(client, entry.id()))
-                                .thenApply(RequestStatuses::acquire)));
+                .ifPresent(route -> send(route, entry, request.keys(), () -> sendAcquire(route, entry, request)));
     }
 
-    private void release(Intent.Release wanted, Optional<Problem> whyNot) {
+    private CompletableFuture<RequestStatus> sendAcquire(Route route, RequestEntry entry, AcquireRequest request) {
+        TicketingClient client = entry.isWaiting() ? route.connections().openExtraClient() : route.client();
+        CompletableFuture<RequestStatus> reply =
+                client.acquire(request, tap(client, entry.id())).thenApply(RequestStatuses::acquire);
+        return entry.isWaiting() ? acquireClients.add(entry, client, reply) : reply;
+    }
+
+    private void cancel(long requestId) {
+        Optional<Target> asked = target();
+        // The reply proves that the lock is ours, even if the store has not heard of it yet.
+        acquireClients.cancel(
+                requestId, granted -> thread.execute(() -> release(granted, true, refusalUnlessAt(asked))));
+    }
+
+    private Optional<Problem> refusalUnlessAt(Optional<Target> shown) {
+        return target().flatMap(target -> guard.refusalReason(target, shown));
+    }
+
+    private void release(Intent.Release wanted, boolean isOurs, Optional<Problem> whyNot) {
         RequestEntry entry = RequestEntry.release(
                 ++lastRequestId,
                 RequestEntry.Kind.RELEASE,
@@ -209,15 +245,17 @@ public final class IntentRunner implements AutoCloseable {
                 wanted.fencingToken(),
                 "",
                 nanoTime.getAsLong());
-        Optional<Problem> notOurs =
-                wanted.isOursIn(store.state()) ? Optional.empty() : Optional.of(AppProblem.of("release.foreign"));
-        ReleaseRequest request = new ReleaseRequest(wanted.keys(), wanted.fencingToken());
+        Optional<Problem> notOurs = isOurs ? Optional.empty() : Optional.of(AppProblem.of("release.foreign"));
         start(entry, whyNot)
                 .ifPresent(route -> notOurs.ifPresentOrElse(
                         problem -> end(entry.id(), new RequestStatus.Refused(problem)),
-                        () -> send(
-                                route, entry, wanted.keys(), client -> client.release(request, tap(client, entry.id()))
-                                        .thenApply(RequestStatuses::release))));
+                        () -> send(route, entry, wanted.keys(), () -> sendRelease(route, entry, wanted))));
+    }
+
+    private CompletableFuture<RequestStatus> sendRelease(Route route, RequestEntry entry, Intent.Release wanted) {
+        TicketingClient client = acquireClients.holderOf(wanted).orElse(route.client());
+        return client.release(new ReleaseRequest(wanted.keys(), wanted.fencingToken()), tap(client, entry.id()))
+                .thenApply(RequestStatuses::release);
     }
 
     private void forceRelease(ForceReleaseRequest request, Optional<Problem> whyNot) {
@@ -238,7 +276,11 @@ public final class IntentRunner implements AutoCloseable {
     }
 
     /** The server or cluster to which a request goes, and the client that sends the request. */
-    private record Route(Target target, TicketingClient client) {}
+    private record Route(Connections connections, TicketingClient client) {
+        Target target() {
+            return connections.target();
+        }
+    }
 
     /**
      * Adds the request to the console's list of requests, and returns the server and the client for sending it. If the
@@ -254,19 +296,16 @@ public final class IntentRunner implements AutoCloseable {
         }
         Optional<Problem> refusal = whyNot.or(() -> guard.refusalReason(current.target()));
         refusal.ifPresent(problem -> end(entry.id(), new RequestStatus.Refused(problem)));
-        return refusal.isPresent() ? Optional.empty() : Optional.of(new Route(current.target(), client));
+        return refusal.isPresent() ? Optional.empty() : Optional.of(new Route(current, client));
     }
 
     /** Writes an acquire or an ordinary release to the audit trail, and sends it only if that succeeded. */
     private void send(
-            Route route,
-            RequestEntry entry,
-            KeySet keys,
-            Function<TicketingClient, CompletableFuture<RequestStatus>> request) {
+            Route route, RequestEntry entry, KeySet keys, Supplier<CompletableFuture<RequestStatus>> request) {
         audit.begin(route.target(), nodeOf(route.client()), entry, keys)
                 .ifPresentOrElse(
                         why -> end(entry.id(), new RequestStatus.Refused(AppProblem.of("audit.unsent", why))), () -> {
-                            var _ = request.apply(route.client()).thenAccept(status -> end(entry.id(), status));
+                            var _ = request.get().thenAccept(status -> end(entry.id(), status));
                         });
     }
 
@@ -307,6 +346,7 @@ public final class IntentRunner implements AutoCloseable {
     }
 
     private void closeConnections() {
+        acquireClients.closeAll();
         if (connections != null) {
             connections.close();
             connections = null;

@@ -77,7 +77,7 @@ public sealed interface Action {
     /** A request has ended with this status. */
     record RequestEnded(long id, RequestStatus status, long nowNanos) implements Action {}
 
-    /** The operator has cleared the list of requests. Running requests stay in the list. */
+    /** The operator has cleared the list of requests. Running requests and held locks stay in the list. */
     record RequestsCleared() implements Action {}
 
     /**

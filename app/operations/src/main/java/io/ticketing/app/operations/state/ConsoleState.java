@@ -101,8 +101,8 @@ public record ConsoleState(
     public Set<Long> ourTokens() {
         Set<Long> tokens = new HashSet<>();
         for (RequestEntry entry : requests) {
-            if (entry.status() instanceof RequestStatus.Granted granted && granted.held()) {
-                tokens.add(granted.fencingToken());
+            if (entry.isHeld()) {
+                tokens.add(entry.fencingToken());
             }
         }
         return tokens;

@@ -168,7 +168,7 @@ final class Reducer {
      */
     private Step chosen(ConsoleState state, Action.TargetChosen chosen) {
         boolean again = state.target().filter(chosen.target()::equals).isPresent();
-        List<RequestEntry> ended = again ? state.requests() : RequestReducer.cleared(state.requests());
+        List<RequestEntry> ended = again ? state.requests() : RequestReducer.running(state.requests());
         serverId = again ? serverId : "";
         nodeReducer = new NodeReducer();
         outages = new OutageDetector();

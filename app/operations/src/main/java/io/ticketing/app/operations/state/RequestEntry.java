@@ -4,6 +4,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One of the operator's requests and its outcome. This record is immutable.
@@ -109,6 +110,31 @@ public record RequestEntry(
 
     public boolean isAcquire() {
         return kind == Kind.ACQUIRE;
+    }
+
+    /** Returns whether this is an acquire that may be in a queue, and can therefore be cancelled. */
+    public boolean isWaiting() {
+        return isAcquire() && isRunning() && waitSeconds > 0;
+    }
+
+    /** Returns whether this is an acquire whose lock the console still holds, as far as it knows. */
+    public boolean isHeld() {
+        return status instanceof RequestStatus.Granted granted && granted.held();
+    }
+
+    /** Returns whether the request still runs, or its lock is still held. */
+    public boolean isOpen() {
+        return isRunning() || isHeld();
+    }
+
+    /** Returns when the wait of an acquire is due to end. */
+    public long waitEndNanos() {
+        return startedNanos + TimeUnit.SECONDS.toNanos(waitSeconds);
+    }
+
+    /** Returns the end of a granted lease, counted from the reply. The server's lease ends a little earlier. */
+    public long estimatedLeaseEndNanos() {
+        return endedNanos + TimeUnit.SECONDS.toNanos(leaseSeconds);
     }
 
     /**

@@ -30,11 +30,17 @@ final class RequestEvidence {
             return certain && entry.fencingToken() != 0 ? granted(entry, entry.fencingToken(), false) : entry;
         }
         if (entry.fencingToken() == 0) {
-            boolean ours = holder.owner() == entry.owner() && holder.grantedNanos() - entry.startedNanos() >= 0;
+            boolean ours = isAnswerTo(entry, holder.owner(), holder.grantedNanos());
             return ours ? granted(entry, holder.fencingToken(), true) : entry;
         }
         int age = Long.compareUnsigned(holder.fencingToken(), entry.fencingToken());
         return age < 0 ? entry : granted(entry, entry.fencingToken(), age == 0);
+    }
+
+    /** An owner can be used again, so a decision from after a cancellation belongs to another request. */
+    static boolean isAnswerTo(RequestEntry entry, long owner, long decidedNanos) {
+        boolean isTooLate = entry.status() instanceof RequestStatus.Cancelled && decidedNanos - entry.endedNanos() > 0;
+        return owner == entry.owner() && decidedNanos - entry.startedNanos() >= 0 && !isTooLate;
     }
 
     private static RequestEntry granted(RequestEntry entry, long fencingToken, boolean held) {
@@ -88,11 +94,6 @@ final class RequestEvidence {
             return entry;
         }
         return entry.isAcquire() ? acquireEvent(entry, event) : releaseEvent(entry, event, keys);
-    }
-
-    /** Returns whether a decision on the entry's key is the server's reaction to this acquire. */
-    static boolean isAnswerTo(RequestEntry entry, long owner, long decidedNanos) {
-        return owner == entry.owner() && decidedNanos - entry.startedNanos() >= 0;
     }
 
     private static RequestEntry acquireEvent(RequestEntry entry, ReportedEvent event) {

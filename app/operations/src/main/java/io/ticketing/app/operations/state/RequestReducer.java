@@ -30,14 +30,21 @@ final class RequestReducer {
         int parts = 0;
         for (RequestEntry earlier : requests) {
             parts += earlier.singleRequests().size();
-            if (next.size() < MAX_ENTRIES && parts <= MAX_SINGLE_REQUESTS) {
+            // The operator needs these entries to cancel a wait or to release a lock.
+            boolean isNeeded = earlier.isWaiting() || earlier.isHeld();
+            if (isNeeded || (next.size() < MAX_ENTRIES && parts <= MAX_SINGLE_REQUESTS)) {
                 next.add(earlier);
             }
         }
         return List.copyOf(next);
     }
 
+    /** Keeps the held locks, because only their entries tell that they are the console's own. */
     static List<RequestEntry> cleared(List<RequestEntry> requests) {
+        return requests.stream().filter(RequestEntry::isOpen).toList();
+    }
+
+    static List<RequestEntry> running(List<RequestEntry> requests) {
         return requests.stream().filter(RequestEntry::isRunning).toList();
     }
 

@@ -23,6 +23,9 @@ public sealed interface RequestStatus {
     /** The wait timed out before the lock became free. */
     record TimedOut() implements RequestStatus {}
 
+    /** The operator withdrew the acquire, and no grant for it is known. */
+    record Cancelled() implements RequestStatus {}
+
     /** The server rejected the request because one of its limits was reached. */
     record Busy() implements RequestStatus {}
 
@@ -94,6 +97,7 @@ public sealed interface RequestStatus {
             case Released _ when shown instanceof NoLongerHeld known -> new Released(known.now());
             case NotCurrent _ when shown instanceof NoLongerHeld known -> new NotCurrent(known.now());
             case NoLongerHeld _ when shown instanceof NoLongerHeld known -> known;
+            case Cancelled _ -> shown instanceof Granted ? shown : this;
             case Unknown _, NotHeld _, StillHeld _ -> shown instanceof Running ? this : shown;
             case Granted _, Released _, NotCurrent _, NoLongerHeld _ -> this;
             case Running _, TimedOut _, Busy _, Refused _, Left _, Batch _ -> this;
@@ -105,7 +109,7 @@ public sealed interface RequestStatus {
         return switch (this) {
             case Granted granted -> new Granted(granted.fencingToken(), false);
             case Unknown _ -> isAcquire ? this : new NoLongerHeld(new NextHolder.NotYetKnown());
-            case Released _, NotCurrent _, NoLongerHeld _, NotHeld _, StillHeld _ -> this;
+            case Released _, NotCurrent _, NoLongerHeld _, NotHeld _, StillHeld _, Cancelled _ -> this;
             case Running _, TimedOut _, Busy _, Refused _, Left _, Batch _ -> this;
         };
     }
@@ -119,6 +123,7 @@ public sealed interface RequestStatus {
             case Running _,
                     Granted _,
                     TimedOut _,
+                    Cancelled _,
                     Busy _,
                     Refused _,
                     Unknown _,

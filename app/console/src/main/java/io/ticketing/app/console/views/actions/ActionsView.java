@@ -17,7 +17,6 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 
@@ -36,7 +35,7 @@ public final class ActionsView extends BorderPane implements View {
     }
 
     /** Creates the view, which starts with the requests. */
-    public ActionsView(RequestsView requests, AuditView audit) {
+    public ActionsView(RequestsView requests, AuditView audit, Node acquireButton) {
         this.requests = requests;
         this.audit = audit;
         Texts texts = Texts.forPackageOf(ActionsView.class);
@@ -44,6 +43,7 @@ public final class ActionsView extends BorderPane implements View {
                 Labels.of(texts.text("title"), "view-title"),
                 Segments.of("actions", one -> texts.text("part." + one), part),
                 Panes.spacer());
+        addButtons(bar, requests, List.of(acquireButton));
         addButtons(bar, requests, requests.toolbarButtons());
         addButtons(bar, audit, audit.toolbarButtons());
         setTop(bar);
@@ -56,8 +56,8 @@ public final class ActionsView extends BorderPane implements View {
     }
 
     /** Adds the buttons of a part, which appear only while that part is visible. */
-    private static void addButtons(Toolbar bar, Node owner, List<Button> buttons) {
-        for (Button button : buttons) {
+    private static void addButtons(Toolbar bar, Node owner, List<? extends Node> buttons) {
+        for (Node button : buttons) {
             button.visibleProperty().bind(owner.visibleProperty());
             button.managedProperty().bind(button.visibleProperty());
             bar.getChildren().add(button);

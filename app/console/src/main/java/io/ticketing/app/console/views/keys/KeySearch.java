@@ -49,7 +49,7 @@ public final class KeySearch {
      * Returns at most {@code max} of the keys that contain every typed word, in upper or lower case. A character that is
      * displayed as an escape is found both by itself and by its escape.
      */
-    static Result among(Stream<Key> keys, String typed, int max) {
+    public static Result among(Stream<Key> keys, String typed, int max) {
         KeySearch search = new KeySearch(typed, max);
         keys.forEach(search::offer);
         List<Key> best =

@@ -49,9 +49,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
  */
 public final class KeysView extends BorderPane {
     private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
-    // In a narrower view, the Columns menu and then the unused filter buttons give their space to the filter field.
-    private static final double MENU_TEXT_EMS = 66;
-    private static final double CHIPS_EMS = 42;
+    private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
+    // In a narrower view, two labels and then the unused filter buttons give their space to the filter field.
+    private static final double MENU_TEXT_EMS = 76;
+    private static final double ACQUIRE_TEXT_EMS = 62;
+    private static final double CHIPS_EMS = 52;
 
     /** The width of the filter field that its icons and padding take from the prompt. */
     private static final double FILTER_FRAME_EMS = 5;
@@ -78,7 +80,12 @@ public final class KeysView extends BorderPane {
      *
      * @param connect runs when the user presses the button that is shown while no server is chosen
      */
-    public KeysView(KeysViewModel model, Supplier<ClockMapping> now, ColumnPreferences columns, Runnable connect) {
+    public KeysView(
+            KeysViewModel model,
+            Supplier<ClockMapping> now,
+            ColumnPreferences columns,
+            Runnable connect,
+            Node acquireButton) {
         this.model = model;
         this.table = new KeysTable(model, now, columns);
 
@@ -86,7 +93,7 @@ public final class KeysView extends BorderPane {
         this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
         empty.setButton(texts.text("empty.none.button"), connect);
         getStyleClass().add("keys-view");
-        setTop(new VBox(bar(columns), new ScopeBar(model)));
+        setTop(new VBox(bar(columns, acquireButton), new ScopeBar(model)));
         table.setMinHeight(0);
         tableArea.setCenter(table);
         table.setPlaceholder(empty);
@@ -99,7 +106,7 @@ public final class KeysView extends BorderPane {
         bindFilter();
     }
 
-    private Toolbar bar(ColumnPreferences columns) {
+    private Toolbar bar(ColumnPreferences columns, Node acquireButton) {
         Label count = Labels.uncut("", "count");
         Retranslation.bind(
                 count.textProperty(),
@@ -136,7 +143,11 @@ public final class KeysView extends BorderPane {
                         () -> isAtLeast(MENU_TEXT_EMS) ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY,
                         widthProperty(),
                         filterField.fontProperty()));
-        return new Toolbar(Labels.of(texts.text("title"), "view-title"), filterField, chips, amount, menu);
+        Runnable fit = () -> pseudoClassStateChanged(NARROW, !isAtLeast(ACQUIRE_TEXT_EMS));
+        widthProperty().addListener(_ -> fit.run());
+        filterField.fontProperty().addListener(_ -> fit.run());
+        return new Toolbar(
+                Labels.of(texts.text("title"), "view-title"), filterField, chips, amount, menu, acquireButton);
     }
 
     private String prompt() {

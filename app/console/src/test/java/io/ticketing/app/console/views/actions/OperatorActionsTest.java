@@ -39,11 +39,14 @@ class OperatorActionsTest extends ConsoleTestBase {
     void aLockOfOursIsReleasedWithRAndCarriesItsToken() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(12);
         connect();
-        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("order:1").type(KeyCode.ENTER);
+        robot.clickOn("#rail-actions")
+                .clickOn("#actions-acquire")
+                .write("order:1")
+                .type(KeyCode.ENTER);
         await().until(() -> isShown(robot, "granted with token 12"));
         robot.clickOn("#rail-keys");
         select();
-        await().until(() -> !robot.lookup("#action-release").queryButton().isDisabled());
+        await().until(() -> isShown(robot, "You hold this key, and nobody is waiting."));
 
         robot.type(KeyCode.R);
 
@@ -57,7 +60,7 @@ class OperatorActionsTest extends ConsoleTestBase {
         robot.type(KeyCode.R);
         UiRobot.settle();
 
-        assertThat(robot.lookup("#action-release").queryButton().isDisabled()).isTrue();
+        assertThat(robot.lookup("#own-key").query().isVisible()).isFalse();
         assertThat(console.network.releases).isEmpty();
     }
 
@@ -167,7 +170,7 @@ class OperatorActionsTest extends ConsoleTestBase {
     void theBytesAreShownFieldByField() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(99);
         connect();
-        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("k").clickOn("#acquire-button");
+        robot.clickOn("#rail-actions").clickOn("#actions-acquire").write("k").clickOn("#acquire-button");
 
         await().until(() -> isShown(robot, "granted with token 99"));
         robot.clickOn("Bytes");

@@ -144,7 +144,7 @@ class EventsUiTest extends ConsoleTestBase {
     void aRequestAndItsAuditEntryFitWithTheirDetailsOpen() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(17_982_345_600_001L);
         console.connectAndAwaitKeys();
-        robot.clickOn("#rail-actions");
+        robot.clickOn("#rail-actions").clickOn("#actions-acquire");
         TextInputControl key = robot.lookup("#acquire-key").query();
         robot.interact(() -> key.setText(BusyServer.UUID_KEY));
         robot.clickOn("#acquire-button");

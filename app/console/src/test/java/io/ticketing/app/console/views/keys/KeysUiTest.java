@@ -121,15 +121,13 @@ class KeysUiTest extends ConsoleTestBase {
         assertThat(onFx(() -> subject.getText())).isEqualTo(SETTLE.text());
         goToKey();
         robot.type(KeyCode.A);
-        assertThat(onFx(() -> ((TextField) console.scene.getFocusOwner()).getText()))
-                .isEqualTo("10");
         TextField key = robot.lookup("#acquire-key").query();
         assertThat(onFx(() -> key.getText())).isEqualTo(SETTLE.text());
 
         console.connectCluster();
         await().until(() ->
                 onFx(() -> console.window.keys().selectedKeyProperty().get() == null));
-        assertThat(onFx(() -> key.getText())).isEmpty();
+        assertThat(robot.lookup("#acquire-key").tryQuery()).isEmpty();
         assertThat(onFx(() -> subject.getText())).isEmpty();
     }
 
@@ -144,7 +142,7 @@ class KeysUiTest extends ConsoleTestBase {
 
         console.connectAtKeys(ConsoleFixture.TARGET.with(new Tunnel.Command("never-run {local} {port}")));
 
-        await().until(() -> onFx(() -> key.getText()).isEmpty());
+        await().until(() -> robot.lookup("#acquire-key").tryQuery().isEmpty());
     }
 
     @Test

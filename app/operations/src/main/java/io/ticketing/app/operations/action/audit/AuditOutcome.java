@@ -24,6 +24,7 @@ record AuditOutcome(String label, String tokenAfter, Optional<Problem> detail) {
             case RequestStatus.Granted granted ->
                 new AuditOutcome("granted", Long.toUnsignedString(granted.fencingToken()), Optional.empty());
             case RequestStatus.TimedOut _ -> plain("timed out");
+            case RequestStatus.Cancelled _ -> plain("cancelled");
             case RequestStatus.Busy _ -> plain("busy");
             case RequestStatus.Released released -> after("released", released.holder());
             case RequestStatus.NotCurrent notCurrent -> after("not current", notCurrent.now());

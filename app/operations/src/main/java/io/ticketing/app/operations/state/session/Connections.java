@@ -52,6 +52,11 @@ public final class Connections implements AutoCloseable {
         return client;
     }
 
+    /** Opens a further client of the same nodes, which the caller must close. */
+    public TicketingClient openExtraClient() {
+        return network.client(target, clientAddresses, _ -> {});
+    }
+
     /** Opens, changes and closes connections until they match the wanted ones. */
     public void reconcile(WantedConnections wanted) {
         if (!wanted.clientAddresses().equals(clientAddresses)) {

@@ -41,7 +41,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
      *
      * @param owners generates the owner if none was typed
      */
-    public Optional<Intent> intent(LongSupplier owners) {
+    public Optional<Intent.Acquire> intent(LongSupplier owners) {
         if (keyProblem().isPresent()
                 || parsedWaitSeconds().isEmpty()
                 || parsedLeaseSeconds().isEmpty()

@@ -9,7 +9,6 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.RequestEntry;
-import io.ticketing.app.operations.state.RequestStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,6 @@ import javafx.scene.layout.VBox;
 
 /** Shows one request with its parameters and its status or outcome. Its bytes appear when the user asks for them. */
 final class RequestCard extends Card {
-    private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private final Texts texts = Texts.forPackageOf(RequestCard.class);
     private final RequestStatusFormatter formatter;
@@ -36,6 +34,7 @@ final class RequestCard extends Card {
     private final VBox bytes = Panes.column("request-bytes", 0);
     private final ToggleButton showBytes = new ToggleButton(texts.text("bytes"));
     private final Button releaseButton = new Button(texts.text("hold.release"));
+    private final Button cancelButton = new Button(texts.text("cancel"));
     private RequestEntry entry;
     private Optional<List<RequestEntry.Frame>> shownFrames = Optional.empty();
 
@@ -53,13 +52,16 @@ final class RequestCard extends Card {
         bytes.managedProperty().bind(bytes.visibleProperty());
         releaseButton.setMinWidth(USE_PREF_SIZE);
         releaseButton.managedProperty().bind(releaseButton.visibleProperty());
+        cancelButton.setMinWidth(USE_PREF_SIZE);
+        cancelButton.managedProperty().bind(cancelButton.visibleProperty());
+        cancelButton.setOnAction(_ -> intents.accept(new Intent.CancelAcquire(first.id())));
         for (Label label : List.of(asked, lease)) {
             label.getStyleClass().add("hint");
             label.setWrapText(true);
         }
         lease.managedProperty().bind(lease.textProperty().isNotEmpty());
-        HBox top = Panes.row(8, what, subject, Panes.spacer(), elapsed, releaseButton, showBytes);
-        getChildren().addAll(top, status, asked, lease, bytes);
+        HBox top = Panes.row(8, what, subject, Panes.spacer(), cancelButton, releaseButton, showBytes);
+        getChildren().addAll(top, Panes.row(8, status, Panes.spacer(), elapsed), asked, lease, bytes);
         releaseButton.setOnAction(_ -> intents.accept(new Intent.Release(entry.key(), entry.fencingToken())));
         Retranslation.onLanguageChange(this, this::showAgain);
     }
@@ -76,7 +78,8 @@ final class RequestCard extends Card {
         asked.setText(parametersText(entry));
         status.setText(formatter.of(entry.status()));
         status.getStyleClass().setAll("label", formatter.styleOf(entry.status()));
-        releaseButton.setVisible(isHeld());
+        releaseButton.setVisible(entry.isHeld());
+        cancelButton.setVisible(entry.isWaiting());
         showBytes();
     }
 
@@ -111,15 +114,11 @@ final class RequestCard extends Card {
         };
     }
 
-    private boolean isHeld() {
-        return entry.status() instanceof RequestStatus.Granted granted && granted.held();
-    }
-
     /** Updates the elapsed time and the remaining lease. */
     void tick(long nowNanos) {
         long end = entry.isRunning() ? nowNanos : entry.endedNanos();
         elapsed.setText(Formats.duration(end - entry.startedNanos()));
-        lease.setText(isHeld() ? leaseText(nowNanos) : "");
+        lease.setText(entry.isHeld() ? leaseText(nowNanos) : "");
     }
 
     /**
@@ -127,7 +126,7 @@ final class RequestCard extends Card {
      * lease, which the key table shows.
      */
     private String leaseText(long nowNanos) {
-        long leftNanos = entry.endedNanos() + entry.leaseSeconds() * NANOS_PER_SECOND - nowNanos;
+        long leftNanos = entry.estimatedLeaseEndNanos() - nowNanos;
         return leftNanos > 0
                 ? texts.text(
                         "hold.left",

@@ -30,6 +30,7 @@ final class RequestColumns extends Columns<RequestEntry> {
             case RequestStatus.Running _ -> "RUNNING";
             case RequestStatus.Granted _ -> "GRANTED";
             case RequestStatus.TimedOut _ -> "TIMED_OUT";
+            case RequestStatus.Cancelled _ -> "CANCELLED";
             case RequestStatus.Busy _ -> "BUSY";
             case RequestStatus.Released _ -> "RELEASED";
             case RequestStatus.NotCurrent _ -> "NOT_CURRENT";

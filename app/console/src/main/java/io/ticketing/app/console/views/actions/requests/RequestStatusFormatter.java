@@ -29,6 +29,7 @@ public final class RequestStatusFormatter {
                         granted.held() ? "status.granted" : "status.granted.gone",
                         Formats.unsigned(granted.fencingToken()));
             case RequestStatus.TimedOut _ -> texts.text("status.timedout");
+            case RequestStatus.Cancelled _ -> texts.text("status.cancelled");
             case RequestStatus.Busy _ -> texts.text("status.busy");
             case RequestStatus.Released released -> after("status.released", released.holder());
             case RequestStatus.NotCurrent notCurrent -> after("status.notcurrent", notCurrent.now());
@@ -93,7 +94,7 @@ public final class RequestStatusFormatter {
         return switch (status) {
             case RequestStatus.Granted _, RequestStatus.Released _ -> "status-good";
             case RequestStatus.Unknown _, RequestStatus.NoLongerHeld _, RequestStatus.Left _ -> "status-unknown";
-            case RequestStatus.Running _ -> "muted";
+            case RequestStatus.Running _, RequestStatus.Cancelled _ -> "muted";
             case RequestStatus.Batch batch ->
                 batch.releases().stream()
                         .map(RequestEntry::status)

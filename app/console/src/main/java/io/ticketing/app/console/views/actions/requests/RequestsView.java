@@ -12,13 +12,10 @@ import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.RequestEntry;
-import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -28,13 +25,10 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/**
- * Lets the operator acquire and release keys by hand. It shows the forms, and each request with its status.
- */
+/** Shows each request of this console with its status, and the form that releases a key by its token. */
 public final class RequestsView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(RequestsView.class);
     private final Consumer<Intent> intents;
-    private final AcquirePane acquire;
     private final ReleasePane release;
     private final NameLookup lookup;
     private final VBox list = Panes.column("request-cards", 0);
@@ -48,13 +42,11 @@ public final class RequestsView extends BorderPane implements View {
      * Creates the view.
      *
      * @param intents receives the operator's requests
-     * @param owners generates the owner if none is typed
      */
-    public RequestsView(Consumer<Intent> intents, NameLookup lookup, LongSupplier owners) {
+    public RequestsView(Consumer<Intent> intents, NameLookup lookup) {
         this.lookup = lookup;
         this.intents = intents;
         this.typedReleases = intents::accept;
-        this.acquire = new AcquirePane(intents, owners);
         this.release = new ReleasePane(typed -> typedReleases.accept(typed));
         this.clear =
                 Buttons.of("requests-clear", texts.text("clear"), () -> intents.accept(new Intent.ClearRequests()));
@@ -65,8 +57,8 @@ public final class RequestsView extends BorderPane implements View {
     }
 
     private Node forms() {
-        VBox forms = Panes.column("request-forms", 0, acquire, release);
-        Ems.prefWidth(forms, 340);
+        VBox forms = Panes.column("request-forms", 0, release);
+        Ems.prefWidth(forms, 310);
         return Panes.scrolling(forms);
     }
 
@@ -89,17 +81,9 @@ public final class RequestsView extends BorderPane implements View {
         typedReleases = guard;
     }
 
-    /** Clears the typed keys and the typed token. */
-    public void clearForms() {
-        acquire.clear();
+    /** Clears the typed key and the typed token. */
+    public void clearForm() {
         release.clear();
-    }
-
-    /** Fills the acquire form with a key, if one is given, and focuses the next field to fill in. */
-    public void prepareAcquire(Optional<Key> key) {
-        // On first display, the form joins the scene only once its scroll pane has a skin, which this call creates.
-        applyCss();
-        acquire.prepare(key);
     }
 
     @Override
@@ -120,7 +104,7 @@ public final class RequestsView extends BorderPane implements View {
         }
         shown = frame.state().requests();
         nothing.setVisible(shown.isEmpty());
-        clear.setDisable(shown.stream().allMatch(RequestEntry::isRunning));
+        clear.setDisable(shown.stream().allMatch(RequestEntry::isOpen));
         cards.keySet().retainAll(shown.stream().map(RequestEntry::id).toList());
         list.getChildren().setAll(shown.stream().map(this::cardOf).toList());
     }

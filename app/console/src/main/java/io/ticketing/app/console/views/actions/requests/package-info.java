@@ -1,4 +1,4 @@
-/** The forms for acquiring and releasing keys by hand, and the list of requests with their status. */
+/** The requests that an operator types, the release form, and the list of requests with their status. */
 @NullMarked
 package io.ticketing.app.console.views.actions.requests;
 

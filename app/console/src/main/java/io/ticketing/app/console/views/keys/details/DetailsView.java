@@ -81,7 +81,6 @@ public final class DetailsView extends BorderPane {
         getStyleClass().add("details-view");
         actions.getStyleClass().add("details-actions");
         setCenter(content(openTimeLine, close));
-        setBottom(actions);
         Retranslation.onLanguageChange(this, () -> shown = null);
     }
 
@@ -114,8 +113,9 @@ public final class DetailsView extends BorderPane {
         return Labels.title(texts.text(name));
     }
 
-    /** Shows the given action buttons at the bottom of the pane. */
-    public void setActions(List<Node> buttons) {
+    /** Shows the action buttons at the bottom of the pane, below the console's own request for the key. */
+    public void setActions(Node ownRequest, List<Node> buttons) {
+        setBottom(new VBox(ownRequest, actions));
         actions.getChildren().setAll(buttons);
     }
 

@@ -59,7 +59,7 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
     private void acquireStock() {
         console.network.acquireOutcome = new AcquireOutcome.Granted(12);
         console.open("actions");
-        robot.clickOn("#acquire-key").write("stock").type(KeyCode.ENTER);
+        robot.clickOn("#actions-acquire").write("stock").type(KeyCode.ENTER);
         await().until(() -> console.names.isOwn("10.0.3.12:4000"));
         console.open("keys");
         robot.interact(() -> console.window.show(Key.of("stock")));

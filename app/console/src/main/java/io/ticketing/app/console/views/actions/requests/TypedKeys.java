@@ -1,0 +1,26 @@
+package io.ticketing.app.console.views.actions.requests;
+
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.protocol.KeyProblem;
+import io.ticketing.protocol.KeyText;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** The hints that the forms for acquiring and releasing give about a typed key. */
+public final class TypedKeys {
+    private static final Texts TEXTS = Texts.forPackageOf(TypedKeys.class);
+
+    private TypedKeys() {}
+
+    /** Returns the message for a key's problem. An empty field does not count as an error. */
+    public static Optional<String> message(KeyProblem problem) {
+        return problem == KeyProblem.EMPTY ? Optional.empty() : Optional.of(Texts.localized(problem.problem()));
+    }
+
+    /** Tells the size of the key, and explains escapes if it has any. */
+    public static String size(String typed) {
+        String meant = KeyText.ofField(typed);
+        return TEXTS.text(
+                meant.equals(typed) ? "key.bytes" : "key.escaped", meant.getBytes(StandardCharsets.UTF_8).length);
+    }
+}

@@ -1,0 +1,127 @@
+package io.ticketing.app.console.views.keys.acquire;
+
+import io.ticketing.app.console.views.actions.requests.AcquireForm;
+import io.ticketing.app.console.views.keys.KeyRow;
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.operations.action.AcquireLimits;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ServerFacts;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyProblem;
+import io.ticketing.protocol.KeyText;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.StringJoiner;
+import java.util.function.LongSupplier;
+
+/** Tells what the server would do with an acquire, by applying rows A1 to A5 to the observed state. */
+final class AcquireForecast {
+    private final Texts texts = Texts.forPackageOf(AcquireForecast.class);
+    private final KeysViewModel keys;
+    private final NameLookup names;
+    private final LongSupplier nanoTime;
+
+    AcquireForecast(KeysViewModel keys, NameLookup names, LongSupplier nanoTime) {
+        this.keys = keys;
+        this.names = names;
+        this.nanoTime = nanoTime;
+    }
+
+    String of(AcquireForm form) {
+        Optional<KeyProblem> problem = form.keyProblem();
+        if (problem.isPresent()) {
+            return ofInvalid(problem.get(), form.key());
+        }
+        Optional<AcquireLimits> exceeded =
+                AcquireLimits.narrowedBy(keys.state().client()).filter(limits -> exceeds(form, limits));
+        if (exceeded.isPresent()) {
+            return texts.text(
+                    "expect.toolong",
+                    exceeded.get().waitSeconds(),
+                    exceeded.get().leaseSeconds());
+        }
+        Key key = Key.of(KeyText.ofField(form.key()));
+        Optional<KeyRow> row = keys.row(key);
+        if (row.isEmpty() && new KeyPattern(key.text()).hasId()) {
+            return texts.text("expect.pattern");
+        }
+        if (!keys.state().link().isLive() || keys.isPartial()) {
+            return texts.text("expect.stale");
+        }
+        boolean mayWait = !form.parsedWaitSeconds().equals(OptionalInt.of(0));
+        return row.map(known -> ofRegistered(known, mayWait)).orElseGet(this::ofFree);
+    }
+
+    private static boolean exceeds(AcquireForm form, AcquireLimits limits) {
+        return form.parsedWaitSeconds().orElse(0) > limits.waitSeconds()
+                || form.parsedLeaseSeconds().orElse(0) > limits.leaseSeconds();
+    }
+
+    private String ofInvalid(KeyProblem problem, String typed) {
+        if (problem == KeyProblem.EMPTY) {
+            return texts.text("expect.empty");
+        }
+        return texts.text(typed.strip().contains(" ") ? "expect.several" : "expect.invalid");
+    }
+
+    private String ofFree() {
+        if (keys.state().nodes().isRelay()) {
+            return texts.text("expect.unseen");
+        }
+        ServerFacts facts = keys.state().facts();
+        return texts.text(
+                isReached(facts.welcome().getLimits().getKeys(), facts.keysInAll())
+                        ? "expect.keylimit"
+                        : "expect.free");
+    }
+
+    private String ofRegistered(KeyRow row, boolean mayWait) {
+        ReportedKey key = row.state();
+        if (key.waiters() == 0 && key.isExpiredAt(nanoTime.getAsLong())) {
+            return texts.text("expect.expired");
+        }
+        StringJoiner sentences = new StringJoiner(" ");
+        sentences.add(row.isOurs() ? texts.text("expect.own") : holderOf(key));
+        if (key.setKeys().size() > 1) {
+            sentences.add(texts.text("expect.set", key.setKeys().size() - 1));
+        }
+        return sentences
+                .add(mayWait ? placeIn(key) : texts.text("expect.nowait"))
+                .toString();
+    }
+
+    private String holderOf(ReportedKey key) {
+        ObservedHolder holder = key.holder();
+        if (holder == null) {
+            return texts.text(keys.state().nodes().isRelay() ? "expect.unseen" : "expect.reserved");
+        }
+        String address = keys.liveKeys().addressOf(key.key(), holder);
+        String name = address.isEmpty()
+                ? texts.text("somebody")
+                : names.clientName(address).orElseGet(() -> names.client(address));
+        return texts.text(key.waiters() == 0 ? "expect.held" : "expect.held.queue", name, Formats.count(key.waiters()));
+    }
+
+    private String placeIn(ReportedKey key) {
+        ServerFacts facts = keys.state().facts();
+        if (isReached(facts.welcome().getLimits().getWaitersPerKey(), key.waiters())) {
+            return texts.text("expect.full");
+        }
+        if (isReached(facts.welcome().getLimits().getWaiters(), facts.figures().getWaiters())) {
+            return texts.text("expect.waiterlimit");
+        }
+        boolean isWaiting = keys.state().requests().stream()
+                .anyMatch(entry -> entry.isWaiting() && entry.key().equals(key.key()));
+        return texts.text(isWaiting ? "expect.again" : "expect.place", Ordinals.of(key.waiters() + 1));
+    }
+
+    /** A limit of 0 means that the server has not reported one. */
+    private static boolean isReached(int limit, int count) {
+        return limit > 0 && count >= limit;
+    }
+}

@@ -1,0 +1,157 @@
+package io.ticketing.app.console.views.keys.acquire;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.waiter;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.WindowClocks;
+import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.views.actions.requests.AcquireForm;
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.app.operations.state.Steps;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what the console says before an acquire is sent, and while it waits or holds its key. */
+class AcquireSentencesTest {
+    private final Steps steps = new Steps(() -> SECOND);
+    private final KeysViewModel keys =
+            new KeysViewModel(WindowClocks.live(() -> SECOND), NameTable.EMPTY, Runnable::run, Runnable::run);
+    private final OwnRequests own = new OwnRequests(keys, NameTable.EMPTY, _ -> {});
+
+    @BeforeEach
+    void connect() {
+        reduce(new Action.TargetChosen(ConsoleFixture.TARGET, false));
+        Welcome.Builder welcome = Welcome.newBuilder().setServerId("one");
+        welcome.getLimitsBuilder().setWaitersPerKey(20);
+        observe(new Signal.Connected(ConsoleFixture.TARGET.observer(), welcome.build()));
+        show(withWaiters(12));
+    }
+
+    private static ReportedKey withWaiters(int count) {
+        return held(
+                "job",
+                12,
+                30 * SECOND,
+                IntStream.rangeClosed(1, count)
+                        .mapToObj(place -> waiter(100 + place, 0))
+                        .toList());
+    }
+
+    private void reduce(Action action) {
+        steps.reduce(action);
+        keys.accept(Frame.unchanged(steps.state()));
+    }
+
+    private void observe(Signal signal) {
+        reduce(new Action.Observed(ConsoleFixture.TARGET, signal));
+    }
+
+    private void show(ReportedKey key) {
+        observe(new Signal.Snapshot(List.of(key), 1, SECOND));
+        keys.accept(new Frame(steps.state(), true, false, Map.of(key.key(), Optional.of(key)), List.of(), 0));
+    }
+
+    private String forecast(String key, String wait) {
+        return new AcquireForecast(keys, NameTable.EMPTY, () -> SECOND).of(new AcquireForm(key, wait, "30", ""));
+    }
+
+    private void ask(long owner) {
+        reduce(new Action.RequestStarted(RequestEntry.acquire(1, Key.of("job"), 10, 30, owner, -100 * SECOND)));
+    }
+
+    private String standingAt(int second) {
+        return own.describe(own.all().getFirst(), "job", second * SECOND);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', 10, Type a key",
+        "other, 0, The key is free",
+        "job, 10, 12 are waiting. You would be 13th.",
+        "job, 0, would time out at once",
+        "job:*, 10, This is a pattern",
+        "job other, 10, one key at a time"
+    })
+    void theForecastFollowsWhatIsTyped(String key, String wait, String expected) {
+        assertThat(forecast(key, wait)).contains(expected);
+    }
+
+    @Test
+    void theForecastFollowsTheServer() {
+        reduce(new Action.ClientChanged(
+                ConsoleFixture.TARGET,
+                new ConnectionState.Connected(ConsoleFixture.TARGET.client(), WireVersion.V0_4, 0)));
+        assertThat(forecast("job", "256")).contains("at most 255 seconds");
+        show(withWaiters(20));
+        assertThat(forecast("job", "10")).contains("The queue is full");
+        show(Observed.inSet(withWaiters(0), "job", "other"));
+        assertThat(forecast("job", "10")).endsWith("together with 1 other key. You would be 1st.");
+        show(Observed.expired(withWaiters(0)));
+        assertThat(forecast("job", "0")).contains("lease has ended");
+        observe(new Signal.Silent(SECOND));
+        assertThat(forecast("other", "10")).contains("no live data");
+    }
+
+    @Test
+    void aPlaceIsToldOnlyIfLiveDataShowsIt() {
+        ask(113);
+        assertThat(standingAt(1)).isEqualTo("You have asked for job.");
+        show(withWaiters(0).withWaiters(15, 0, withWaiters(5).queue()));
+        assertThat(standingAt(1)).startsWith("At least 5 are ahead");
+        show(withWaiters(15));
+        assertThat(standingAt(1)).isEqualTo("You are 13th in the queue of job.");
+        assertThat(forecast("job", "10")).contains("already waiting");
+        observe(new Signal.Silent(SECOND));
+        assertThat(standingAt(1)).isEqualTo("You have asked for job. The data is not live.");
+    }
+
+    @Test
+    void aLockOutlivesClearingTheListButNotItsLease() {
+        ask(113);
+        reduce(new Action.RequestEnded(1, new RequestStatus.Granted(12, true), SECOND));
+        reduce(new Action.RequestsCleared());
+        assertThat(standingAt(1)).isEqualTo("You hold job, and 12 are waiting.");
+        assertThat(forecast("job", "10")).startsWith("You already hold");
+        assertThat(standingAt(30)).isEqualTo("Your lease on job has ended.");
+        observe(new Signal.Silent(SECOND));
+        assertThat(standingAt(1)).isEqualTo("You were granted job. The data is not live.");
+        assertThat(standingAt(31)).isEqualTo("Your lease on job has ended.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, You hold job", "-1, Your request for job: cancelled"})
+    void aCancelledRequestOwnsOnlyAGrantFromBeforeItsEnd(long nanosAfterGrant, String expected) {
+        ObservedHolder holder = withWaiters(0).holder();
+        ask(holder.owner());
+        reduce(new Action.RequestEnded(1, new RequestStatus.Cancelled(), holder.grantedNanos() + nanosAfterGrant));
+        assertThat(standingAt(1)).startsWith(expected);
+    }
+
+    @Test
+    void placesHaveTheirEnglishEndings() {
+        assertThat(Stream.of(1, 2, 3, 4, 11, 21, 112).map(Ordinals::of))
+                .containsExactly("1st", "2nd", "3rd", "4th", "11th", "21st", "112th");
+    }
+}

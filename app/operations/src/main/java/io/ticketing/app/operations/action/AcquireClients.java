@@ -1,0 +1,118 @@
+package io.ticketing.app.operations.action;
+
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Keeps a separate client for each acquire that may wait. Neither wire has a message that withdraws a request, so the
+ * only way out of a queue is to end the connection, which must not affect the operator's other requests. A client stays
+ * open while its lock is held, or the server would report that the holder is gone.
+ *
+ * <p>Use this class only on the thread of the {@link IntentRunner}.
+ */
+final class AcquireClients {
+    private final Map<Long, Acquire> byRequestId = new HashMap<>();
+    private final List<CompletableFuture<?>> closing = new ArrayList<>();
+
+    private static final class Acquire {
+        private final Key key;
+        private final TicketingClient client;
+        private final CompletableFuture<RequestStatus> reply;
+        private final CompletableFuture<RequestStatus> withdrawn = new CompletableFuture<>();
+        private volatile boolean isCancelled;
+
+        Acquire(Key key, TicketingClient client, CompletableFuture<RequestStatus> reply) {
+            this.key = key;
+            this.client = client;
+            this.reply = reply;
+        }
+
+        CompletableFuture<RequestStatus> outcome() {
+            return reply.thenCompose(status -> {
+                boolean isUnanswered =
+                        status instanceof RequestStatus.Unknown || status instanceof RequestStatus.Refused;
+                return isCancelled && isUnanswered ? withdrawn : reply;
+            });
+        }
+
+        boolean wasGranted(Intent.Release lock) {
+            return key.equals(lock.key())
+                    && reply.isDone()
+                    && reply.join().equals(new RequestStatus.Granted(lock.fencingToken(), true));
+        }
+    }
+
+    /** Takes over the client that has sent this acquire, and returns the outcome, which may be a cancellation. */
+    CompletableFuture<RequestStatus> add(
+            RequestEntry entry, TicketingClient client, CompletableFuture<RequestStatus> reply) {
+        Acquire acquire = new Acquire(entry.key(), client, reply);
+        byRequestId.put(entry.id(), acquire);
+        return acquire.outcome();
+    }
+
+    /**
+     * Withdraws an acquire. The closing client releases a grant that is still on its way.
+     *
+     * @param giveBack receives, on any thread, the release of a grant that arrived before the client began to close
+     */
+    void cancel(long requestId, Consumer<Intent.Release> giveBack) {
+        Acquire acquire = byRequestId.get(requestId);
+        if (acquire == null || acquire.isCancelled) {
+            return;
+        }
+        acquire.isCancelled = true;
+        var _ = acquire.reply.thenAccept(status -> {
+            if (status instanceof RequestStatus.Granted granted) {
+                giveBack.accept(new Intent.Release(acquire.key, granted.fencingToken()));
+            }
+        });
+        if (!(acquire.reply.getNow(new RequestStatus.Running()) instanceof RequestStatus.Granted)) {
+            close(requestId);
+        }
+    }
+
+    /** Returns the client that was granted this lock. Observers could take a release by another for a forced one. */
+    Optional<TicketingClient> holderOf(Intent.Release lock) {
+        return byRequestId.values().stream()
+                .filter(acquire -> acquire.wasGranted(lock))
+                .map(acquire -> acquire.client)
+                .findFirst();
+    }
+
+    /** Closes the clients of the requests that neither wait nor hold a lock any more. */
+    void closeFinished(List<RequestEntry> requests) {
+        requests.stream().filter(entry -> !entry.isOpen()).forEach(entry -> close(entry.id()));
+    }
+
+    /** Closes all clients, and waits until their requests are withdrawn. */
+    void closeAll() {
+        List.copyOf(byRequestId.keySet()).forEach(this::close);
+        closing.forEach(CompletableFuture::join);
+    }
+
+    /** Closing takes seconds if the server is silent, and the operator's next request must not wait for that. */
+    private void close(long requestId) {
+        Acquire acquire = byRequestId.remove(requestId);
+        if (acquire == null) {
+            return;
+        }
+        closing.removeIf(CompletableFuture::isDone);
+        closing.add(acquire.withdrawn);
+        Thread.ofVirtual().name("console-withdrawal").start(() -> {
+            try {
+                acquire.client.close();
+            } finally {
+                acquire.withdrawn.complete(new RequestStatus.Cancelled());
+            }
+        });
+    }
+}
