@@ -44,6 +44,12 @@ final class KeyCompletion extends AutoCompletionBinding<Key> {
                 .subscribe((_, typed) -> search(typed))
                 .and(field.focusedProperty().subscribe((_, _) -> stop()));
         leaveEditingToField(getAutoCompletionPopup());
+        getAutoCompletionPopup().skinProperty().addListener((_, _, skin) -> {
+            if (skin != null && skin.getNode() instanceof ListView<?> shown) {
+                list = shown;
+                applyTheme(shown);
+            }
+        });
     }
 
     private void search(String typed) {
@@ -85,10 +91,6 @@ final class KeyCompletion extends AutoCompletionBinding<Key> {
             return;
         }
         super.showPopup();
-        if (list == null && getAutoCompletionPopup().getSkin().getNode() instanceof ListView<?> shown) {
-            list = shown;
-            applyTheme(shown);
-        }
         clearSelection();
     }
 
