@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +29,12 @@ final class FindingAnnouncer {
 
     private record Announced(Severity severity, long seenNanos) {}
 
-    /** Returns the findings to announce now, in their given order. The list is usually empty. */
-    List<Finding> due(List<Finding> standing, long nowNanos) {
+    /**
+     * Returns the findings to announce now, in their given order. The list is usually empty.
+     *
+     * @param isUnconfirmed selects the findings that must wait for current data, as in the first seconds of a connection
+     */
+    List<Finding> due(List<Finding> standing, Predicate<Finding> isUnconfirmed, long nowNanos) {
         announced.values().removeIf(known -> nowNanos - known.seenNanos() >= REPEAT_AFTER_NANOS);
         List<Finding> news = new ArrayList<>();
         for (Finding finding : standing) {
@@ -39,7 +44,7 @@ final class FindingAnnouncer {
                     .min(Comparator.naturalOrder());
             if (known.isPresent() && known.get().isAtLeast(finding.severity())) {
                 remember(finding, known.get(), nowNanos);
-            } else if (finding.severity().isAtLeast(Severity.WARNING)) {
+            } else if (finding.severity().isAtLeast(Severity.WARNING) && !isUnconfirmed.test(finding)) {
                 news.add(finding);
             }
         }

@@ -54,7 +54,7 @@ public final class FindingNotifier {
         return badge;
     }
 
-    /** Updates the badge and announces newly findings. */
+    /** Updates the badge and announces new findings. */
     @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
         model.refresh();
@@ -72,9 +72,7 @@ public final class FindingNotifier {
             SeverityStyles.mark(badge, worst);
             icon.setIconCode(SeverityStyles.icon(worst));
         });
-        List<Finding> due = announcer.due(urgent, nowNanos).stream()
-                .filter(finding -> !snapshot.isLastSeen(finding))
-                .toList();
+        List<Finding> due = announcer.due(urgent, snapshot::isLastSeen, nowNanos);
         if (!due.isEmpty() && !isQuiet.getAsBoolean()) {
             showNotice.accept(notice(due, snapshot.formatter()));
         }

@@ -17,14 +17,28 @@ class FindingAnnouncerTest {
     private final FindingAnnouncer announcer = new FindingAnnouncer();
     private final List<List<String>> announced = new ArrayList<>();
     private long second;
+    private boolean isUnconfirmed;
 
     private void keepActive(int seconds, Finding... findings) {
         for (int i = 0; i < seconds; i++) {
-            List<Finding> due = announcer.due(List.of(findings), TimeUnit.SECONDS.toNanos(second++));
+            List<Finding> due =
+                    announcer.due(List.of(findings), _ -> isUnconfirmed, TimeUnit.SECONDS.toNanos(second++));
             if (!due.isEmpty()) {
                 announced.add(due.stream().map(Finding::subject).toList());
             }
         }
+    }
+
+    @Test
+    void aFindingThatBeginsWithoutCurrentDataIsAnnouncedOnceItIsConfirmed() {
+        isUnconfirmed = true;
+        keepActive(5, warning(1, "a"));
+        assertThat(announced).isEmpty();
+
+        isUnconfirmed = false;
+        keepActive(5, warning(1, "a"));
+
+        assertThat(announced).containsExactly(List.of("a"));
     }
 
     @Test
@@ -84,10 +98,10 @@ class FindingAnnouncerTest {
     void aForgottenFindingIsAnnouncedAgain() {
         FindingAnnouncer fresh = new FindingAnnouncer();
         List<Finding> one = List.of(TestFindings.warning(1, "a"));
-        assertThat(fresh.due(one, 0)).isEmpty();
-        assertThat(fresh.due(one, TimeUnit.MINUTES.toNanos(1))).isEqualTo(one);
+        assertThat(fresh.due(one, _ -> false, 0)).isEmpty();
+        assertThat(fresh.due(one, _ -> false, TimeUnit.MINUTES.toNanos(1))).isEqualTo(one);
         fresh.forget(one.getFirst());
-        assertThat(fresh.due(one, TimeUnit.MINUTES.toNanos(2))).isEmpty();
-        assertThat(fresh.due(one, TimeUnit.MINUTES.toNanos(3))).isEqualTo(one);
+        assertThat(fresh.due(one, _ -> false, TimeUnit.MINUTES.toNanos(2))).isEmpty();
+        assertThat(fresh.due(one, _ -> false, TimeUnit.MINUTES.toNanos(3))).isEqualTo(one);
     }
 }
