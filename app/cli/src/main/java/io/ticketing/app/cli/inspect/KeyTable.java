@@ -66,12 +66,13 @@ final class KeyTable {
     }
 
     private static Map<String, String> cut(List<ReportedKey> keys, int width) {
-        return DistinctCuts.of(keys.stream()
+        Map<String, String> plain = keys.stream()
                 .map(key -> KEY.printedText(key, 0))
                 .filter(text -> TerminalText.width(text) > width)
                 .distinct()
                 .collect(Collectors.toMap(
-                        text -> text, text -> TerminalText.left(text, width).stripTrailing())));
+                        text -> text, text -> TerminalText.left(text, width).stripTrailing()));
+        return DistinctCuts.of(plain, TerminalText::width);
     }
 
     /**

@@ -13,6 +13,16 @@ import org.junit.jupiter.api.Test;
 
 class KeyTableTest {
     @Test
+    void cutKeysStayApartEvenIfTheirLettersTakeTwoColumns() {
+        String stem = "eu-west/payments/settlement/batch-2026-12-24/서울특별시주문";
+        List<ReportedKey> keys = List.of(Observed.held(stem + "1", 7, 0), Observed.held(stem + "2", 7, 0));
+        KeyTable table = KeyTable.fitting(keys, 79, NameTable.EMPTY);
+
+        assertThat(table.line(keys.getFirst(), 0)).contains("…", "주문1");
+        assertThat(table.line(keys.getLast(), 0)).contains("…", "주문2");
+    }
+
+    @Test
     void onAScreenKeysUseTheAvailableWidth() {
         String name = "eu-west/payments/settlement/batch-2026-12-24/customer-1002";
         ReportedKey key = Observed.held(name, 1, 0);

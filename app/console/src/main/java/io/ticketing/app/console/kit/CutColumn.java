@@ -9,16 +9,16 @@ import java.util.WeakHashMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import javafx.scene.Scene;
-import javafx.scene.control.TableCell;
+import javafx.scene.control.Labeled;
 import javafx.scene.text.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies {@link DistinctCuts} to the visible cells of a column whose texts are cut in the middle. It changes only what the
+ * Applies {@link DistinctCuts} to the visible cells of a column or a list whose texts are cut in the middle. It changes only what the
  * cells draw, so tooltips and screen readers still get the whole texts. Use it only on the JavaFX thread.
  */
-final class CutColumn {
-    private final Map<TableCell<?, ?>, Cut> cuts = new WeakHashMap<>();
+public final class CutColumn {
+    private final Map<Labeled, Cut> cuts = new WeakHashMap<>();
     private final Runnable afterLayout = this::distinguish;
     private @Nullable Scene awaited;
 
@@ -26,7 +26,7 @@ final class CutColumn {
     private record Cut(String text, String plain, String shown) {}
 
     /** Notes what a cell draws after its layout. The cells are compared when all of them have been laid out. */
-    void laidOut(TableCell<?, ?> cell) {
+    public void laidOut(Labeled cell) {
         if (cell.getText() == null || !cell.isTextTruncated() || cell.getScene() == null) {
             cuts.remove(cell);
             return;
@@ -56,7 +56,10 @@ final class CutColumn {
         cuts.forEach((cell, cut) -> drawnBy(cell).ifPresent(drawn -> drawn.setText(cut.shown())));
     }
 
-    private static Optional<Text> drawnBy(TableCell<?, ?> cell) {
-        return cell.lookup(".table-cell > .text") instanceof Text drawn ? Optional.of(drawn) : Optional.empty();
+    private static Optional<Text> drawnBy(Labeled cell) {
+        return cell.getChildrenUnmodifiable().stream()
+                .filter(child -> child instanceof Text && !child.equals(cell.getGraphic()))
+                .map(Text.class::cast)
+                .findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.shell.palette;
 
+import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -65,7 +66,8 @@ public final class CommandPalette {
         found.setId("palette-found");
         found.setFocusTraversable(false);
         found.setPlaceholder(none);
-        found.setCellFactory(_ -> new PaletteCell());
+        CutColumn cuts = new CutColumn();
+        found.setCellFactory(_ -> new PaletteCell(cuts));
         found.addEventHandler(MouseEvent.MOUSE_CLICKED, this::clicked);
         hint.setMaxWidth(Double.MAX_VALUE);
         backdrop.getStyleClass().add("palette-backdrop");

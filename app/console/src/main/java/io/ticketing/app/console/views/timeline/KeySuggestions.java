@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.timeline;
 
+import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -17,6 +18,7 @@ import javafx.scene.layout.VBox;
 final class KeySuggestions extends VBox {
     private final Texts texts = Texts.forPackageOf(KeySuggestions.class);
     private final NameLookup lookup;
+    private final CutColumn cuts = new CutColumn();
     private final List<Line> lines = new ArrayList<>();
     private List<ContendedKey> shown = List.of();
 
@@ -28,10 +30,8 @@ final class KeySuggestions extends VBox {
         getChildren().add(Labels.title(texts.text("suggestions")));
         for (int i = 0; i < ContendedKey.MAX_SUGGESTED; i++) {
             int index = i;
-            Hyperlink key = new Hyperlink();
+            Hyperlink key = keyLink();
             key.setId("timeline-suggestion-" + index);
-            key.setMnemonicParsing(false);
-            key.getStyleClass().addAll("mono", Labels.CUT_IN_MIDDLE);
             key.setOnAction(_ -> open.accept(shown.get(index).key()));
             Label waiters = Labels.uncut("", "muted");
             HBox box = Panes.row(8, key, Panes.spacer(), waiters);
@@ -41,6 +41,19 @@ final class KeySuggestions extends VBox {
         }
         managedProperty().bind(visibleProperty());
         setVisible(false);
+    }
+
+    private Hyperlink keyLink() {
+        Hyperlink key = new Hyperlink() {
+            @Override
+            protected void layoutChildren() {
+                super.layoutChildren();
+                cuts.laidOut(this);
+            }
+        };
+        key.setMnemonicParsing(false);
+        key.getStyleClass().addAll("mono", Labels.CUT_IN_MIDDLE);
+        return key;
     }
 
     /** Shows the keys, unless the user is about to choose one of those that are listed. */

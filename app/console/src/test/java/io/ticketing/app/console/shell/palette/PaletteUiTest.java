@@ -22,6 +22,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,22 @@ class PaletteUiTest extends ConsoleTestBase {
         long later = System.nanoTime() + 60 * SECOND;
         console.network.snapshot(held("order:1", 12, later), held("stock:A", 13, later));
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
+    }
+
+    @Test
+    void longKeysThatDifferOnlyInTheMiddleShowThatPart() {
+        String key = "tenant:" + "a".repeat(55) + ":%d:" + "b".repeat(55);
+        long ends = System.nanoTime() + 60 * SECOND;
+        console.network.snapshot(held(key.formatted(1041), 1, ends), held(key.formatted(1042), 2, ends));
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
+        open();
+        robot.write("tenant");
+
+        await().untilAsserted(() -> assertThat(onFx(() -> found().lookupAll(".label > .text").stream()
+                        .map(drawn -> ((Text) drawn).getText())
+                        .toList()))
+                .anyMatch(cut -> cut.contains("…1041…"))
+                .anyMatch(cut -> cut.contains("…1042…")));
     }
 
     @Test

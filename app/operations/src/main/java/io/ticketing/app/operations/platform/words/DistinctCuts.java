@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -21,7 +22,11 @@ public final class DistinctCuts {
     /** This many letters on each side of a difference are kept first, as far as they belong to the same word. */
     private static final int WORD_REACH = 8;
 
-    private DistinctCuts() {}
+    private final ToIntFunction<String> width;
+
+    private DistinctCuts(ToIntFunction<String> width) {
+        this.width = width;
+    }
 
     /**
      * Returns a different cut for each text. No cut has more letters than before, unless there is no room for even a number.
@@ -29,13 +34,22 @@ public final class DistinctCuts {
      * @param cuts the whole texts, each with what is shown of it after a plain cut with one ellipsis
      */
     public static Map<String, String> of(Map<String, String> cuts) {
+        return of(cuts, text -> text.codePointCount(0, text.length()));
+    }
+
+    /** Like {@link #of(Map)}, but for letters of unequal width. No cut becomes wider. */
+    public static Map<String, String> of(Map<String, String> cuts, ToIntFunction<String> width) {
+        return new DistinctCuts(width).distinguish(cuts);
+    }
+
+    private Map<String, String> distinguish(Map<String, String> cuts) {
         Map<String, String> distinct = new HashMap<>();
         Set<String> taken = new HashSet<>();
         new TreeMap<>(cuts).forEach((text, cut) -> {
             List<String> rivals = cuts.keySet().stream()
                     .filter(other -> !other.equals(text) && mayStandFor(cut, other))
                     .toList();
-            int room = cut.codePointCount(0, cut.length());
+            int room = width.applyAsInt(cut);
             String shown = rivals.isEmpty() ? cut : cutAround(text, rivals, room);
             // No cut tells texts apart that differ only in how often a letter is repeated.
             for (int number = 2; !taken.add(shown); number++) {
@@ -55,7 +69,7 @@ public final class DistinctCuts {
                 && text.regionMatches(text.length() - tail, cut, cut.length() - tail, tail);
     }
 
-    private static String cutAround(String text, List<String> rivals, int room) {
+    private String cutAround(String text, List<String> rivals, int room) {
         int[] letters = text.codePoints().toArray();
         int[] differences = rivals.stream()
                 .mapToInt(rival -> Math.min(
@@ -67,8 +81,7 @@ public final class DistinctCuts {
         BitSet kept = new BitSet();
         for (int position : byImportance(letters, differences, room)) {
             kept.set(position);
-            String shown = join(letters, kept);
-            kept.set(position, shown.codePointCount(0, shown.length()) <= room);
+            kept.set(position, width.applyAsInt(join(letters, kept)) <= room);
         }
         return join(letters, kept);
     }
