@@ -22,6 +22,7 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.Tooltip;
 import javafx.scene.control.TreeView;
+import javafx.scene.control.skin.ComboBoxListViewSkin;
 import javafx.util.StringConverter;
 
 /**
@@ -118,13 +119,20 @@ public final class Retranslation {
         }
     }
 
-    /** Resets the converter, which makes the list and the button fetch their texts again. */
+    /** Resets the converter, which makes the list fetch its texts again. */
     private static <T> void translateComboBox(ComboBox<T> box) {
         translate(box.promptTextProperty());
         StringConverter<T> converter = box.getConverter();
         if (!box.converterProperty().isBound()) {
             box.setConverter(null);
             box.setConverter(converter);
+        }
+        // JavaFX's own button keeps its text for as long as the value stays the same.
+        if (box.getButtonCell() == null
+                && box.getValue() != null
+                && box.getSkin() instanceof ComboBoxListViewSkin<?> skin
+                && skin.getDisplayNode() instanceof Labeled button) {
+            button.setText(converter.toString(box.getValue()));
         }
     }
 

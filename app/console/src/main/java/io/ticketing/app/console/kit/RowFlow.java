@@ -21,6 +21,25 @@ final class RowFlow<R> extends VirtualFlow<TableRow<R>> {
     /** The indexes of the rows that were on the screen before the current layout, and have not been placed again. */
     private final NavigableSet<Integer> unplaced = new TreeSet<>();
 
+    private boolean isEndWanted;
+
+    @Override
+    public void scrollToTop(int index) {
+        super.scrollToTop(index);
+        isEndWanted = index > 0 && index >= getCellCount() - 1;
+    }
+
+    /** Completes a scroll to the last row. For some numbers of rows, JavaFX stops one row short of it. */
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        TableRow<R> last = getLastVisibleCell();
+        if (isEndWanted && last != null && last.getIndex() == getCellCount() - 2) {
+            scrollPixels(last.getHeight());
+        }
+        isEndWanted = false;
+    }
+
     @Override
     protected void rebuildCells() {
         reconfigureCells();

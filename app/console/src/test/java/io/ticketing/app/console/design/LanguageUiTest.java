@@ -45,6 +45,18 @@ class LanguageUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void aChosenValueWithANumberIsTranslated() {
+        console.open("events");
+
+        switchLanguage(Language.GERMAN);
+
+        assertThat(onFx(() -> robot.lookup("#events-kept-memory > .list-cell")
+                        .queryLabeled()
+                        .getText()))
+                .isEqualTo("100.000 Ereignisse");
+    }
+
+    @Test
     void thePaletteLeadsToGermanAndBack() throws Exception {
         robot.interact(() -> console.window.show(Key.of("stock:A")));
         palette("german");

@@ -12,16 +12,19 @@ import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.client.AcquireOutcome;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.MatrixRow;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.LongStream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +49,26 @@ class EventsUiTest extends ConsoleTestBase {
         ComboBox<T> chosen = robot.lookup(box).query();
         WaitForAsyncUtils.asyncFx(() -> chosen.getSelectionModel().select(place))
                 .get();
+    }
+
+    @Test
+    void theNewestOfManyEventsIsAlwaysInSight() {
+        console.connectAndAwaitKeys();
+        console.open("events");
+        console.network.script(LongStream.range(1, 1_280)
+                .mapToObj(id -> granted(id, "order", id))
+                .toArray(ReportedEvent[]::new));
+
+        LongStream.rangeClosed(1_280, 1_305).forEach(id -> {
+            console.network.script(granted(id, "order", id));
+            await().until(() -> rows(".event-search .events-table") == id);
+            UiRobot.settleTables();
+            VirtualFlow<?> flow =
+                    robot.lookup(".event-search .events-table .virtual-flow").query();
+            await().untilAsserted(() -> assertThat(
+                            UiRobot.onFx(() -> flow.getLastVisibleCell().getIndex() + 1L))
+                    .isEqualTo(id));
+        });
     }
 
     @Test

@@ -78,6 +78,8 @@ public final class DrillsPane extends BorderPane implements View {
         model.refreshResults(nowNanos);
         if (!model.results().equals(list.getItems())) {
             list.getItems().setAll(model.results());
+            // Whether a result is alarming depends on the others, so a row that keeps its result may change too.
+            list.render(nowNanos);
             list.getSelectionModel().clearAndSelect(0);
             list.scrollTo(0);
         }
