@@ -14,6 +14,7 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
 import io.ticketing.protocol.KeyText;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
@@ -42,8 +43,8 @@ final class AcquireForecast {
         if (exceeded.isPresent()) {
             return texts.text(
                     "expect.toolong",
-                    exceeded.get().waitSeconds(),
-                    exceeded.get().leaseSeconds());
+                    Formats.duration(Duration.ofSeconds(exceeded.get().waitSeconds())),
+                    Formats.duration(Duration.ofSeconds(exceeded.get().leaseSeconds())));
         }
         Key key = Key.of(KeyText.ofField(form.key()));
         Optional<KeyRow> row = keys.row(key);

@@ -103,7 +103,7 @@ class AcquireSentencesTest {
         reduce(new Action.ClientChanged(
                 ConsoleFixture.TARGET,
                 new ConnectionState.Connected(ConsoleFixture.TARGET.client(), WireVersion.V0_4, 0)));
-        assertThat(forecast("job", "256")).contains("at most 255 seconds");
+        assertThat(forecast("job", "256")).contains("at most 4 min 15 s");
         show(withWaiters(20));
         assertThat(forecast("job", "10")).contains("The queue is full");
         show(Observed.inSet(withWaiters(0), "job", "other"));
