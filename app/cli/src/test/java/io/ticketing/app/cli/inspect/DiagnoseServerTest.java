@@ -85,6 +85,7 @@ class DiagnoseServerTest {
                             line -> assertThat(line).startsWith("job:*").contains("1–30 s", "Too short: use"),
                             line -> assertThat(line)
                                     .startsWith("user:*:profile")
+                                    .contains(" 600 s ")
                                     .containsPattern("Not enough data +Unknown$"));
             assertThat(run(server, "keys", "--patterns", "--json", "--prefix", "job")
                             .assertExitCode(0)

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.TerminalFormats;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.time.Duration;
 import java.util.Comparator;
@@ -58,8 +59,8 @@ public final class PatternColumns extends Columns<PatternSummary> {
         field("longestLeaseMillis", row -> leaseCell(row.longestLease()))
                 .shown("LEASE", 66, (row, _) -> lease(row))
                 .alignedRight()
-                .essential()
-                .printed("LEASE", 5);
+                .essential();
+        field("", row -> new Cell.Text(printedLease(row))).printed("LEASE", 5);
         count("expiries", "EXPIRIES", 62, PatternSummary::expiries).printed("EXPIRED", 7);
         count("lateReleases", "LATE", 48, PatternSummary::lateReleases).printed("LATE", 4);
         field("longestOverrunMillis", row -> span(row.longestOverrun()));
@@ -128,6 +129,12 @@ public final class PatternColumns extends Columns<PatternSummary> {
         }
         String longest = lease(row.longestLease());
         return hasOneLease(row) ? longest : lease(row.shortestLease()) + "–" + longest;
+    }
+
+    private static String printedLease(PatternSummary row) {
+        return row.longestLease() == 0
+                ? ""
+                : TerminalFormats.secondsRange(wholeSeconds(row.shortestLease()), wholeSeconds(row.longestLease()));
     }
 
     /** Formats a measured lease as the whole seconds that the client has asked for. */

@@ -51,7 +51,7 @@ public final class AlarmFormatter {
             case Threshold.Share share ->
                 texts.text(
                         "meaning.share." + share.refusal(),
-                        Formats.share(share.percent() / 100),
+                        Formats.chosenPercent(share.percent()),
                         Formats.duration(share.windowNanos()));
             case Threshold.Rate rate ->
                 texts.text("meaning.rate." + rate.refusal(), rate.perSecond(), Formats.duration(rate.windowNanos()));

@@ -161,9 +161,16 @@ public final class Formats {
         return rate == 0 ? "0" : number(rate, decimalsOf(rate), Zeros.KEPT);
     }
 
-    /** Formats a share, of which 1 is the whole, like "0.5 %" or "42 %". */
+    /** Formats a share, of which 1 is the whole, like "0.5 %", "42 %" or, just short of the whole, "99.7 %". */
     public static String share(double share) {
-        return number(100 * share, decimalsOf(100 * share), Zeros.DROPPED) + " %";
+        double percent = 100 * share;
+        double missing = Math.abs(100 - percent);
+        return number(percent, decimalsOf(missing <= 0.5 ? missing : percent), Zeros.DROPPED) + " %";
+    }
+
+    /** Formats a percentage that the user has chosen, like "12.5 %". Unlike a measured {@link #share}, it keeps its decimals. */
+    public static String chosenPercent(double percent) {
+        return number(percent, 6, Zeros.DROPPED) + " %";
     }
 
     /** Formats a size like "12 KiB", "1.5 MiB", "456 MiB" or "2 GiB". */

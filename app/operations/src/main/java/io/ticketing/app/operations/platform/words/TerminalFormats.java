@@ -15,6 +15,11 @@ public final class TerminalFormats {
         return decimal(nanos / 1e9) + " s";
     }
 
+    /** Formats a range like "1–600 s", or like "600 s" if its ends are equal. */
+    public static String secondsRange(long shortest, long longest) {
+        return (shortest == longest ? "" : shortest + "–") + longest + " s";
+    }
+
     /** Formats a duration like "1,312 ms". */
     public static String millis(Duration length) {
         return String.format(Locale.ROOT, "%,d ms", length.toMillis());

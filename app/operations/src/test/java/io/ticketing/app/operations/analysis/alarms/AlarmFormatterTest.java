@@ -11,6 +11,14 @@ class AlarmFormatterTest {
     private final AlarmFormatter formatter = new AlarmFormatter();
 
     @Test
+    void aThresholdIsExplainedWithTheShareThatWasTyped() {
+        assertThat(formatter.meaning(new Threshold.Share(RefusalKind.BUSY, 0.25, 60 * SECOND)))
+                .startsWith("More than 0.25 % ");
+        assertThat(formatter.meaning(new Threshold.Share(RefusalKind.BUSY, 12.5, 60 * SECOND)))
+                .startsWith("More than 12.5 % ");
+    }
+
+    @Test
     void onlyAnOldAlarmHasADate() {
         String today = formatter.timestamp(START, 6 * SECOND);
         String tomorrow = formatter.timestamp(START, 5 * SECOND + 24 * 3_600 * SECOND);

@@ -66,6 +66,8 @@ class FormatsTest {
 
         assertThat(Formats.count(1_234_567)).isEqualTo("1.234.567");
         assertThat(Formats.share(0.005)).isEqualTo("0,5 %");
+        assertThat(Formats.share(0.997)).isEqualTo("99,7 %");
+        assertThat(Formats.share(1)).isEqualTo("100 %");
         assertThat(Formats.offset(Duration.ofMillis(-1_500))).isEqualTo("-1,5 s");
     }
 
