@@ -141,6 +141,17 @@ class CancelAcquireTest {
         }
     }
 
+    @Test
+    void switchingTheServerWithdrawsTheWait() {
+        enqueue(1);
+        try (TicketingServer next = Servers.start()) {
+            runner.run(new Intent.Connect(SecondWindowUiTest.targetOf("next", next)));
+            await().until(() -> store.state().target().orElseThrow().name().equals("next"));
+            otherReleases().join();
+            assertThatNothingStaysLocked();
+        }
+    }
+
     private void assertThatNothingStaysLocked() {
         otherAcquires();
         await().untilAsserted(() -> assertThat(store.state().requests()).noneMatch(RequestEntry::isOpen));

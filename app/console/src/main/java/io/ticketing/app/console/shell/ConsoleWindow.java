@@ -231,6 +231,9 @@ public final class ConsoleWindow extends BorderPane {
             services.names().useBuiltIn(state.sandbox() ? DemoService.names() : NameTable.EMPTY);
         }
         views.accept(frame);
+        if (frame.replaceAll() || frame.missedEvents() > 0) {
+            services.names().own().noteGap(state);
+        }
         services.names().own().update(state, frame.events(), keys().liveKeys()::state);
         topBar.accept(state);
         pseudoClassStateChanged(

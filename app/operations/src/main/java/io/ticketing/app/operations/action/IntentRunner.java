@@ -247,13 +247,15 @@ public final class IntentRunner implements AutoCloseable {
                 nanoTime.getAsLong());
         Optional<Problem> notOurs = isOurs ? Optional.empty() : Optional.of(AppProblem.of("release.foreign"));
         start(entry, whyNot)
+                .map(route -> new Route(
+                        route.connections(), acquireClients.holderOf(wanted).orElse(route.client())))
                 .ifPresent(route -> notOurs.ifPresentOrElse(
                         problem -> end(entry.id(), new RequestStatus.Refused(problem)),
                         () -> send(route, entry, wanted.keys(), () -> sendRelease(route, entry, wanted))));
     }
 
     private CompletableFuture<RequestStatus> sendRelease(Route route, RequestEntry entry, Intent.Release wanted) {
-        TicketingClient client = acquireClients.holderOf(wanted).orElse(route.client());
+        TicketingClient client = route.client();
         return client.release(new ReleaseRequest(wanted.keys(), wanted.fencingToken()), tap(client, entry.id()))
                 .thenApply(RequestStatuses::release);
     }

@@ -1,17 +1,18 @@
 package io.ticketing.app.operations.state;
 
-import io.ticketing.app.operations.state.clients.OwnerSeries;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The addresses under which the server has reported this console's requests. They must be observed, because a tunnel or
@@ -22,24 +23,31 @@ import java.util.function.Function;
 public final class OwnAddresses {
     private final Map<String, Long> connectionByAddress = new ConcurrentHashMap<>();
 
-    /** The requests whose locks were seen. Only the first report counts, because a later leader guesses addresses. */
-    private final Set<Long> located = new HashSet<>();
+    /** The address of each request's lock. Only the first report counts, because a later leader guesses addresses. */
+    private final Map<Long, String> located = new HashMap<>();
 
-    /** Learns from the latest events, and from the current state of the keys that this console holds. */
+    /** The waiters that only their queue identifies, as on wire 0.4. Each counts only while no other looks the same. */
+    private volatile Set<String> waiting = Set.of();
+
+    /** Learns from the latest events, and from the current state of the keys that this console holds or awaits. */
     public void update(ConsoleState state, List<ReportedEvent> events, Function<Key, Optional<ReportedKey>> keys) {
         if (!connectionByAddress.isEmpty()) {
             events.forEach(this::forgetReusedPort);
         }
+        waiting = state.requests().stream()
+                .filter(RequestEntry::isWaiting)
+                .flatMap(entry -> keys.apply(entry.key()).flatMap(key -> addressInQueue(entry, key)).stream())
+                .collect(Collectors.toSet());
         for (RequestEntry entry : state.requests()) {
             if (entry.isAcquire() && entry.isRunning()) {
                 learnFromWait(entry, events);
-            } else if (entry.isAcquire() && !located.contains(entry.id())) {
+            } else if (entry.isAcquire() && !located.containsKey(entry.id())) {
                 keys.apply(entry.key())
                         .map(ReportedKey::holder)
                         .filter(holder -> holder.fencingToken() == entry.fencingToken()
                                 && state.holds(entry.key(), holder.fencingToken()))
                         .ifPresent(holder -> {
-                            located.add(entry.id());
+                            located.put(entry.id(), holder.address());
                             add(holder.address(), holder.connection());
                         });
             }
@@ -47,14 +55,21 @@ public final class OwnAddresses {
     }
 
     private void learnFromWait(RequestEntry entry, List<ReportedEvent> events) {
-        // An owner that was chosen by hand, such as 1, may be another program's too.
-        if (OwnerSeries.isInSeries(entry.owner())) {
-            events.stream()
-                    .filter(event -> event.kind() == ObservedEvent.Kind.QUEUED
-                            && RequestEvidence.isAnswerTo(entry, event.owner(), event.atNanos())
-                            && event.keys().contains(entry.key()))
-                    .forEach(event -> add(event.address(), event.connection()));
-        }
+        events.stream()
+                .filter(event -> event.kind() == ObservedEvent.Kind.QUEUED
+                        && RequestEvidence.isAnswerTo(entry, event.owner(), event.atNanos())
+                        && event.keys().contains(entry.key()))
+                .forEach(event -> add(event.address(), event.connection()));
+    }
+
+    private static Optional<String> addressInQueue(RequestEntry entry, ReportedKey key) {
+        // In a queue that is cut off, the only match may be a stranger ahead of the request.
+        return QueuePlace.of(entry, key.queue())
+                .filter(place -> place.isCertain() && key.queue().size() == key.waiters())
+                .map(place -> key.queue().get(place.number() - 1))
+                .filter(waiter -> waiter.queuedNanos() - entry.startedNanos() >= 0
+                        && !waiter.address().isEmpty())
+                .map(ObservedWaiter::address);
     }
 
     private void add(String address, long connection) {
@@ -70,13 +85,24 @@ public final class OwnAddresses {
         }
     }
 
+    /** Keeps only the addresses of held locks, because another program may have taken a port while events were missed. */
+    public void noteGap(ConsoleState state) {
+        connectionByAddress
+                .keySet()
+                .retainAll(state.requests().stream()
+                        .filter(RequestEntry::isHeld)
+                        .map(entry -> located.getOrDefault(entry.id(), ""))
+                        .collect(Collectors.toSet()));
+    }
+
     /** Forgets everything, because another server is shown. */
     public void clear() {
         connectionByAddress.clear();
         located.clear();
+        waiting = Set.of();
     }
 
     public boolean contains(String address) {
-        return connectionByAddress.containsKey(address);
+        return connectionByAddress.containsKey(address) || waiting.contains(address);
     }
 }

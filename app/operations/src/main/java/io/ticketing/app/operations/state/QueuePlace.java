@@ -1,9 +1,7 @@
 package io.ticketing.app.operations.state;
 
 import io.ticketing.observer.ObservedWaiter;
-import io.ticketing.protocol.Field;
 import io.ticketing.protocol.WireVersion;
-import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +37,7 @@ public record QueuePlace(int number, boolean isCertain) {
         if (sent.isEmpty() || sent.get().wire() == WireVersion.V0_3) {
             return waiter -> waiter.owner() == entry.owner();
         }
-        long requestId = ByteBuffer.wrap(sent.get().bytes()).getLong(Field.OPCODE.bytes() + Field.LENGTH.bytes());
+        long requestId = sent.get().requestId();
         return waiter -> waiter.wire() == WireVersion.V0_4
                 && (int) waiter.owner() == (int) requestId
                 && waiter.leaseMillis() == TimeUnit.SECONDS.toMillis(entry.leaseSeconds())

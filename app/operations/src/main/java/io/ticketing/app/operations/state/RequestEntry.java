@@ -1,9 +1,12 @@
 package io.ticketing.app.operations.state;
 
+import io.ticketing.protocol.Field;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -53,7 +56,23 @@ public record RequestEntry(
      * @param bytes the message's bytes, which must not be modified
      */
     @SuppressWarnings("ArrayRecordComponent")
-    public record Frame(boolean sent, WireVersion wire, byte[] bytes) {}
+    public record Frame(boolean sent, WireVersion wire, byte[] bytes) {
+        private static final int BODY_OFFSET = Field.OPCODE.bytes() + Field.LENGTH.bytes();
+
+        /** Returns the request id of a frame of wire 0.4. */
+        long requestId() {
+            return ByteBuffer.wrap(bytes).getLong(BODY_OFFSET);
+        }
+
+        private boolean isGrant() {
+            return !sent && bytes[0] == 'A';
+        }
+
+        private long grantedToken() {
+            return ByteBuffer.wrap(bytes)
+                    .getLong(wire == WireVersion.V0_3 ? Field.OPCODE.bytes() : BODY_OFFSET + Field.REQUEST_ID.bytes());
+        }
+    }
 
     /** Returns the entry for an acquire that has just started. */
     public static RequestEntry acquire(
@@ -142,7 +161,20 @@ public record RequestEntry(
      * outcomes until all its releases have ended.
      */
     public RequestEntry ended(RequestStatus end, long nowNanos) {
-        return isRunning() ? with(end.combinedWith(observedStatus), observedStatus, nowNanos, frames) : this;
+        RequestStatus outcome =
+                end instanceof RequestStatus.Cancelled ? crossingGrant().orElse(end) : end;
+        return isRunning() ? with(outcome.combinedWith(observedStatus), observedStatus, nowNanos, frames) : this;
+    }
+
+    /**
+     * Returns the grant that arrived during a cancellation. The closing client has tried to release it, so it counts as
+     * held only while the server reports its token.
+     */
+    private Optional<RequestStatus> crossingGrant() {
+        return frames.stream()
+                .filter(Frame::isGrant)
+                .findFirst()
+                .map(frame -> new RequestStatus.Granted(frame.grantedToken(), false));
     }
 
     /** Returns this entry updated with the status that the observed keys and events imply. */

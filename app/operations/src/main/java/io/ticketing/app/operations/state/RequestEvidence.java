@@ -1,10 +1,12 @@
 package io.ticketing.app.operations.state;
 
 import io.ticketing.app.operations.state.RequestStatus.NextHolder;
+import io.ticketing.app.operations.state.clients.OwnerSeries;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestEvidence {
     private static final NextHolder NOT_YET_KNOWN = new NextHolder.NotYetKnown();
+
+    /** How long a request may still be on its way, or wait for an election, after the client has given up. */
+    private static final long LATE_SECONDS = 60;
 
     private RequestEvidence() {}
 
@@ -37,10 +42,17 @@ final class RequestEvidence {
         return age < 0 ? entry : granted(entry, entry.fencingToken(), age == 0);
     }
 
-    /** An owner can be used again, so a decision from after a cancellation belongs to another request. */
+    /**
+     * Returns whether a decision on the entry's key is the server's reaction to this acquire. An owner that was chosen
+     * by hand, such as 1, may be another program's too, and any owner can be used again after the wait.
+     */
     static boolean isAnswerTo(RequestEntry entry, long owner, long decidedNanos) {
-        boolean isTooLate = entry.status() instanceof RequestStatus.Cancelled && decidedNanos - entry.endedNanos() > 0;
-        return owner == entry.owner() && decidedNanos - entry.startedNanos() >= 0 && !isTooLate;
+        boolean isTooLate = !entry.isRunning()
+                && decidedNanos - entry.endedNanos() > TimeUnit.SECONDS.toNanos(entry.waitSeconds() + LATE_SECONDS);
+        return owner == entry.owner()
+                && OwnerSeries.isInSeries(owner)
+                && decidedNanos - entry.startedNanos() >= 0
+                && !isTooLate;
     }
 
     private static RequestEntry granted(RequestEntry entry, long fencingToken, boolean held) {

@@ -23,7 +23,7 @@ public sealed interface RequestStatus {
     /** The wait timed out before the lock became free. */
     record TimedOut() implements RequestStatus {}
 
-    /** The operator withdrew the acquire, and no grant for it is known. */
+    /** The operator withdrew the acquire, and no grant for it arrived. */
     record Cancelled() implements RequestStatus {}
 
     /** The server rejected the request because one of its limits was reached. */
@@ -97,9 +97,8 @@ public sealed interface RequestStatus {
             case Released _ when shown instanceof NoLongerHeld known -> new Released(known.now());
             case NotCurrent _ when shown instanceof NoLongerHeld known -> new NotCurrent(known.now());
             case NoLongerHeld _ when shown instanceof NoLongerHeld known -> known;
-            case Cancelled _ -> shown instanceof Granted ? shown : this;
             case Unknown _, NotHeld _, StillHeld _ -> shown instanceof Running ? this : shown;
-            case Granted _, Released _, NotCurrent _, NoLongerHeld _ -> this;
+            case Granted _, Released _, NotCurrent _, NoLongerHeld _, Cancelled _ -> this;
             case Running _, TimedOut _, Busy _, Refused _, Left _, Batch _ -> this;
         };
     }

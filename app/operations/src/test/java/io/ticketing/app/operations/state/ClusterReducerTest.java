@@ -12,6 +12,7 @@ import static io.ticketing.app.operations.state.ClusterObservations.welcome;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.granted;
 import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.ownedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.connection.Endpoint;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterReducerTest {
+    private static final long OWNER = -7;
     private long now = 100 * SECOND;
     private final Reducer reducer = new Reducer(() -> now);
     private ConsoleState state = ConsoleState.EMPTY;
@@ -337,7 +339,7 @@ class ClusterReducerTest {
 
         figures(1, leads(1, 6, 10));
         assertThat(status()).isEqualTo(new RequestStatus.Unknown(Problem.verbatim("cut")));
-        observe(1, snapshot(held("k", 9, now + 60 * SECOND)));
+        observe(1, snapshot(ownedBy(OWNER, held("k", 9, now + 60 * SECOND))));
         assertThat(status()).isEqualTo(new RequestStatus.Granted(9, true));
     }
 
@@ -352,7 +354,7 @@ class ClusterReducerTest {
         observe(1, snapshot(held("k", 12, now + 60 * SECOND)));
         assertThat(status()).isEqualTo(new RequestStatus.NotHeld());
 
-        observe(1, snapshot(held("k", 9, now + 60 * SECOND)));
+        observe(1, snapshot(ownedBy(OWNER, held("k", 9, now + 60 * SECOND))));
         assertThat(status()).as("told better by what comes later").isEqualTo(new RequestStatus.Granted(9, true));
     }
 
@@ -377,7 +379,7 @@ class ClusterReducerTest {
         clusterLedBy(0);
         startAcquire();
         reduce(new Action.RequestEnded(1, new RequestStatus.Granted(9, true), now));
-        observe(0, snapshot(held("k", 9, now + 60 * SECOND)));
+        observe(0, snapshot(ownedBy(OWNER, held("k", 9, now + 60 * SECOND))));
         observe(0, lost(0, now));
         observe(0, new Signal.Connected(observer(0), welcome(0, "started anew")));
         assertThat(status()).isEqualTo(new RequestStatus.Granted(9, true));
@@ -473,7 +475,7 @@ class ClusterReducerTest {
     }
 
     private void startAcquire() {
-        reduce(new Action.RequestStarted(RequestEntry.acquire(1, Key.of("k"), 0, 30, 9_000, now)));
+        reduce(new Action.RequestStarted(RequestEntry.acquire(1, Key.of("k"), 0, 30, OWNER, now)));
     }
 
     private RequestStatus status() {

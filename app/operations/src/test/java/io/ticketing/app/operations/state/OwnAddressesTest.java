@@ -2,9 +2,11 @@ package io.ticketing.app.operations.state;
 
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -45,5 +47,29 @@ class OwnAddressesTest {
                 events,
                 _ -> Optional.empty());
         assertThat(own.contains(events.getFirst().address())).isEqualTo(expected);
+    }
+
+    @Test
+    void onlyTheAddressOfAHeldLockOutlastsMissedEvents() {
+        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
+        own.noteGap(holding);
+        assertThat(own.contains("10.0.3.12:4000")).isTrue();
+        own.noteGap(ConsoleState.EMPTY);
+        assertThat(own.contains("10.0.3.12:4000")).isFalse();
+    }
+
+    @Test
+    void aWaiterIsOwnOnlyIfItCameAfterTheRequestAndHasNoLookalike() {
+        assertThat(isFirstOwn(waiter(1, -SECOND))).isFalse();
+        assertThat(isFirstOwn(waiter(1, SECOND))).isTrue();
+        assertThat(isFirstOwn(waiter(1, SECOND), waiter(1, 2 * SECOND))).isFalse();
+    }
+
+    private boolean isFirstOwn(ObservedWaiter... queue) {
+        own.update(
+                ConsoleState.EMPTY.withRequests(List.of(RequestEntry.acquire(1, Key.of("k"), 9, 30, 1, 0))),
+                List.of(),
+                _ -> Optional.of(held("k", 12, SECOND, List.of(queue))));
+        return own.contains(queue[0].address());
     }
 }

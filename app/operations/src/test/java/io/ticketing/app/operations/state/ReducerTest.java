@@ -2,6 +2,7 @@ package io.ticketing.app.operations.state;
 
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.ownedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.connection.Target;
@@ -15,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReducerTest {
+    private static final long OWNER = -7;
     private static final Target TARGET = Target.at(new HostPort("db7", 5225));
 
     private final Reducer reducer = new Reducer(() -> 0);
@@ -81,7 +83,7 @@ class ReducerTest {
         delta(held("other", 1, SECOND));
         assertThat(status()).isEqualTo(new RequestStatus.Unknown(Problem.verbatim("cut")));
 
-        delta(held("k", 9, 60 * SECOND));
+        delta(ownedBy(OWNER, held("k", 9, 60 * SECOND)));
         assertThat(status()).isEqualTo(new RequestStatus.Granted(9, true));
         assertThat(state.ourTokens()).containsExactly(9L);
     }
@@ -91,7 +93,7 @@ class ReducerTest {
         connect();
         start(RequestEntry.Kind.ACQUIRE, 0);
         end(new RequestStatus.Granted(9, true));
-        delta(held("k", 9, 60 * SECOND));
+        delta(ownedBy(OWNER, held("k", 9, 60 * SECOND)));
         assertThat(state.ourTokens()).containsExactly(9L);
 
         delta(held("k", 10, 60 * SECOND));
@@ -105,7 +107,7 @@ class ReducerTest {
 
     private void start(RequestEntry.Kind kind, long token) {
         RequestEntry entry = kind == RequestEntry.Kind.ACQUIRE
-                ? RequestEntry.acquire(1, Key.of("k"), 0, 30, 9_000, 0)
+                ? RequestEntry.acquire(1, Key.of("k"), 0, 30, OWNER, 0)
                 : RequestEntry.release(1, kind, Key.of("k"), token, "", 0);
         reduce(new Action.RequestStarted(entry));
     }

@@ -114,4 +114,18 @@ public final class Observed {
                 0,
                 WireVersion.V0_3);
     }
+
+    /** Returns the held key with another owner. */
+    public static ReportedKey ownedBy(long owner, ReportedKey key) {
+        ObservedHolder was = key.holder();
+        return key.withHolder(new ObservedHolder(
+                was.fencingToken(),
+                owner,
+                was.connection(),
+                was.address(),
+                was.leaseMillis(),
+                was.leaseEndsNanos(),
+                was.grantedNanos(),
+                was.wire()));
+    }
 }

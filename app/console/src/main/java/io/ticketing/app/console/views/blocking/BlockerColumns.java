@@ -6,6 +6,7 @@ import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.settings.names.ExportedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         "client",
                         (row, _) -> row.isConvoyHolder()
                                 ? Cell.NOTHING
-                                : Cell.text(row.snapshot().name(lookup)))
+                                : Cell.text(row.snapshot().name(new ExportedNames(lookup))))
                 .shown("WHO", 256, (row, _) -> displayName(row))
                 .cutInMiddle()
                 .styled("who-cell");

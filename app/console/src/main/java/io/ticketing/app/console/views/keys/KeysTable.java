@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.TableRow;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
@@ -108,6 +109,16 @@ final class KeysTable extends LiveTable<KeyRow> {
             scrollDue = false;
             scrollTo(Math.max(0, getSelectionModel().getSelectedIndex() - rowsInSight() / 2));
         }
+    }
+
+    /** Returns the number of rows that have scrolled out at the top. */
+    int rowsAbove() {
+        for (Node child : getChildren()) {
+            if (child instanceof VirtualFlow<?> flow && flow.getFirstVisibleCell() != null) {
+                return Math.max(0, flow.getFirstVisibleCell().getIndex());
+            }
+        }
+        return 0;
     }
 
     private int rowsInSight() {

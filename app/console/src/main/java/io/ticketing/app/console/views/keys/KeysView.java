@@ -37,6 +37,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -61,6 +62,7 @@ public final class KeysView extends BorderPane {
     private final Texts texts = Texts.forPackageOf(KeysView.class);
     private final KeysViewModel model;
     private final KeysTable table;
+    private final PinnedBar pinned;
     private final BorderPane tableArea = new BorderPane();
     private final TextField filterField = Inputs.filter("key-filter", texts.text("filter.prompt"));
     private final ToggleButton contended = new ToggleButton(texts.text("filter.contended"));
@@ -89,13 +91,15 @@ public final class KeysView extends BorderPane {
         this.model = model;
         this.table = new KeysTable(model, now, columns);
 
+        this.pinned = new PinnedBar(model);
         this.connect = connect;
         this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
         empty.setButton(texts.text("empty.none.button"), connect);
         getStyleClass().add("keys-view");
         setTop(new VBox(bar(columns, acquireButton), new ScopeBar(model)));
         table.setMinHeight(0);
-        tableArea.setCenter(table);
+        VBox.setVgrow(table, Priority.ALWAYS);
+        tableArea.setCenter(new VBox(table, pinned));
         table.setPlaceholder(empty);
         // The total is updated after the batch of changes is delivered. If the server then refuses the connection, no
         // further batch arrives that would update the message.
@@ -351,6 +355,7 @@ public final class KeysView extends BorderPane {
         model.tick();
         loading.show(model);
         table.render(nowNanos);
+        pinned.show(table.rowsAbove(), nowNanos);
     }
 
     /** Selects no key, and leaves the keyboard in the table. */

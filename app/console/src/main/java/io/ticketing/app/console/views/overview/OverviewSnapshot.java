@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.ExportedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.Comparator;
@@ -79,6 +80,12 @@ public record OverviewSnapshot(
     public List<Finding> allFindings() {
         return Stream.concat(activeFindings().stream(), diagnosis.ended().stream())
                 .toList();
+    }
+
+    /** Returns this snapshot for a file that other people read. */
+    public OverviewSnapshot exported() {
+        return new OverviewSnapshot(
+                state, insight, alarms, diagnosis, acknowledgements, faults, now, new ExportedNames(lookup));
     }
 
     /** Returns a formatter that describes findings as of this snapshot's time. */

@@ -185,11 +185,11 @@ public final class OverviewView extends BorderPane implements View {
     @Override
     public List<Exportable> exports(Supplier<ClockMapping> now) {
         Exportable findings = new Exportable.Table("findings", () -> {
-            OverviewSnapshot snapshot = model.situation();
+            OverviewSnapshot snapshot = model.situation().exported();
             return () -> new FindingColumns(snapshot.formatter()).sheet(snapshot.allFindings(), snapshot.now());
         });
-        Exportable charts =
-                new Exportable.Chart("overview-chart", () -> new ActivityCharts(model.situation()).drawing());
+        Exportable charts = new Exportable.Chart(
+                "overview-chart", () -> new ActivityCharts(model.situation().exported()).drawing());
         return Stream.of(List.of(findings), alarms.exports(now), List.of(charts))
                 .flatMap(List::stream)
                 .toList();

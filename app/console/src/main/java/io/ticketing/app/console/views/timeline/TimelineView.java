@@ -21,6 +21,7 @@ import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.output.export.FormulaEscaper;
 import io.ticketing.app.operations.output.export.RowSource;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.ExportedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.List;
 import java.util.Optional;
@@ -335,9 +336,12 @@ public final class TimelineView extends BorderPane implements View {
     @Override
     public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(
-                new Exportable.Chart("timeline-chart", () -> TimelinePicture.of(model, formatter)),
-                new Exportable.Table("timeline", () -> new BarColumns(model.nowNanos(), model.wallAt(), lookup)
-                        .sheet(RowSource.of(model.bars()))));
+                new Exportable.Chart(
+                        "timeline-chart",
+                        () -> TimelinePicture.of(model, new TimelineFormatter(texts, new ExportedNames(lookup)))),
+                new Exportable.Table(
+                        "timeline", () -> new BarColumns(model.nowNanos(), model.wallAt(), new ExportedNames(lookup))
+                                .sheet(RowSource.of(model.bars()))));
     }
 
     @Override

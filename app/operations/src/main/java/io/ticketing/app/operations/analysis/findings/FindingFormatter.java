@@ -49,7 +49,7 @@ public final class FindingFormatter {
         if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(LeakCheck.MARKERS))) {
             return texts.text("title.markers");
         }
-        String name = "title." + finding.kind().id();
+        String name = forReader("title." + finding.kind().id());
         return texts.text(
                 finding.severity() == Severity.NOTICE && texts.has(name + ".notice") ? name + ".notice" : name);
     }
@@ -202,8 +202,12 @@ public final class FindingFormatter {
 
     private String formatSentence(FindingMessage message) {
         return texts.text(
-                message.name(),
+                forReader(message.name()),
                 message.arguments().stream().map(this::formatPart).toArray());
+    }
+
+    private String forReader(String name) {
+        return lookup.isForOthers() && texts.has("exported." + name) ? "exported." + name : name;
     }
 
     private Object formatPart(Object part) {

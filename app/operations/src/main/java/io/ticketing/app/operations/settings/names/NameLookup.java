@@ -37,6 +37,11 @@ public interface NameLookup {
         return false;
     }
 
+    /** Returns whether the text is for other readers than the operator; see {@link ExportedNames}. */
+    default boolean isForOthers() {
+        return false;
+    }
+
     /** Formats the holder of a lock that is known to be the console's own, even if the server has lost its address. */
     default String ownClient(String address) {
         return isOwn(address) ? client(address) : ownName();

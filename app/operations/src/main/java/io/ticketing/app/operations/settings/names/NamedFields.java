@@ -80,7 +80,8 @@ public final class NamedFields {
                 : "\t"
                         + service("keys", Cell.keys(keys), lookup)
                                 .map(Service::name)
-                                .orElse("") + "\t" + lookup.clientName(address).orElse("");
+                                .orElse("") + "\t"
+                        + new ExportedNames(lookup).clientName(address).orElse("");
     }
 
     /**

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.ExportedNames;
+import io.ticketing.app.operations.settings.names.NameTable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,5 +62,15 @@ class OwnLockCheckTest {
         scene.run(30);
         assertThat(scene.findings().assertCalm().endedKinds()).containsExactly(OWN_LOCK);
         assertThat(scene.findings().text(OWN_LOCK)).startsWith("You held stock");
+    }
+
+    @Test
+    void anExportDoesNotAddressItsReaderAsTheHolder() {
+        scene.queue(2, "stock");
+        scene.run(30);
+        Finding finding = scene.findings().only(OWN_LOCK);
+        FindingFormatter exported = new FindingFormatter(new ExportedNames(NameTable.EMPTY), new ClockMapping(0, 0));
+        assertThat(exported.summary(finding)).startsWith("The operator holds stock, and 2 are waiting.");
+        assertThat(exported.title(finding) + exported.advice(finding)).doesNotContainIgnoringCase("you");
     }
 }

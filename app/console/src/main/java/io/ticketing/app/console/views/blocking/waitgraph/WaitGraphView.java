@@ -17,6 +17,7 @@ import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.ExportedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.UndatedWaits;
 import java.util.List;
@@ -117,14 +118,17 @@ public final class WaitGraphView extends BorderPane implements View {
     public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(
                 new Exportable.Chart("waits-chart", () -> drawing(now.get())),
-                new Exportable.Table(
-                        "waits", () -> new WaitColumns(lookup, model.cycleTest()).sheet(model.links(), now.get())),
+                new Exportable.Table("waits", () -> new WaitColumns(new ExportedNames(lookup), model.cycleTest())
+                        .sheet(model.links(), now.get())),
                 new Exportable.Table("overtaken", () -> new OvertakingColumns().sheet(model.errors(), now.get())));
     }
 
     private Drawing drawing(ClockMapping now) {
-        WaitGraphRenderer renderer =
-                new WaitGraphRenderer(formatter, model.links(), model::isOnCycle, Charts.WIDTH / Charts.EM);
+        WaitGraphRenderer renderer = new WaitGraphRenderer(
+                new WaitGraphFormatter(texts, new ExportedNames(lookup)),
+                model.links(),
+                model::isOnCycle,
+                Charts.WIDTH / Charts.EM);
         return Charts.at(
                 texts.text("title"),
                 now.nowWallMillis(),

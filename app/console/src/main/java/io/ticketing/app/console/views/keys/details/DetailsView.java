@@ -142,7 +142,7 @@ public final class DetailsView extends BorderPane {
         }
         Optional<String> lastAddress = holder == null ? Optional.empty() : model.lastAddress(details.key(), holder);
         if (holder != null) {
-            facts.tick(holder, lastAddress, details.status(), now);
+            facts.tick(holder, lastAddress, model.isOurs(details.key(), holder), details.status(), now);
         }
         showUse(model.profileOf(details.key()));
         int waiters = state == null ? 0 : state.waiters();

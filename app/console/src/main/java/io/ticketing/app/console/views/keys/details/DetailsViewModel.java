@@ -74,6 +74,10 @@ public final class DetailsViewModel {
         return keys.state().inherited().lastAddress(key, holder);
     }
 
+    boolean isOurs(Key key, ObservedHolder holder) {
+        return keys.state().holds(key, holder.fencingToken());
+    }
+
     /** Returns the length of the key's queue over time. The series is empty until it has been computed for this key. */
     Series queueOf(Key key) {
         InsightSnapshot newest = source.newest();

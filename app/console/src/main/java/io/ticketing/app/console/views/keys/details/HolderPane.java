@@ -86,12 +86,16 @@ final class HolderPane extends VBox {
      *
      * @param lastAddress the holder's last known address, if the server no longer knows it
      */
-    void tick(ObservedHolder holder, Optional<String> lastAddress, KeyStatus status, ClockMapping now) {
-        address.setText(lastAddress
-                .map(last -> KeyColumns.ALL.lastKnown(last, lookup))
-                .orElseGet(() -> lookup.client(holder.address())));
-        doubt.setText(doubtAbout(holder, lastAddress.isPresent()));
-        connectionRow.setVisible(doubt.getText().isEmpty());
+    void tick(ObservedHolder holder, Optional<String> lastAddress, boolean isOurs, KeyStatus status, ClockMapping now) {
+        address.setText(
+                isOurs
+                        ? lookup.ownClient(holder.address())
+                        : lastAddress
+                                .map(last -> KeyColumns.ALL.lastKnown(last, lookup))
+                                .orElseGet(() -> lookup.client(holder.address())));
+        String why = doubtAbout(holder, lastAddress.isPresent());
+        doubt.setText(isOurs ? "" : why);
+        connectionRow.setVisible(why.isEmpty());
         long leftNanos = holder.leaseEndsNanos() - now.nowNanos();
         boolean expired = status == KeyStatus.EXPIRED;
         leaseBar.countDown(holder, now.nowNanos());

@@ -80,7 +80,7 @@ public final class SaveIncidentPane extends HBox {
             showNotice.accept(texts.text("unconnected"));
             return;
         }
-        Incident incident = new Incident(model.situation(), events.get(), colours.asText());
+        Incident incident = new Incident(model.situation().exported(), events.get(), colours.asText());
         savedServer.set(Optional.empty());
         showSaving(true);
         Thread.ofVirtual().name("console-incident").start(() -> write(incident));

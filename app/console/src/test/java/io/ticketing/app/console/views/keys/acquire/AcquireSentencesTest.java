@@ -140,13 +140,12 @@ class AcquireSentencesTest {
         assertThat(standingAt(31)).isEqualTo("Your lease on job has ended.");
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, You hold job", "-1, Your request for job: cancelled"})
-    void aCancelledRequestOwnsOnlyAGrantFromBeforeItsEnd(long nanosAfterGrant, String expected) {
+    @Test
+    void aCancelledRequestDoesNotOwnAnotherGrantToItsOwner() {
         ObservedHolder holder = withWaiters(0).holder();
         ask(holder.owner());
-        reduce(new Action.RequestEnded(1, new RequestStatus.Cancelled(), holder.grantedNanos() + nanosAfterGrant));
-        assertThat(standingAt(1)).startsWith(expected);
+        reduce(new Action.RequestEnded(1, new RequestStatus.Cancelled(), holder.grantedNanos() + 1));
+        assertThat(standingAt(1)).startsWith("Your request for job: cancelled");
     }
 
     @Test
