@@ -114,7 +114,6 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
     }
 
     private void awaitText(String query, String part) {
-        await().atMost(java.time.Duration.ofSeconds(15))
-                .untilAsserted(() -> assertThat(textsOf(query)).anyMatch(text -> text.contains(part)));
+        await().untilAsserted(() -> assertThat(textsOf(query)).anyMatch(text -> text.contains(part)));
     }
 }

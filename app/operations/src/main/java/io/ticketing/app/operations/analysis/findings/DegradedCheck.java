@@ -73,7 +73,8 @@ final class DegradedCheck implements Check {
     private void noteExplained(CheckRound now) {
         List<Symptom> warnings = now.symptoms().stream()
                 .filter(Symptom::isWarning)
-                .filter(symptom -> symptom.kind().explainsHarm())
+                // An own lock is a cause too, but unlike the other kinds its finding must end with the release.
+                .filter(symptom -> symptom.kind().explainsHarm() || symptom.kind() == FindingKind.OWN_LOCK)
                 .toList();
         if (warnings.isEmpty()) {
             return;

@@ -73,4 +73,20 @@ class OwnLockCheckTest {
         assertThat(exported.summary(finding)).startsWith("The operator holds stock, and 2 are waiting.");
         assertThat(exported.title(finding) + exported.advice(finding)).doesNotContainIgnoringCase("you");
     }
+
+    @Test
+    void theHarmOfALongHoldIsNotReportedAsUnexplained() {
+        operator.release();
+        scene.clients(12).forEach(client -> client.repeat("cart", 0.05, 2));
+        scene.run(400);
+        operator.take("cart");
+        scene.run(2);
+        scene.adopt(operator);
+        scene.run(150);
+        scene.findings().assertWarnings(OWN_LOCK);
+        scene.confirmRelease(operator);
+        operator.release();
+        scene.run(60);
+        assertThat(scene.findings().assertCalm().endedKinds()).containsExactly(OWN_LOCK);
+    }
 }
