@@ -166,7 +166,8 @@ class KeysUiTest extends ConsoleTestBase {
         awaitShown(".keys-table", "payment:settle (billing)", "billing (10.0.3.12:4000)", "order:1042");
         assertThat(robot.lookup(".keys-table .mark-alarm").<Node>queryAll())
                 .as("broken links")
-                .extracting(icon -> ((Labeled) icon.getParent()).getText())
+                .filteredOn(Node::isVisible)
+                .extracting(icon -> ((Labeled) icon.getParent().getParent()).getText())
                 .containsOnly("10.0.7.9:4000");
         robot.type(KeyCode.F);
         awaitShown("#force-release-dialog", "Payments", "#pay-oncall", "https://wiki.example/billing");
