@@ -2,9 +2,11 @@ package io.ticketing.app.console.kit;
 
 import io.ticketing.app.operations.platform.words.DistinctCuts;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -19,36 +21,56 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CutColumn {
     private final Map<Labeled, Cut> cuts = new WeakHashMap<>();
+    private final Set<Labeled> laidOut = new HashSet<>();
     private final Runnable afterLayout = this::distinguish;
     private @Nullable Scene awaited;
 
     /** A cell's whole text, the cut that JavaFX has made of it, and the cut that is drawn. */
     private record Cut(String text, String plain, String shown) {}
 
-    /** Notes what a cell draws after its layout. The cells are compared when all of them have been laid out. */
-    public void laidOut(Labeled cell) {
-        if (cell.getText() == null || !cell.isTextTruncated() || cell.getScene() == null) {
-            cuts.remove(cell);
-            return;
-        }
-        String shown = drawnBy(cell).map(Text::getText).orElse("");
-        Cut known = cuts.get(cell);
-        if (known == null
-                || !known.text().equals(cell.getText())
-                || !known.shown().equals(shown)) {
-            cuts.put(cell, new Cut(cell.getText(), shown, shown));
-            if (awaited == null) {
-                awaited = cell.getScene();
-                awaited.addPostLayoutPulseListener(afterLayout);
+    /** Compares this cell with the others from now on, after each frame in which it was laid out. */
+    public void add(Labeled cell) {
+        cell.needsLayoutProperty().subscribe((_, needsLayout) -> {
+            if (!needsLayout && cell.getScene() != null) {
+                laidOut.add(cell);
+                awaitEndOfLayout(cell.getScene());
             }
+        });
+    }
+
+    private void awaitEndOfLayout(Scene scene) {
+        if (awaited == null) {
+            awaited = scene;
+            scene.addPostLayoutPulseListener(afterLayout);
         }
     }
 
     private void distinguish() {
         Objects.requireNonNull(awaited).removePostLayoutPulseListener(afterLayout);
         awaited = null;
+        Map<Labeled, Cut> before = Map.copyOf(cuts);
+        laidOut.forEach(this::note);
+        laidOut.clear();
         // Spare rows have left the scene, and may have been cut for another width.
         cuts.keySet().removeIf(cell -> cell.getScene() == null);
+        if (!cuts.equals(before)) {
+            cutAgain();
+        }
+    }
+
+    private void note(Labeled cell) {
+        String shown = drawnBy(cell).map(Text::getText).orElse("");
+        Cut known = cuts.get(cell);
+        if (cell.getText() == null || !cell.isTextTruncated()) {
+            cuts.remove(cell);
+        } else if (known == null
+                || !known.text().equals(cell.getText())
+                || !known.shown().equals(shown)) {
+            cuts.put(cell, new Cut(cell.getText(), shown, shown));
+        }
+    }
+
+    private void cutAgain() {
         Map<String, String> distinct = DistinctCuts.of(cuts.values().stream()
                 .collect(Collectors.toMap(
                         Cut::text, Cut::plain, BinaryOperator.minBy(Comparator.comparingInt(String::length)))));

@@ -1,6 +1,6 @@
 package io.ticketing.app.console.kit;
 
-import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Node;
@@ -18,7 +18,7 @@ public final class LiveCell<R> extends TableCell<R, R> {
     static final double HINT_WIDTH = 420;
 
     private final LongSupplier nanoTime;
-    private final Consumer<LiveCell<R>> laidOut;
+    private final DoubleConsumer needed;
     private Renderer<R> renderer = (_, _) -> {};
     private @Nullable Tooltip hint;
     private @Nullable Object hinted;
@@ -30,9 +30,9 @@ public final class LiveCell<R> extends TableCell<R, R> {
         void render(R row, long nowNanos);
     }
 
-    /** Creates a cell that calls {@code laidOut} after each of its layouts. */
-    LiveCell(LongSupplier nanoTime, Consumer<LiveCell<R>> laidOut) {
-        this.laidOut = laidOut;
+    /** Creates a cell that reports to {@code needed} how many pixels its whole content takes. */
+    LiveCell(LongSupplier nanoTime, DoubleConsumer needed) {
+        this.needed = needed;
         this.nanoTime = nanoTime;
         // Rows have a fixed height and position their cells themselves. A managed cell would ask its row for a layout
         // whenever its text changes, and JavaFX then rebuilds and repaints every row of the table.
@@ -115,12 +115,10 @@ public final class LiveCell<R> extends TableCell<R, R> {
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
-        laidOut.accept(this);
-    }
-
-    /** Returns how many pixels the cell needs for its whole content. */
-    double neededWidth() {
-        return snappedLeftInset() + contentWidth() + snappedRightInset();
+        // The table keeps spare rows invisible, with the content that they last had.
+        if (!isEmpty() && getTableRow().isVisible()) {
+            needed.accept(snappedLeftInset() + contentWidth() + snappedRightInset());
+        }
     }
 
     private double contentWidth() {

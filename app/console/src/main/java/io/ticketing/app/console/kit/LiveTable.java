@@ -140,21 +140,14 @@ public class LiveTable<R> extends TableView<R> {
         return leaf;
     }
 
-    private void measure(LiveCell<R> cell, Column<?> column, CutColumn cuts) {
-        // The table keeps spare rows invisible, with the content that they last had.
-        if (!cell.isEmpty() && cell.getTableRow().isVisible()) {
-            fitter.need(column.id(), cell.neededWidth());
-        }
-        if (column.overrun() == Column.Overrun.CUT_IN_MIDDLE) {
-            cuts.laidOut(cell);
-        }
-    }
-
     private <V> LiveCell<R> cell(Column<V> column, Function<R, V> value, CutColumn cuts) {
-        LiveCell<R> cell = new LiveCell<>(nanoTime, laidOut -> measure(laidOut, column, cuts));
+        LiveCell<R> cell = new LiveCell<>(nanoTime, pixels -> fitter.need(column.id(), pixels));
         switch (column.overrun()) {
             case NEVER_CUT -> {}
-            case CUT_IN_MIDDLE -> cell.getStyleClass().add(Labels.CUT_IN_MIDDLE);
+            case CUT_IN_MIDDLE -> {
+                cell.getStyleClass().add(Labels.CUT_IN_MIDDLE);
+                cuts.add(cell);
+            }
             case CUT_AT_END -> cell.getStyleClass().add(Labels.CUT_AT_END);
         }
         cell.getStyleClass().addAll(column.styles());

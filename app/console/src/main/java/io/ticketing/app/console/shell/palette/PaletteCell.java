@@ -18,21 +18,14 @@ final class PaletteCell extends ListCell<PaletteCommand> {
     private static final PseudoClass KEY = PseudoClass.getPseudoClass("key");
     private static final PseudoClass OFF = PseudoClass.getPseudoClass("off");
 
-    private final Label title;
+    private final Label title = Labels.of("", Labels.CUT_IN_MIDDLE);
     private final Label off = Labels.of("", "hint", Labels.CUT_AT_END);
     private final Label shortcut = Labels.uncut("", "shortcut-keys");
     private final Node keyIcon = Icons.of(MaterialDesignK.KEY_VARIANT);
     private final HBox line;
 
     PaletteCell(CutColumn cuts) {
-        title = new Label() {
-            @Override
-            protected void layoutChildren() {
-                super.layoutChildren();
-                cuts.laidOut(this);
-            }
-        };
-        title.getStyleClass().add(Labels.CUT_IN_MIDDLE);
+        cuts.add(title);
         shortcut.visibleProperty().bind(shortcut.textProperty().isNotEmpty());
         line = new HBox(title, off, Panes.spacer(), shortcut);
         line.getStyleClass().add("palette-line");

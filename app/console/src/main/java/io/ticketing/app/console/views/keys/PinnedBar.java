@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.keys;
 
+import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.MissingLetters;
@@ -22,6 +23,7 @@ final class PinnedBar extends Toolbar {
     private static final int MAX_KEYS = 4;
 
     private final Texts texts = Texts.forPackageOf(PinnedBar.class);
+    private final CutColumn cuts = new CutColumn();
     private final KeysViewModel model;
     private final List<Button> buttons = new ArrayList<>();
     private List<KeyRow> rows = List.of();
@@ -59,6 +61,7 @@ final class PinnedBar extends Toolbar {
         button.getStyleClass().add(Labels.CUT_IN_MIDDLE);
         button.setMnemonicParsing(false);
         button.setOnAction(_ -> model.reveal(rows.get(index).key()));
+        cuts.add(button);
         buttons.add(button);
         getChildren().add(button);
     }

@@ -17,8 +17,8 @@ import javafx.scene.layout.VBox;
 /** Lists the most contended keys as links to their timelines. Use it only on the JavaFX thread. */
 final class KeySuggestions extends VBox {
     private final Texts texts = Texts.forPackageOf(KeySuggestions.class);
-    private final NameLookup lookup;
     private final CutColumn cuts = new CutColumn();
+    private final NameLookup lookup;
     private final List<Line> lines = new ArrayList<>();
     private List<ContendedKey> shown = List.of();
 
@@ -30,8 +30,11 @@ final class KeySuggestions extends VBox {
         getChildren().add(Labels.title(texts.text("suggestions")));
         for (int i = 0; i < ContendedKey.MAX_SUGGESTED; i++) {
             int index = i;
-            Hyperlink key = keyLink();
+            Hyperlink key = new Hyperlink();
             key.setId("timeline-suggestion-" + index);
+            key.setMnemonicParsing(false);
+            cuts.add(key);
+            key.getStyleClass().addAll("mono", Labels.CUT_IN_MIDDLE);
             key.setOnAction(_ -> open.accept(shown.get(index).key()));
             Label waiters = Labels.uncut("", "muted");
             HBox box = Panes.row(8, key, Panes.spacer(), waiters);
@@ -41,19 +44,6 @@ final class KeySuggestions extends VBox {
         }
         managedProperty().bind(visibleProperty());
         setVisible(false);
-    }
-
-    private Hyperlink keyLink() {
-        Hyperlink key = new Hyperlink() {
-            @Override
-            protected void layoutChildren() {
-                super.layoutChildren();
-                cuts.laidOut(this);
-            }
-        };
-        key.setMnemonicParsing(false);
-        key.getStyleClass().addAll("mono", Labels.CUT_IN_MIDDLE);
-        return key;
     }
 
     /** Shows the keys, unless the user is about to choose one of those that are listed. */

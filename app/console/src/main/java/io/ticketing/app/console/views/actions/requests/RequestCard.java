@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.actions.requests;
 
 import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
@@ -38,11 +39,12 @@ final class RequestCard extends Card {
     private RequestEntry entry;
     private Optional<List<RequestEntry.Frame>> shownFrames = Optional.empty();
 
-    RequestCard(RequestEntry first, NameLookup lookup, Consumer<Intent> intents) {
+    RequestCard(RequestEntry first, NameLookup lookup, Consumer<Intent> intents, CutColumn cuts) {
         this.formatter = new RequestStatusFormatter(lookup);
         entry = first;
         getStyleClass().add("request-card");
         subject.setMinWidth(0);
+        cuts.add(subject);
         showBytes.setMinWidth(USE_PREF_SIZE);
         showBytes.setTooltip(new Tooltip(texts.text("bytes.hint")));
         showBytes.setVisible(first.kind() != RequestEntry.Kind.FORCE_RELEASE_BATCH);

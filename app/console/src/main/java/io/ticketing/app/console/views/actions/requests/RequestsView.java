@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.actions.requests;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.kit.Ems;
 import io.ticketing.app.console.kit.Panes;
@@ -28,6 +29,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 /** Shows each request of this console with its status, and the form that releases a key by its token. */
 public final class RequestsView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(RequestsView.class);
+    private final CutColumn cuts = new CutColumn();
     private final Consumer<Intent> intents;
     private final ReleasePane release;
     private final NameLookup lookup;
@@ -110,7 +112,7 @@ public final class RequestsView extends BorderPane implements View {
     }
 
     private RequestCard cardOf(RequestEntry entry) {
-        RequestCard card = cards.computeIfAbsent(entry.id(), _ -> new RequestCard(entry, lookup, intents));
+        RequestCard card = cards.computeIfAbsent(entry.id(), _ -> new RequestCard(entry, lookup, intents, cuts));
         card.show(entry);
         return card;
     }

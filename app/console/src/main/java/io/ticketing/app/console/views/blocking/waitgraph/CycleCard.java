@@ -79,6 +79,7 @@ final class CycleCard extends Card {
         Hyperlink link = new Hyperlink();
         link.getStyleClass().addAll(styleClass, Labels.CUT_IN_MIDDLE);
         link.setOnAction(_ -> open.accept(subject));
+        cuts.add(link);
         links.put(link, name);
         return link;
     }

@@ -1,17 +1,21 @@
 package io.ticketing.app.console.views.keys.acquire;
 
+import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.LabelConverter;
+import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.MissingLetters;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.Key;
 import javafx.beans.binding.Bindings;
 import javafx.event.Event;
 import javafx.event.EventDispatcher;
+import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.PopupControl;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.util.Callback;
 import javafx.util.Subscription;
 import org.controlsfx.control.textfield.AutoCompletionBinding;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +30,7 @@ final class KeyCompletion extends AutoCompletionBinding<Key> {
     private static final long PAUSE_MILLIS = 120;
 
     private final Texts texts = Texts.forPackageOf(KeyCompletion.class);
+    private final CutColumn cuts = new CutColumn();
     private final TextField field;
     private final CompletionSearch suggestions;
     private final Subscription listeners;
@@ -48,6 +53,7 @@ final class KeyCompletion extends AutoCompletionBinding<Key> {
             if (skin != null && skin.getNode() instanceof ListView<?> shown) {
                 list = shown;
                 applyTheme(shown);
+                keepCutKeysApart(shown);
             }
         });
     }
@@ -107,6 +113,16 @@ final class KeyCompletion extends AutoCompletionBinding<Key> {
                         shown.getItems(),
                         shown.fixedCellSizeProperty(),
                         shown.insetsProperty()));
+    }
+
+    private <T> void keepCutKeysApart(ListView<T> shown) {
+        Callback<ListView<T>, ListCell<T>> usual = shown.getCellFactory();
+        shown.setCellFactory(view -> {
+            ListCell<T> cell = usual.call(view);
+            cell.getStyleClass().add(Labels.CUT_IN_MIDDLE);
+            cuts.add(cell);
+            return cell;
+        });
     }
 
     private void clearSelection() {

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.keys.acquire;
 
 import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.MissingLetters;
 import io.ticketing.app.console.kit.Panes;
@@ -22,6 +23,7 @@ public final class OwnRequestsBar extends HBox {
     private static final PseudoClass ENDED = PseudoClass.getPseudoClass("ended");
 
     private final Texts texts = Texts.forPackageOf(OwnRequestsBar.class);
+    private final CutColumn cuts = new CutColumn();
     private final OwnRequests requests;
     private final ShownRequests choice;
     private final List<Line> lines = new ArrayList<>();
@@ -92,6 +94,7 @@ public final class OwnRequestsBar extends HBox {
 
         Line() {
             getStyleClass().add("own-line");
+            cuts.add(sentence);
             getChildren().addAll(button, sentence, Panes.spacer(), timeLeft);
         }
 
