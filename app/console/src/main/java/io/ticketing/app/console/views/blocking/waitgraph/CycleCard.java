@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.blocking.waitgraph;
 
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
@@ -32,6 +33,7 @@ final class CycleCard extends Card {
     private final WaitCycle cycle;
     private final WaitGraphFormatter formatter;
     private final Consumer<Subject> open;
+    private final CutColumn cuts = new CutColumn();
     private final Map<Hyperlink, Supplier<String>> links = new HashMap<>();
     private final Label end = Labels.paragraph("", "cycle-end");
     private final Node alarm = Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
