@@ -167,7 +167,15 @@ public class LiveTable<R> extends TableView<R> {
     }
 
     private TableRow<R> row() {
-        TableRow<R> row = new TableRow<>();
+        TableRow<R> row = new TableRow<>() {
+            // JavaFX adds up the row's cells, which include that of a hidden column until the row has been laid out.
+            @Override
+            protected double computePrefWidth(double height) {
+                return getVisibleLeafColumns().stream()
+                        .mapToDouble(TableColumn::getWidth)
+                        .sum();
+            }
+        };
         row.itemProperty().addListener((_, _, _) -> showStates(row));
         row.setOnMouseClicked(event -> {
             if (event.getButton() == MouseButton.PRIMARY && row.getItem() != null) {

@@ -32,9 +32,14 @@ public final class Segments {
                     chosen.set(value);
                 }
             });
+            chosen.subscribe(now -> {
+                if (now == value) {
+                    segment.setSelected(true);
+                }
+            });
             segments.getButtons().add(segment);
         }
-        chosen.subscribe(value -> segments.getButtons().get(value.ordinal()).setSelected(true));
+
         segments.getToggleGroup().selectedToggleProperty().addListener((_, before, now) -> {
             if (now == null) {
                 segments.getToggleGroup().selectToggle(before);

@@ -20,6 +20,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
@@ -48,6 +49,7 @@ import org.testfx.util.WaitForAsyncUtils;
 public final class UiRobot extends ApplicationExtension {
     private static final long PATIENCE_MILLIS = 60_000;
     private static final int BEYOND_DOUBLE_CLICK_PIXELS = 20;
+    private static final int MAX_PULSES_FOR_ROWS = 100;
 
     /** Runs the task on the JavaFX thread and returns its result. Any thread may call it. */
     public static <T> T onFx(Callable<T> task) {
@@ -69,11 +71,23 @@ public final class UiRobot extends ApplicationExtension {
         pulsed.orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
     }
 
-    /** Waits until new tables have their final columns. Showing a table, measuring its cells and hiding a column each take a pulse. */
+    /** Waits until new tables have their final columns and rows. Showing a table, measuring its cells and hiding a column each take a pulse. */
     public static void settleTables() {
         for (int pulse = 0; pulse < 4; pulse++) {
             settle();
         }
+        for (int pulse = 0; pulse < MAX_PULSES_FOR_ROWS && onFx(UiRobot::isAddingRows); pulse++) {
+            settle();
+        }
+    }
+
+    /** A long table gains a few rows in each pulse, until they reach its lower edge. */
+    private static boolean isAddingRows() {
+        return Window.getWindows().stream()
+                .flatMap(window -> window.getScene().getRoot().lookupAll(".table-view > .virtual-flow").stream())
+                .anyMatch(flow -> flow.getParent() instanceof TableView<?> table
+                        && !table.getItems().isEmpty()
+                        && flow.getBoundsInParent().getMaxY() + 1 < table.getHeight() - table.snappedBottomInset());
     }
 
     /** Triggers the console's periodic refresh, so that tests do not depend on when the next regular one happens. */

@@ -31,6 +31,8 @@ class PinnedBarUiTest extends ConsoleTestBase {
         console.network.snapshot(IntStream.range(10, 99)
                 .mapToObj(n -> held("user:" + n, n, now + 300 * SECOND))
                 .toArray(ReportedKey[]::new));
+        // The window replaces its pins when it learns of the server.
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 89);
         robot.interact(() -> console.window.keys().setPinnedKeys(List.of(Key.of("user:20"), Key.of("nightly_report"))));
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 90);
         robot.interact(() -> console.window.show(Key.of("user:80")));
