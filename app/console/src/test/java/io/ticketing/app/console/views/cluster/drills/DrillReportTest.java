@@ -33,6 +33,6 @@ class DrillReportTest {
                 .contains(
                         "<rect x=\"179.52\" y=\"20\" width=\"60.72\"",
                         DrillReportFormatter.ENGLISH.millis(1_012.0) + "</text>",
-                        Formats.zonedDateTime(Instant.EPOCH));
+                        Formats.zonedDateTime(Instant.parse("2025-12-01T12:00:00Z")));
     }
 }
