@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.console.testing.ConsoleTestBase;
-import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.drills.cluster.ClusterPlan;
@@ -92,9 +91,9 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
         CompletableFuture<AcquireOutcome> next = other.acquire(request);
         awaitText("#own-key", "You hold this key, and 1 is waiting.");
         UiRobot.settle();
-        Screenshots.save("own-after-failover-" + wire, console.window);
+
         assertThat(textsOf(".queue")).noneMatch(text -> text.contains("you ("));
-        assertThat(textsOf(".holder-facts")).anyMatch(text -> text.startsWith("you"));
+        await().untilAsserted(() -> assertThat(textsOf(".holder-facts")).anyMatch(text -> text.startsWith("you")));
         robot.clickOn("#own-requests .own-action");
         await().until(next::isDone);
         assertThat(next.join()).isInstanceOf(AcquireOutcome.Granted.class);
