@@ -18,7 +18,6 @@ import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javafx.scene.Node;
@@ -83,26 +82,25 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
         robot.clickOn("#replay-slider").type(KeyCode.END);
         await().until(() -> isThere(past, BusyServer.UUID_KEY));
 
-        List<String> faults = new ArrayList<>();
         for (String view :
                 List.of("overview", "keys", "patterns", "blocking", "timeline", "events", "cluster", "compare")) {
             robot.interact(() -> past.open(view));
-            faults.addAll(faultsOf(past, view));
+            awaitFaultless(past, view);
         }
         compare(past, "german");
-        faults.addAll(faultsOf(past, "compared"));
+        awaitFaultless(past, "compared");
 
-        assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
         assertThat(robot.lookup("#comparison-figures").queryTableView().getVisibleLeafColumns())
                 .hasSize(17);
     }
 
-    private static List<String> faultsOf(ConsoleWindow window, String name) throws IOException {
-        UiRobot.settleTables();
+    /** A view of a replay gets its rows from a worker at some later tick, and only then fits its columns. */
+    private static void awaitFaultless(ConsoleWindow window, String name) throws IOException {
+        await().untilAsserted(() -> {
+            UiRobot.settleTables();
+            assertThat(onFx(() -> LayoutFaults.in(window))).as(name).isEmpty();
+        });
         Screenshots.save("layout-replay-" + name, window);
-        return onFx(() -> LayoutFaults.in(window)).stream()
-                .map(fault -> name + ": " + fault)
-                .toList();
     }
 
     private void record(String suffix) throws Exception {
