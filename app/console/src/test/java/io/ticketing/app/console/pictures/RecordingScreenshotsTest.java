@@ -85,6 +85,9 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
         for (String view :
                 List.of("overview", "keys", "patterns", "blocking", "timeline", "events", "cluster", "compare")) {
             robot.interact(() -> past.open(view));
+            if (view.equals("events")) {
+                await().until(() -> onFx(() -> past.lookup(".events-table .table-row-cell:filled") != null));
+            }
             awaitFaultless(past, view);
         }
         compare(past, "german");
