@@ -59,8 +59,8 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
             past.keys().selectedKeyProperty().set(Key.of("stock:A"));
             return null;
         });
-        Node force =
-                await().until(() -> robot.from(past).lookup("#action-force").<Node>query(), Node::isVisible);
+        Node force = await().until(
+                        () -> onFx(() -> past.lookup("#action-force")), button -> button != null && button.isVisible());
         assertThat(force.isDisabled()).isTrue();
         assertThat(force.getAccessibleHelp()).contains("recorded data, which cannot be changed");
         Screenshots.take("replay-" + suffix, past);
