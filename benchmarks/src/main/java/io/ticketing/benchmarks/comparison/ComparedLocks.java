@@ -2,17 +2,11 @@ package io.ticketing.benchmarks.comparison;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadFactory;
 
 /** A client of a lock service. Implementations are thread-safe. */
 interface ComparedLocks extends AutoCloseable {
     /** Returns the description of the service that is printed with its results. */
     String name();
-
-    /** Returns the kind of threads that use this client. */
-    default ThreadFactory threads() {
-        return Thread.ofVirtual().factory();
-    }
 
     /** Returns false if the result of {@link #acquire} means nothing. */
     default boolean hasFencingTokens() {

@@ -14,9 +14,6 @@ final class Comparison implements AutoCloseable {
 
     private static final int MAX_WARM_UP_ROUNDS = 24;
 
-    /** The later loads find the services warm, and so need fewer and shorter rounds. */
-    private static final Duration LATER_ROUND_LENGTH = Duration.ofSeconds(1);
-
     private final List<Side> sides = new ArrayList<>();
 
     Comparison() {
@@ -53,13 +50,15 @@ final class Comparison implements AutoCloseable {
 
     /**
      * Returns the results in the order of {@link LoadShape}. Rounds have a fixed length, so that all services warm up
-     * for the same time and a slow one does not prolong the run.
+     * for the same time and a slow one does not prolong the run. The later loads find the services warm, and so need
+     * fewer rounds.
      */
-    List<LoadResults> run(Duration firstRoundLength, int rounds) throws InterruptedException {
+    List<LoadResults> run(Duration firstRoundLength, Duration laterRoundLength, int rounds)
+            throws InterruptedException {
         List<LoadResults> all = new ArrayList<>();
         for (LoadShape shape : LoadShape.values()) {
             LoadResults results = new LoadResults(shape, rounds);
-            Duration length = all.isEmpty() ? firstRoundLength : LATER_ROUND_LENGTH;
+            Duration length = all.isEmpty() ? firstRoundLength : laterRoundLength;
             if (all.isEmpty()) {
                 warmUp(results, length);
             } else {
@@ -84,9 +83,12 @@ final class Comparison implements AutoCloseable {
     private void runRounds(String phase, int rounds, LoadResults results, Duration length) throws InterruptedException {
         for (int i = 0; i < rounds; i++) {
             for (Side side : sides) {
-                Side.Round round = side.run(results.shape(), length);
-                results.add(side.name(), round);
-                System.out.println(results.shape().title + ", " + phase + ": " + side.name() + ": " + round);
+                for (ThreadKind threads : ThreadKind.values()) {
+                    Contender contender = new Contender(side.name(), threads);
+                    Side.Round round = side.run(results.shape(), threads, length);
+                    results.add(contender, round);
+                    System.out.println(results.shape().title + ", " + phase + ": " + contender + ": " + round);
+                }
             }
         }
     }

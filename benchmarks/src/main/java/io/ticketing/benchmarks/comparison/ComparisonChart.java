@@ -6,7 +6,7 @@ import io.ticketing.app.operations.output.drawing.ThemeColour;
 import java.util.List;
 import java.util.Locale;
 
-/** Draws a row for each service and a column of bars for each load. */
+/** Draws a row for each service, with its faster kind of threads, and a column of bars for each load. */
 final class ComparisonChart {
     private static final int EM = 12;
     private static final int NAMES_WIDTH = 24 * EM;
@@ -33,7 +33,8 @@ final class ComparisonChart {
         double fastest = load.medianRound(load.fastestOf(services)).opsPerSecond();
         chart.text(x, yOf(-1), load.shape().title, ThemeColour.TEXT);
         for (int row = 0; row < services.size(); row++) {
-            double speed = load.medianRound(services.get(row)).opsPerSecond();
+            double speed =
+                    load.medianRound(load.fastestOf(List.of(services.get(row)))).opsPerSecond();
             double length = LONGEST_BAR * speed / fastest;
             chart.box(
                     x,

@@ -23,27 +23,34 @@ final class ComparisonReport {
         for (LoadResults load : loads) {
             lines.accept("");
             lines.accept(load.shape().title + ", median round");
-            load.services().forEach(service -> lines.accept("  " + service + ": " + load.medianRound(service)));
+            load.contenders().forEach(each -> lines.accept("  " + each + ": " + load.medianRound(each)));
         }
     }
 
-    /** Compares a service's throughput under each load with that of the peer which is fastest under that load. */
+    /** Compares a service under each load with the peer that is fastest under that load. */
     void printRatios(String service, List<String> peers) {
         lines.accept("");
         lines.accept(service + ": median and range of the rounds' ratios");
         for (LoadResults load : loads) {
-            String peer = load.fastestOf(peers);
-            lines.accept("  " + load.shape().title + ", to " + peer + ": " + ratio(load, service, peer));
+            Contender peer = load.fastestOf(peers);
+            lines.accept("  " + load.shape().title + ", to " + peer);
+            for (ThreadKind threads : ThreadKind.values()) {
+                lines.accept("    with " + threads + ": " + ratio(load, new Contender(service, threads), peer));
+            }
         }
     }
 
-    private String ratio(LoadResults load, String service, String peer) {
+    private String ratio(LoadResults load, Contender service, Contender peer) {
         List<String> drifts = load.drifts(service, peer);
         if (!drifts.isEmpty()) {
             hasDrifted = true;
             return "no ratio. " + String.join(" ", drifts) + " Repeat the run on a quiet machine.";
         }
-        List<Double> ratios = load.ratios(service, peer);
+        return "throughput " + summary(load.ratios(service, peer, Side.Round::opsPerSecond)) + ", p99 "
+                + summary(load.ratios(service, peer, Side.Round::p99Millis));
+    }
+
+    private static String summary(List<Double> ratios) {
         return String.format(
                 Locale.ROOT,
                 "%.2f (%.2f to %.2f)",
@@ -58,7 +65,7 @@ final class ComparisonReport {
                 Locale.ROOT,
                 "The first round of %s, to the steady throughput: %.2f",
                 loads.getFirst().shape().title,
-                loads.getFirst().firstRoundToSteady(service)));
+                loads.getFirst().firstRoundToSteady(new Contender(service, ThreadKind.VIRTUAL))));
     }
 
     void saveChart(Path svgFile, List<String> ours) throws IOException {

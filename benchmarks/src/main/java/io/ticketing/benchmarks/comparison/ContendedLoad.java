@@ -42,10 +42,10 @@ final class ContendedLoad implements AutoCloseable {
     private final long[] counters = new long[KEYS];
     private final long[] tokens = new long[KEYS];
 
-    ContendedLoad(ComparedLocks locks, LongSupplier nanoTime) {
+    ContendedLoad(ComparedLocks locks, ThreadKind kind, LongSupplier nanoTime) {
         this.locks = locks;
         this.nanoTime = nanoTime;
-        this.threads = Executors.newFixedThreadPool(THREADS, locks.threads());
+        this.threads = Executors.newFixedThreadPool(THREADS, kind.factory());
         for (int key = 0; key < KEYS; key++) {
             keyOrder.addAll(Collections.nCopies(OPERATIONS_PER_KEY, key));
         }

@@ -3,6 +3,8 @@ package io.ticketing.benchmarks.comparison;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.lock.LockResponse;
+import io.etcd.jetcd.maintenance.StatusResponse;
+import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,31 +42,51 @@ final class EtcdLocks implements ComparedLocks {
     }
 
     /** Starts the nodes, and returns when they answer requests. */
-    static EtcdLocks open(Path program, Path directory) throws IOException, InterruptedException {
+    static EtcdLocks open(String program, Path directory) throws IOException, InterruptedException {
         MemberProcesses members = new MemberProcesses();
         for (int i = 0; i < SIZE; i++) {
-            members.start(new ProcessBuilder(command(program, directory, i)));
+            members.startListening(
+                    new ProcessBuilder(command(program, directory, i)),
+                    new HostPort("127.0.0.1", FIRST_CLIENT_PORT + i),
+                    directory.resolve("etcd.log"));
         }
-        Client client = Client.builder()
-                .endpoints(IntStream.range(0, SIZE)
-                        .mapToObj(i -> address(FIRST_CLIENT_PORT, i))
-                        .toArray(String[]::new))
-                .build();
-        EtcdLocks locks = new EtcdLocks(members, client);
-        locks.lease();
-        return locks;
+        try {
+            EtcdLocks locks = new EtcdLocks(members, connectToLeader());
+            locks.lease();
+            return locks;
+        } catch (ExecutionException | TimeoutException notServed) {
+            members.close();
+            throw new IOException(
+                    "etcd does not answer. Its output is in " + directory.resolve("etcd.log") + ".", notServed);
+        }
+    }
+
+    /** A follower would forward each write to the leader. A node answers clients only once its cluster has a leader. */
+    private static Client connectToLeader()
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        for (int i = 0; i < SIZE; i++) {
+            String address = address(FIRST_CLIENT_PORT, i);
+            Client client = Client.builder().endpoints(address).build();
+            StatusResponse status =
+                    client.getMaintenanceClient().statusMember(address).get(STARTUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            if (status.getLeader() == status.getHeader().getMemberId()) {
+                return client;
+            }
+            client.close();
+        }
+        throw new IOException("etcd changed its leader while starting. Repeat the run on a quiet machine.");
     }
 
     private static String address(int firstPort, int slot) {
         return "http://127.0.0.1:" + (firstPort + slot);
     }
 
-    private static List<String> command(Path program, Path directory, int slot) {
+    private static List<String> command(String program, Path directory, int slot) {
         String all = IntStream.range(0, SIZE)
                 .mapToObj(i -> "node-" + i + "=" + address(FIRST_PEER_PORT, i))
                 .collect(Collectors.joining(","));
         return List.of(
-                program.toString(),
+                program,
                 "--name=node-" + slot,
                 "--data-dir=" + directory.resolve("etcd-" + slot),
                 "--listen-client-urls=" + address(FIRST_CLIENT_PORT, slot),
@@ -72,26 +94,22 @@ final class EtcdLocks implements ComparedLocks {
                 "--listen-peer-urls=" + address(FIRST_PEER_PORT, slot),
                 "--initial-advertise-peer-urls=" + address(FIRST_PEER_PORT, slot),
                 "--initial-cluster=" + all,
-                "--log-level=fatal");
+                "--logger=zap",
+                "--log-level=error");
     }
 
-    private void lease() throws IOException, InterruptedException {
-        try {
-            for (int i = 0; i < ContendedLoad.THREADS; i++) {
-                leases.add(client.getLeaseClient()
-                        .grant(LEASE_SECONDS)
-                        .get(STARTUP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        .getID());
-            }
-        } catch (ExecutionException | TimeoutException notServed) {
-            close();
-            throw new IOException("etcd does not answer. Check that its ports are free.", notServed);
+    private void lease() throws InterruptedException, ExecutionException, TimeoutException {
+        for (int i = 0; i < ContendedLoad.THREADS; i++) {
+            leases.add(client.getLeaseClient()
+                    .grant(LEASE_SECONDS)
+                    .get(STARTUP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .getID());
         }
     }
 
     @Override
     public String name() {
-        return "etcd 3.7, 3 nodes, synced to disk";
+        return "etcd, 3 nodes, synced to disk";
     }
 
     @Override

@@ -35,8 +35,7 @@ final class HazelcastLocks implements ComparedLocks {
         MemberProcesses members = new MemberProcesses();
         List<Process> started = new ArrayList<>();
         for (int i = 0; i < ADDRESSES.size(); i++) {
-            started.add(members.start(
-                    ProcessBuilder.Redirect.PIPE, OPTIONS, HazelcastMember.class, Integer.toString(FIRST_PORT + i)));
+            started.add(members.start(OPTIONS, HazelcastMember.class, Integer.toString(FIRST_PORT + i)));
         }
         for (Process member : started) {
             MemberProcesses.awaitReady(member);

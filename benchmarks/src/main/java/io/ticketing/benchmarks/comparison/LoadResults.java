@@ -2,19 +2,19 @@ package io.ticketing.benchmarks.comparison;
 
 import io.ticketing.benchmarks.comparison.Side.Round;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** The rounds of all services under one load. The last rounds are the measured ones, and the others are the warm-up. */
 final class LoadResults {
     private final LoadShape shape;
     private final int measuredRounds;
-    private final Map<String, List<Round>> rounds = new LinkedHashMap<>();
+    private final Map<Contender, List<Round>> rounds = new LinkedHashMap<>();
 
     LoadResults(LoadShape shape, int measuredRounds) {
         this.shape = shape;
@@ -26,57 +26,66 @@ final class LoadResults {
     }
 
     List<String> services() {
+        return contenders().stream().map(Contender::service).distinct().toList();
+    }
+
+    List<Contender> contenders() {
         return List.copyOf(rounds.keySet());
     }
 
-    void add(String service, Round round) {
-        rounds.computeIfAbsent(service, _ -> new ArrayList<>()).add(round);
+    void add(Contender contender, Round round) {
+        rounds.computeIfAbsent(contender, _ -> new ArrayList<>()).add(round);
     }
 
     boolean isWarm() {
-        return services().stream().map(this::speeds).allMatch(Steadiness::isWarm);
+        return contenders().stream().map(this::speeds).allMatch(Steadiness::isWarm);
     }
 
-    Round medianRound(String service) {
-        return measured(service).stream()
+    Round medianRound(Contender contender) {
+        return measured(contender).stream()
                 .sorted(Comparator.comparingDouble(Round::opsPerSecond))
                 .toList()
                 .get(measuredRounds / 2);
     }
 
-    String fastestOf(List<String> services) {
-        return Collections.max(services, Comparator.comparingDouble(service -> medianRound(service)
-                .opsPerSecond()));
+    /** Returns the fastest of these services, with the kind of threads that makes it the fastest. */
+    Contender fastestOf(List<String> services) {
+        return contenders().stream()
+                .filter(contender -> services.contains(contender.service()))
+                .max(Comparator.comparingDouble(
+                        contender -> medianRound(contender).opsPerSecond()))
+                .orElseThrow();
     }
 
-    double firstRoundToSteady(String service) {
-        return all(service).getFirst().opsPerSecond() / medianRound(service).opsPerSecond();
+    double firstRoundToSteady(Contender contender) {
+        return all(contender).getFirst().opsPerSecond() / medianRound(contender).opsPerSecond();
     }
 
     /** Returns the reasons why these two services cannot be compared, or an empty list if both were steady. */
-    List<String> drifts(String one, String other) {
+    List<String> drifts(Contender one, Contender other) {
         return Steadiness.drifts(speeds(one), speeds(other), all(one).size() - measuredRounds);
     }
 
-    /** Returns the ratio of the two throughputs in each measured round. */
-    List<Double> ratios(String one, String other) {
+    /** Returns the ratio of the two contenders' figures in each measured round. */
+    List<Double> ratios(Contender one, Contender other, ToDoubleFunction<Round> figure) {
         return IntStream.range(0, measuredRounds)
-                .mapToObj(i -> measured(one).get(i).opsPerSecond()
-                        / measured(other).get(i).opsPerSecond())
+                .mapToObj(i -> figure.applyAsDouble(measured(one).get(i))
+                        / figure.applyAsDouble(measured(other).get(i)))
                 .toList();
     }
 
-    private Speeds speeds(String service) {
+    private Speeds speeds(Contender contender) {
         return new Speeds(
-                service, all(service).stream().map(Round::opsPerSecond).toList());
+                contender.toString(),
+                all(contender).stream().map(Round::opsPerSecond).toList());
     }
 
-    private List<Round> measured(String service) {
-        List<Round> all = all(service);
+    private List<Round> measured(Contender contender) {
+        List<Round> all = all(contender);
         return all.subList(all.size() - measuredRounds, all.size());
     }
 
-    private List<Round> all(String service) {
-        return Objects.requireNonNull(rounds.get(service), service);
+    private List<Round> all(Contender contender) {
+        return Objects.requireNonNull(rounds.get(contender), contender::toString);
     }
 }

@@ -17,14 +17,12 @@ final class MemberProcesses implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
 
     /** Starts a Java member with this program's JDK and class path, and discards its standard error. */
-    Process start(ProcessBuilder.Redirect output, List<String> options, Class<?> main, String argument)
-            throws IOException {
-        return start(ChildJvm.of(options, main, argument), output);
-    }
-
-    /** Starts a member that is not a Java program, and discards its output. */
-    void start(ProcessBuilder program) throws IOException {
-        var _ = start(program, ProcessBuilder.Redirect.DISCARD);
+    Process start(List<String> options, Class<?> main, String argument) throws IOException {
+        Process started = ChildJvm.of(options, main, argument)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        processes.add(started);
+        return started;
     }
 
     /** Starts a server that is not a Java program, and returns when it listens on the address. */
@@ -36,14 +34,6 @@ final class MemberProcesses implements AutoCloseable {
         if (!Loopback.awaitListening(started, address)) {
             throw new IOException("A server exited while starting. Its output is in " + log + ".");
         }
-    }
-
-    private Process start(ProcessBuilder program, ProcessBuilder.Redirect output) throws IOException {
-        Process started = program.redirectOutput(output)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        processes.add(started);
-        return started;
     }
 
     /** Reads the member's output until it prints "ready". */

@@ -9,12 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadFactory;
 
 /** Uses PostgreSQL's advisory locks. A lock belongs to a session, so each thread keeps a connection of its own. */
 final class PostgresLocks implements ComparedLocks {
     private final PostgresServer server;
-    private final Thread.Builder threads;
+
     private final List<Connection> connections = new ArrayList<>();
     private final Queue<Session> unassigned = new ConcurrentLinkedQueue<>();
 
@@ -23,16 +22,12 @@ final class PostgresLocks implements ComparedLocks {
 
     private record Session(PreparedStatement lock, PreparedStatement unlock) {}
 
-    private PostgresLocks(PostgresServer server, Thread.Builder threads) {
-        this.threads = threads;
+    private PostgresLocks(PostgresServer server) {
         this.server = server;
     }
 
-    /** Starts a server. Which kind of threads is faster with JDBC depends on the load. */
-    static PostgresLocks open(Path programs, Path directory, Thread.Builder threads)
-            throws IOException, InterruptedException {
-        PostgresLocks locks =
-                new PostgresLocks(new PostgresServer(programs, directory.resolve("postgres.log")), threads);
+    static PostgresLocks open(Path programs, Path directory) throws IOException, InterruptedException {
+        PostgresLocks locks = new PostgresLocks(new PostgresServer(programs, directory.resolve("postgres.log")));
         try {
             locks.server.start();
             locks.connectAll();
@@ -44,7 +39,7 @@ final class PostgresLocks implements ComparedLocks {
     }
 
     private void connectAll() throws SQLException {
-        for (int i = 0; i < ContendedLoad.THREADS; i++) {
+        for (int i = 0; i < ContendedLoad.THREADS * ThreadKind.values().length; i++) {
             Connection connection = server.connect();
             connections.add(connection);
             unassigned.add(new Session(
@@ -55,12 +50,7 @@ final class PostgresLocks implements ComparedLocks {
 
     @Override
     public String name() {
-        return "PostgreSQL, " + (threads instanceof Thread.Builder.OfVirtual ? "virtual" : "platform") + " threads";
-    }
-
-    @Override
-    public ThreadFactory threads() {
-        return threads.factory();
+        return "PostgreSQL";
     }
 
     @Override

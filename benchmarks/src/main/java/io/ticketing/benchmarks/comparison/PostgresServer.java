@@ -66,6 +66,7 @@ final class PostgresServer implements AutoCloseable {
                         "--listen_addresses=" + address.host(),
                         "--port=" + address.port(),
                         "--unix_socket_directories=",
+                        "--max_connections=150",
                         "--autovacuum=off"),
                 address,
                 log);

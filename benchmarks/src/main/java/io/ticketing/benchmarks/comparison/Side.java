@@ -2,19 +2,20 @@ package io.ticketing.benchmarks.comparison;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** One of the services in a comparison, with its load. This class is not thread-safe. */
 final class Side implements AutoCloseable {
     private final ComparedLocks locks;
     private final List<ProcessHandle> nodes;
-    private final ContendedLoad load;
+    private final Map<ThreadKind, ContendedLoad> loads = new EnumMap<>(ThreadKind.class);
 
     private Side(ComparedLocks locks, List<ProcessHandle> nodes) {
         this.locks = locks;
         this.nodes = nodes;
-        this.load = new ContendedLoad(locks, System::nanoTime);
     }
 
     /** Starts a service. */
@@ -32,6 +33,10 @@ final class Side implements AutoCloseable {
     record Round(ContendedLoad.Result load, double nodesMicros, double clientMicros) {
         double opsPerSecond() {
             return load.opsPerSecond();
+        }
+
+        double p99Millis() {
+            return load.millisAt(99);
         }
 
         double micros() {
@@ -65,7 +70,8 @@ final class Side implements AutoCloseable {
         return locks.name();
     }
 
-    Round run(LoadShape shape, Duration length) throws InterruptedException {
+    Round run(LoadShape shape, ThreadKind threads, Duration length) throws InterruptedException {
+        ContendedLoad load = loads.computeIfAbsent(threads, kind -> new ContendedLoad(locks, kind, System::nanoTime));
         List<ProcessHandle> client = List.of(ProcessHandle.current());
         double nodesBefore = microsOf(nodes);
         double clientBefore = microsOf(client);
@@ -88,7 +94,7 @@ final class Side implements AutoCloseable {
 
     @Override
     public void close() {
-        load.close();
+        loads.values().forEach(ContendedLoad::close);
         locks.close();
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * directory of PostgreSQL's programs and, optionally, the number of measured rounds. Run it with {@code ./bench single}.
  */
 final class SingleServerComparison {
-    private static final Duration ROUND_LENGTH = Duration.ofSeconds(1);
+    private static final Duration ROUND_LENGTH = Duration.ofMillis(500);
 
     private SingleServerComparison() {}
 
@@ -25,9 +25,7 @@ final class SingleServerComparison {
         try (Comparison comparison = new Comparison()) {
             String inMemory = comparison.add(TicketingLocks::inMemory);
             List<String> peersInMemory = List.of(
-                    comparison.add(() -> PostgresLocks.open(postgres, directory, Thread.ofVirtual())),
-                    comparison.add(() -> PostgresLocks.open(
-                            postgres, directory, Thread.ofPlatform().daemon())),
+                    comparison.add(() -> PostgresLocks.open(postgres, directory)),
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.MEMORY, Kind.PLAIN)),
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.MEMORY, Kind.FAIR)));
             String onDisk = comparison.add(() -> TicketingLocks.withDataDirectory(directory));
@@ -35,7 +33,8 @@ final class SingleServerComparison {
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.SYNCED, Kind.PLAIN)),
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.SYNCED, Kind.FAIR)));
 
-            ComparisonReport report = new ComparisonReport(comparison.run(ROUND_LENGTH, rounds), System.out::println);
+            ComparisonReport report =
+                    new ComparisonReport(comparison.run(ROUND_LENGTH, ROUND_LENGTH, rounds), System.out::println);
             report.printMedianRounds();
             report.printRatios(inMemory, peersInMemory);
             report.printRatios(onDisk, peersOnDisk);

@@ -16,29 +16,42 @@ class ComparisonReportTest {
     private final List<String> lines = new ArrayList<>();
     private final ComparisonReport report = new ComparisonReport(List.of(manyKeys, hotKey), lines::add);
 
+    /** Platform threads are half as fast here, and an operation takes the longer the slower the service is. */
     private static void run(LoadResults load, String service, double whileWarmingUp, double whileMeasured) {
+        run(load, new Contender(service, ThreadKind.VIRTUAL), whileWarmingUp, whileMeasured);
+        run(load, new Contender(service, ThreadKind.PLATFORM), whileWarmingUp / 2, whileMeasured / 2);
+    }
+
+    private static void run(LoadResults load, Contender contender, double whileWarmingUp, double whileMeasured) {
         for (int round = 0; round < WARM_UP_ROUNDS + MEASURED_ROUNDS; round++) {
             double speed = round < WARM_UP_ROUNDS ? whileWarmingUp : whileMeasured;
-            load.add(service, new Side.Round(new ContendedLoad.Result(speed, new Histogram(1)), 0, 0));
+            Histogram latency = new Histogram(3);
+            latency.recordValue(Math.round(6_000 / speed));
+            load.add(contender, new Side.Round(new ContendedLoad.Result(speed, latency), 0, 0));
         }
     }
 
     @Test
-    void eachLoadIsComparedWithItsOwnFastestPeer() {
+    void eachLoadIsComparedWithItsOwnFastestPeerAndKindOfThreads() {
         run(manyKeys, "ours", 150, 600);
         run(manyKeys, "plain", 200, 200);
         run(manyKeys, "fair", 100, 100);
         run(hotKey, "ours", 20, 20);
         run(hotKey, "plain", 10, 10);
-        run(hotKey, "fair", 40, 40);
+        run(hotKey, new Contender("fair", ThreadKind.VIRTUAL), 5, 5);
+        run(hotKey, new Contender("fair", ThreadKind.PLATFORM), 40, 40);
 
         report.printRatios("ours", List.of("plain", "fair"));
         report.printFirstRound("ours");
 
         assertThat(lines)
                 .endsWith(
-                        "  64 tasks on 32 keys, to plain: 3.00 (3.00 to 3.00)",
-                        "  64 tasks on one key, to fair: 0.50 (0.50 to 0.50)",
+                        "  64 tasks on 32 keys, to plain, virtual threads",
+                        "    with virtual threads: throughput 3.00 (3.00 to 3.00), p99 0.33 (0.33 to 0.33)",
+                        "    with platform threads: throughput 1.50 (1.50 to 1.50), p99 0.67 (0.67 to 0.67)",
+                        "  64 tasks on one key, to fair, platform threads",
+                        "    with virtual threads: throughput 0.50 (0.50 to 0.50), p99 2.00 (2.00 to 2.00)",
+                        "    with platform threads: throughput 0.25 (0.25 to 0.25), p99 4.00 (4.00 to 4.00)",
                         "The first round of 64 tasks on 32 keys, to the steady throughput: 0.25");
         assertThat(report.exitCode()).isZero();
     }
@@ -53,7 +66,7 @@ class ComparisonReportTest {
         report.printRatios("ours", List.of("peer"));
 
         assertThat(String.join("\n", lines))
-                .contains("32 keys, to peer: no ratio. peer fell", "one key, to peer: 2.00")
+                .contains("no ratio. peer, virtual threads fell", "throughput 2.00")
                 .doesNotContain("6.00");
         assertThat(report.exitCode()).isOne();
     }

@@ -56,7 +56,7 @@ class ContendedLoadTest {
 
     @Test
     void allThreadsCompeteForTheHotKey() throws InterruptedException {
-        try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
+        try (ContendedLoad load = new ContendedLoad(locks, ThreadKind.VIRTUAL, locks.nanos::get)) {
             load.run(LoadShape.HOT_KEY, ROUND);
         }
 
@@ -66,7 +66,7 @@ class ContendedLoadTest {
 
     @Test
     void allRoundsUseTheSameThreads() throws InterruptedException {
-        try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
+        try (ContendedLoad load = new ContendedLoad(locks, ThreadKind.VIRTUAL, locks.nanos::get)) {
             for (int round = 0; round < 3; round++) {
                 load.run(LoadShape.MANY_KEYS, ROUND);
             }
@@ -76,7 +76,7 @@ class ContendedLoadTest {
 
     @Test
     void operationsThatEndAfterTheRoundDoNotCountForItsSpeed() throws InterruptedException {
-        try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
+        try (ContendedLoad load = new ContendedLoad(locks, ThreadKind.VIRTUAL, locks.nanos::get)) {
             ContendedLoad.Result result = load.run(LoadShape.MANY_KEYS, ROUND);
 
             assertThat(result.opsPerSecond()).isBetween(1_000.0 - ContendedLoad.THREADS, 999.5);
@@ -86,7 +86,7 @@ class ContendedLoadTest {
 
     @Test
     void aTokenThatFallsFailsTheRoundAlthoughItsKeyStaysLocked() throws InterruptedException {
-        try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
+        try (ContendedLoad load = new ContendedLoad(locks, ThreadKind.VIRTUAL, locks.nanos::get)) {
             load.run(LoadShape.MANY_KEYS, ROUND);
             locks.token.set(0);
 
