@@ -16,6 +16,7 @@ import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;
@@ -29,6 +30,7 @@ import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -331,6 +333,63 @@ class WaitContinuityTest {
         deliver(new Signal.Delta(List.of(Observed.held(KEY, 6, now + 30 * SECOND, queue)), List.of(), 1, 1, now));
 
         assertThat(store.state().undated().isLowerBound(key())).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWaitThatEndsJustBeforeItsLeaderStepsDownIsChartedOnce(boolean isDropReported) {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        passSecondBySecond(5);
+        // The search for stale waits is due again, so it sees the emptied queue of a node that still leads.
+        now += SECOND;
+        if (isDropReported) {
+            report(events().from(ADDRESS).dropped(7, 66_000, KEY));
+        }
+        stepDown();
+        assertChartsPeakAtOneWaiter();
+
+        elect();
+        queue(7, ADDRESS);
+        passSecondBySecond(10);
+        assertChartsPeakAtOneWaiter();
+    }
+
+    @Test
+    void aWaitWhoseEndTheLeaderReportedOnlyAsAnEventIsChartedOnce() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        report(events().from(ADDRESS).timedOut(7, 60_000, KEY));
+        assertChartsPeakAtOneWaiter();
+
+        elect();
+        assertChartsPeakAtOneWaiter();
+    }
+
+    @Test
+    void aQueueThatIsStillShownAfterTwoElectionsIsChartedOnce() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        elect();
+        pass(1);
+        elect();
+        emptyQueue();
+        assertChartsPeakAtOneWaiter();
+    }
+
+    private void passSecondBySecond(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            pass(1);
+        }
+    }
+
+    private void assertChartsPeakAtOneWaiter() {
+        request.query(query -> query.withSelected(Optional.of(Key.of(KEY))));
+        analysis.refresh(now);
+        InsightSnapshot shown = analysis.insight();
+        assertThat(List.of(
+                        shown.activity().waiting(),
+                        shown.queue(),
+                        shown.heatMap().rows().getFirst().waiters()))
+                .extracting(Series::highest)
+                .containsOnly(1.0);
     }
 
     private void connect() {

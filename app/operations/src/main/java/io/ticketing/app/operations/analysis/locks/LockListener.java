@@ -35,8 +35,8 @@ public interface LockListener {
     default void waitEnded(EndedSpan wait) {}
 
     /**
-     * Called when the end of a leader's term ends waits that were known only from a key's count of waiters, because
-     * their events were not seen.
+     * Called when a new term, a restart or a gap in the history ends waits that were known only from a key's count of
+     * waiters, because their events were not seen.
      */
     default void unseenWaitsEnded(WaiterGroup group, long atNanos) {}
 

@@ -37,13 +37,14 @@ public final class LockTracker {
     private static final long SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
     /** The time after which the server's two streams, key states and events, are assumed to agree. */
-    private static final long SETTLED_NANOS = 2 * SECOND;
+    static final long SETTLED_NANOS = 2 * SECOND;
 
     private static final int MAX_FORMER_HOLDERS = 20_000;
 
     private final List<LockListener> listeners = new ArrayList<>();
     private final KeyMirror keys = new KeyMirror();
     private final Coverage coverage = new Coverage();
+    private final CountedWaits counted = new CountedWaits(coverage);
     private final OpenTries tries = new OpenTries();
     private final EventLag lag = new EventLag();
     private final ClientRegistry registry = new ClientRegistry();
@@ -73,7 +74,7 @@ public final class LockTracker {
     public LockTracker(InsightLimits limits) {
         queues = new WaitQueues(limits.waits());
         holds = new OpenHolds(limits.holds(), registry);
-        open = new OpenWaits(queues, keys, coverage);
+        open = new OpenWaits(queues, keys, coverage, counted);
     }
 
     /** Adds a listener. Listeners are called in the order in which they were added. */
@@ -219,9 +220,7 @@ public final class LockTracker {
         term = next;
         termSinceNanos = sinceNanos;
         if (!isFirst) {
-            open.unseen(nowNanos)
-                    .forEach(group -> listeners.forEach(
-                            listener -> listener.unseenWaitsEnded(group, Math.max(sinceNanos, group.sinceNanos()))));
+            endUnseenWaiters(sinceNanos, nowNanos);
             coverage.add(new Gap(Math.min(coverage.lastContactNanos(nowNanos), sinceNanos), nowNanos, 0));
         }
         // End the old waits at the start of the term: their clients have been in the new queues since then, even if
@@ -251,6 +250,7 @@ public final class LockTracker {
      */
     public void skipUnobservedTime(boolean holdsGoOn, long nowNanos) {
         long heardNanos = coverage.lastContactNanos(nowNanos);
+        endUnseenWaiters(heardNanos, nowNanos);
         if (heardNanos < nowNanos) {
             coverage.add(new Gap(heardNanos, nowNanos, 0));
             coverage.include(nowNanos);
@@ -259,6 +259,14 @@ public final class LockTracker {
         if (!holdsGoOn) {
             List.copyOf(holds.all()).forEach(hold -> endUnseen(hold, heardNanos));
         }
+    }
+
+    /** Call this method before the known waits are ended, or they would be taken for unseen ones. */
+    private void endUnseenWaiters(long atNanos, long nowNanos) {
+        for (WaiterGroup group : open.unseen(nowNanos)) {
+            listeners.forEach(listener -> listener.unseenWaitsEnded(group, Math.max(atNanos, group.fromNanos())));
+        }
+        counted.addAllUntil(atNanos);
     }
 
     private boolean isOfEarlierTerm(ReportedEvent event) {
@@ -345,7 +353,7 @@ public final class LockTracker {
         EndedSpan ended;
         if (wait == null) {
             ended = new EndedSpan(
-                    LockSpan.until(event, LockSpan.Kind.WAIT, waited, outcome),
+                    counted.remainderOf(LockSpan.until(event, LockSpan.Kind.WAIT, waited, outcome)),
                     registry.of(event),
                     event,
                     event,
@@ -357,8 +365,13 @@ public final class LockTracker {
             ended = new EndedSpan(
                     span, wait.client(), wait.queued(), event, waited + wait.queuedNanos() - wait.sinceNanos(), 0);
         }
-        listeners.forEach(listener -> listener.waitEnded(ended));
+        notifyWaitEnded(ended);
         return ended.client();
+    }
+
+    private void notifyWaitEnded(EndedSpan wait) {
+        counted.add(wait.span());
+        listeners.forEach(listener -> listener.waitEnded(wait));
     }
 
     private void released(ReportedEvent event) {
@@ -506,7 +519,7 @@ public final class LockTracker {
                 null,
                 atNanos - wait.sinceNanos(),
                 0);
-        listeners.forEach(listener -> listener.waitEnded(ended));
+        notifyWaitEnded(ended);
     }
 
     private void endUnseen(Hold hold, long atNanos) {

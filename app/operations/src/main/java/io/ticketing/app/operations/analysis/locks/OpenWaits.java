@@ -13,9 +13,33 @@ import java.util.List;
  * A view of the waits in progress: those known from the server's events, and those known only from a key's count of
  * waiters.
  */
-public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
+public final class OpenWaits {
     /** How much a key's reported state and an event may differ about the time of the same occurrence. */
-    private static final long TOLERANCE_NANOS = 100_000_000L;
+    static final long TOLERANCE_NANOS = 100_000_000L;
+
+    private final WaitQueues queues;
+    private final KeyMirror keys;
+    private final Coverage coverage;
+    private final CountedWaits counted;
+
+    OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage, CountedWaits counted) {
+        this.queues = queues;
+        this.keys = keys;
+        this.coverage = coverage;
+        this.counted = counted;
+    }
+
+    public WaitQueues queues() {
+        return queues;
+    }
+
+    public KeyMirror keys() {
+        return keys;
+    }
+
+    public Coverage coverage() {
+        return coverage;
+    }
 
     /** Returns all waits in progress. A request for several keys appears once for each of them. */
     public List<WaiterGroup> byKey(long nowNanos) {
@@ -67,6 +91,10 @@ public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
         if (state == null || state.waiters() <= seen.size()) {
             return List.of();
         }
+        return counted.remainderOf(beyond(seen, state, nowNanos), state);
+    }
+
+    private List<WaiterGroup> beyond(Collection<Wait> seen, ReportedKey state, long nowNanos) {
         int count = state.waiters() - seen.size();
         long oldest = state.oldestWaiterSinceNanos();
         if (seen.stream().anyMatch(wait -> wait.sinceNanos() - oldest < TOLERANCE_NANOS)) {

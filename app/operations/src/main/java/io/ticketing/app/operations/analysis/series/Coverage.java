@@ -34,6 +34,10 @@ public final class Coverage {
         lastContactNanos = isConnected ? nowNanos : lastContactNanos;
     }
 
+    public boolean isConnected() {
+        return isConnected;
+    }
+
     public void add(Gap gap) {
         if (gap.missed() == 0) {
             addOutage(gap.fromNanos(), gap.toNanos());

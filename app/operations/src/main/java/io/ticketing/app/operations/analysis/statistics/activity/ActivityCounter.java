@@ -67,7 +67,7 @@ public final class ActivityCounter implements LockListener {
 
     @Override
     public void unseenWaitsEnded(WaiterGroup group, long atNanos) {
-        waited(group.count(), group.sinceNanos(), group.sinceNanos(), atNanos);
+        waited(group.count(), group.sinceNanos(), group.fromNanos(), atNanos);
     }
 
     @Override
@@ -154,7 +154,10 @@ public final class ActivityCounter implements LockListener {
             waiting.addOpen(1, wait.queuedNanos());
             waiting.oldestNanos = Math.min(waiting.oldestNanos, wait.sinceNanos());
         }
-        open.unseen(nowNanos).forEach(group -> waiting.addOpen(group.count(), group.sinceNanos()));
+        for (WaiterGroup group : open.unseen(nowNanos)) {
+            waiting.addOpen(group.count(), group.fromNanos());
+            waiting.oldestNanos = Math.min(waiting.oldestNanos, group.sinceNanos());
+        }
         SeriesBuilder held = new SeriesBuilder(nowNanos);
         for (ReportedKey key : open.keys().all().values()) {
             ObservedHolder holder = key.holder();

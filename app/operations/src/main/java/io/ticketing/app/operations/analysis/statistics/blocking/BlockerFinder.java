@@ -170,7 +170,7 @@ public final class BlockerFinder {
         long from = blameFromNanos(state);
         long caused = endedWaitsNanos(state, from);
         for (WaiterGroup group : open.of(new Subject.OfKey(state.key()), nowNanos)) {
-            caused += group.waitedNanos(from, nowNanos);
+            caused += group.uncountedNanos(from, nowNanos);
         }
         causedByKey.put(state.key(), caused);
     }
@@ -353,7 +353,7 @@ public final class BlockerFinder {
                             .mapToDouble(key -> lastMinute.endedWaitersAt(key, nanos))
                             .sum()
                     + waiting.stream()
-                            .filter(group -> group.sinceNanos() <= nanos)
+                            .filter(group -> group.fromNanos() <= nanos)
                             .mapToInt(WaiterGroup::count)
                             .sum();
         }
@@ -382,10 +382,11 @@ public final class BlockerFinder {
             for (WaiterGroup group : open.unseen(new Subject.OfKey(key), nowNanos)) {
                 requests += group.count();
                 unseen += group.count();
+                ages += group.waitedNanos(branch.fromNanos(), nowNanos);
                 waiting.add(group);
             }
             for (WaiterGroup group : waiting.subList(earlierGroups, waiting.size())) {
-                caused += group.waitedNanos(branch.fromNanos(), nowNanos);
+                caused += group.uncountedNanos(branch.fromNanos(), nowNanos);
             }
             // The ages include outages, during which the clients were in no queue.
             caused = Math.max(caused, ages);

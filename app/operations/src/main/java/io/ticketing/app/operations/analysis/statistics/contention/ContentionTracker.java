@@ -192,7 +192,7 @@ public final class ContentionTracker implements LockListener {
 
     private static int waitersQueuedBefore(List<WaiterGroup> waiting, long nanos) {
         return waiting.stream()
-                .filter(group -> group.sinceNanos() < nanos)
+                .filter(group -> group.fromNanos() < nanos)
                 .mapToInt(WaiterGroup::count)
                 .sum();
     }

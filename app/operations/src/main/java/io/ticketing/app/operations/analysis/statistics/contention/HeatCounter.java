@@ -134,8 +134,8 @@ public final class HeatCounter implements LockListener {
 
     private Set<Key> keysWithOwnRow(List<WaiterGroup> open, long nowNanos) {
         Map<Key, Long> totals = totals(byKey, nowNanos);
-        open.forEach(
-                group -> totals.merge(group.key(), group.waitedNanos(nowNanos - window.nanos(), nowNanos), Long::sum));
+        open.forEach(group ->
+                totals.merge(group.key(), group.uncountedNanos(nowNanos - window.nanos(), nowNanos), Long::sum));
         if (totals.size() + byPattern.size() <= HeatMap.MAX_ROWS) {
             return totals.keySet();
         }

@@ -67,7 +67,7 @@ final class HeatRow {
     /** Adds the time that these waiters have waited until {@code toNanos}, excluding time before observation began. */
     void add(WaiterGroup group, long toNanos, Coverage coverage) {
         slots.spread(
-                Math.max(group.sinceNanos(), coverage.fromNanos(toNanos)),
+                Math.max(group.fromNanos(), coverage.fromNanos(toNanos)),
                 toNanos,
                 (slot, nanos) -> slot.add(group.count() * nanos, group.key(), group.count() * nanos));
     }
