@@ -72,6 +72,7 @@ final class Insight {
             noteProcess(lackedHistory, nowNanos);
         }
         tracker.setForcedReleaseTest(this::isOwnForcedRelease);
+        statistics.patterns.setOwnTokens(next.ourTokens());
         tracker.findOutages(next.nodes(), changes, nowNanos);
         tracker.accept(changes, nowNanos);
         noteTotals(nowNanos);

@@ -50,6 +50,10 @@ final class StarvationCheck implements Check {
     public void examine(CheckRound now) {
         Map<KeyPattern, List<Starved>> byPattern = new LinkedHashMap<>();
         for (Blockage blockage : now.observations().blockages().all()) {
+            if (isBlockedByIncident(blockage.key(), now)) {
+                // Otherwise these attempts would count as starvation as soon as the key moves again.
+                blockage.forgetFailedAttempts();
+            }
             for (FailedAttempts attempts : blockage.failedAttempts()) {
                 Starved starved = new Starved(
                         blockage.key(), attempts, blockage.turnover().minus(attempts.atFirst()));
@@ -62,6 +66,12 @@ final class StarvationCheck implements Check {
             }
         }
         byPattern.forEach((pattern, all) -> report(pattern, all, now));
+    }
+
+    private static boolean isBlockedByIncident(Key key, CheckRound now) {
+        return now.causeAt(key)
+                .filter(cause -> cause.isWarning() && cause.kind() != FindingKind.HOT_KEY)
+                .isPresent();
     }
 
     private static boolean isStarved(Starved starved, Blockage blockage, CheckRound now) {

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.ExportedNames;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameTable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,5 +89,32 @@ class OwnLockCheckTest {
         operator.release();
         scene.run(60);
         assertThat(scene.findings().assertCalm().endedKinds()).containsExactly(OWN_LOCK);
+    }
+
+    @Test
+    void attemptsThatFailedBehindTheOperatorAreNoStarvationOnceTheLeaseHasEnded() {
+        operator.release();
+        scene.run(1);
+        operator.leasing(40).take("stock");
+        scene.run(2);
+        scene.adopt(operator);
+        scene.clients(12).forEach(client -> client.waiting(5).repeat("stock", 0.4, 3));
+        scene.run(30);
+        scene.clients(8).forEach(client -> client.hold("stock", 0.5));
+
+        scene.times(20, 1, _ -> scene.findings().assertSeverity(FindingKind.STARVATION, null));
+    }
+
+    @Test
+    void aKeyKeepsItsUseWhileTheOperatorHoldsItWithAnUnusualLease() {
+        operator.release();
+        scene.run(1);
+        operator.leasing(40).take("stock");
+        scene.run(2);
+        assertThat(scene.profileOf("stock").use()).isEmpty();
+
+        scene.adopt(operator);
+        scene.run(2);
+        assertThat(scene.profileOf("stock").use()).contains(KeyUse.MUTEX);
     }
 }

@@ -142,6 +142,11 @@ public final class Blockage {
         failed.put(who, before.plusAttempt(answer.row() == MatrixRow.A4, atNanos));
     }
 
+    /** Forgets the failed attempts so far, because their cause is known. */
+    public void forgetFailedAttempts() {
+        failed.clear();
+    }
+
     void granted(Hold hold) {
         long atNanos = hold.grant().atNanos();
         grantWaits = new GrantWaits(atNanos);

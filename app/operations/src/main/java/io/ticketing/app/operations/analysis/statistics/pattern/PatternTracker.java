@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -47,6 +48,7 @@ public final class PatternTracker implements LockListener {
     private int groupedVersion;
     private int regroupings;
     private DeclaredKeys declared = DeclaredKeys.NONE;
+    private Set<Long> ownTokens = Set.of();
     private long scannedNanos = Long.MIN_VALUE;
     private long groupedNanos = Long.MIN_VALUE;
 
@@ -66,11 +68,16 @@ public final class PatternTracker implements LockListener {
         return declared;
     }
 
+    /** Sets the tokens of the console's own locks. An operator's lease says nothing about the use of a key. */
+    public void setOwnTokens(Set<Long> tokens) {
+        ownTokens = tokens;
+    }
+
     /** Returns how the keys are used that have this key's pattern and about its lease. */
     public Usage usageOf(Key key) {
         ObservedHolder holder = tracker.keys().holder(key);
         PatternUsage usage = of(key).usage();
-        return holder == null
+        return holder == null || ownTokens.contains(holder.fencingToken())
                 ? usage.commonest()
                 : usage.withLease(TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()));
     }

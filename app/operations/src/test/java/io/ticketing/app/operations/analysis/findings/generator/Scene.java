@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.alarms.Thresholds;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
@@ -13,6 +14,7 @@ import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.recording.SignalEntry;
 import io.ticketing.server.config.LockLimits;
@@ -20,6 +22,7 @@ import io.ticketing.server.lock.Effect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -185,6 +188,13 @@ public final class Scene {
                 .filter(summary -> summary.pattern().text().equals(text))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns what the details of this key show as normal for it. */
+    public KeyProfile profileOf(String key) {
+        request.query(query -> query.withSelected(Optional.of(Key.of(key))));
+        analysis.refresh(time.nowNanos());
+        return analysis.insight().profile();
     }
 
     public Findings findings() {
