@@ -103,7 +103,7 @@ class CancelAcquireTest {
     }
 
     private Intent enqueue(int owner) {
-        runner.run(new Intent.Acquire(KEY, 200, 200 + owner, owner));
+        runner.run(new Intent.Acquire(KEY, 200, 200 + owner, owner, true));
         await().until(() -> placeOf(owner).isPresent());
         return new Intent.CancelAcquire(requestOf(owner).id());
     }
@@ -155,5 +155,6 @@ class CancelAcquireTest {
     private void assertThatNothingStaysLocked() {
         otherAcquires();
         await().untilAsserted(() -> assertThat(store.state().requests()).noneMatch(RequestEntry::isOpen));
+        assertThat(store.state().requests()).flatMap(RequestEntry::frames).allMatch(frame -> frame.wire() == wire);
     }
 }

@@ -109,7 +109,7 @@ class IntentRunnerTest {
 
     @Test
     void anAcquireIsGrantedShownAsOursAndReleased() {
-        runner.run(new Intent.Acquire(KEY, 0, 60, 42));
+        runner.run(new Intent.Acquire(KEY, 0, 60, 42, true));
         eventually(() -> assertThat(newest().status()).isInstanceOf(RequestStatus.Granted.class));
         long token = newest().fencingToken();
         assertThat(store.state().ourTokens()).containsExactly(token);
@@ -120,8 +120,15 @@ class IntentRunnerTest {
     }
 
     @Test
+    void aTypedOwnerDoesNotIdentifyItsRequest() {
+        runner.run(new Intent.Acquire(KEY, 0, 60, -7, true));
+
+        assertThat(newest().isOwnerUnique()).isFalse();
+    }
+
+    @Test
     void theExactBytesOfRequestAndReplyAreKept() {
-        runner.run(new Intent.Acquire(Key.of("k"), 1, 2, 3));
+        runner.run(new Intent.Acquire(Key.of("k"), 1, 2, 3, true));
         eventually(() -> assertThat(newest().frames()).hasSize(2));
         assertThat(newest().frames().getFirst().sent()).isTrue();
         assertThat(newest().frames().getFirst().bytes())
@@ -182,7 +189,7 @@ class IntentRunnerTest {
     @Test
     void manyRequestsMayRunAtOnceAndEachHasItsOwnOutcome() {
         for (int i = 0; i < 50; i++) {
-            runner.run(new Intent.Acquire(Key.of("k" + i), 0, 60, i));
+            runner.run(new Intent.Acquire(Key.of("k" + i), 0, 60, i, true));
         }
         eventually(() -> assertThat(store.state().requests()).hasSize(50).allSatisfy(entry -> assertThat(entry.status())
                 .isInstanceOf(RequestStatus.Granted.class)));
@@ -197,7 +204,7 @@ class IntentRunnerTest {
         eventually(() -> assertThat(store.state().link()).isInstanceOf(Link.Lost.class));
         awaitClient();
 
-        runner.run(new Intent.Acquire(KEY, 0, 60, 42));
+        runner.run(new Intent.Acquire(KEY, 0, 60, 42, true));
         eventually(() -> assertThat(newest().status()).isInstanceOf(RequestStatus.Granted.class));
         runner.run(new Intent.Release(KEY, newest().fencingToken()));
         eventually(() ->
@@ -208,7 +215,7 @@ class IntentRunnerTest {
     @Test
     void withoutAServerNothingIsSentAndTheReasonIsReported() {
         runner.run(new Intent.Disconnect());
-        runner.run(new Intent.Acquire(KEY, 0, 60, 42));
+        runner.run(new Intent.Acquire(KEY, 0, 60, 42, true));
         eventually(() -> assertThat(newest().status())
                 .isEqualTo(
                         new RequestStatus.Refused(Problem.verbatim("No server is connected. Connect to one first."))));

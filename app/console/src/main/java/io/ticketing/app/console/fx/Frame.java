@@ -10,6 +10,7 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One batch of updates for the views: all changes since the previous batch, coalesced into at most one snapshot and one
@@ -50,6 +51,11 @@ public record Frame(
      * @param eventsBefore the number of events in the frame that came before the outage
      */
     public record PositionedOutage(Outage outage, int eventsBefore) {}
+
+    /** Returns the keys of the snapshot, followed by the changed keys. */
+    public Stream<ReportedKey> reportedKeys() {
+        return Stream.concat(snapshot.stream(), keys.values().stream().flatMap(Optional::stream));
+    }
 
     /** Returns a frame without changes, which makes views redraw the given state, for example in another language. */
     public static Frame unchanged(ConsoleState state) {

@@ -234,6 +234,7 @@ public final class ConsoleWindow extends BorderPane {
         if (frame.replaceAll() || frame.missedEvents() > 0) {
             services.names().own().noteGap(state);
         }
+        services.names().own().noteKeys(state, frame.reportedKeys());
         services.names().own().update(state, frame.events(), keys().liveKeys()::state);
         topBar.accept(state);
         pseudoClassStateChanged(

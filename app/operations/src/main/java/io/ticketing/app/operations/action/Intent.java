@@ -57,8 +57,8 @@ public sealed interface Intent {
         return this instanceof Request request ? new RequestTo(shown, request) : this;
     }
 
-    /** Acquires a key. The owner id is an unsigned number. */
-    record Acquire(Key key, int waitSeconds, int leaseSeconds, long owner) implements Request {}
+    /** Acquires a key. The owner id is an unsigned number, which the operator has typed or the console has generated. */
+    record Acquire(Key key, int waitSeconds, int leaseSeconds, long owner, boolean isOwnerTyped) implements Request {}
 
     /** Takes the acquire with this id out of its queue. If the key has been granted meanwhile, it is released. */
     record CancelAcquire(long requestId) implements Intent {}

@@ -206,13 +206,14 @@ public final class IntentRunner implements AutoCloseable {
     }
 
     private void acquire(Intent.Acquire wanted, Optional<Problem> whyNot) {
-        RequestEntry entry = RequestEntry.acquire(
+        RequestEntry asked = RequestEntry.acquire(
                 ++lastRequestId,
                 wanted.key(),
                 wanted.waitSeconds(),
                 wanted.leaseSeconds(),
                 wanted.owner(),
                 nanoTime.getAsLong());
+        RequestEntry entry = wanted.isOwnerTyped() ? asked.withTypedOwner() : asked;
         AcquireRequest request = new AcquireRequest(
                 KeySet.of(wanted.key()), wanted.waitSeconds(), wanted.leaseSeconds(), wanted.owner());
         start(entry, whyNot)
@@ -327,8 +328,14 @@ public final class IntentRunner implements AutoCloseable {
 
     private WireTap tap(TicketingClient asked, long id) {
         return new WireTap() {
+            /** A reply has the wire of its request. A client that is closing no longer tells its wire. */
+            private WireVersion wire = WireVersion.V0_3;
+
             @Override
             public void sent(byte[] frame) {
+                if (asked.connection() instanceof ConnectionState.Connected connected) {
+                    wire = connected.wire();
+                }
                 seen(true, frame);
             }
 
@@ -338,13 +345,9 @@ public final class IntentRunner implements AutoCloseable {
             }
 
             private void seen(boolean sent, byte[] frame) {
-                store.dispatch(new Action.RequestFrame(id, new RequestEntry.Frame(sent, wireOf(asked), frame)));
+                store.dispatch(new Action.RequestFrame(id, new RequestEntry.Frame(sent, wire, frame)));
             }
         };
-    }
-
-    private static WireVersion wireOf(TicketingClient asked) {
-        return asked.connection() instanceof ConnectionState.Connected connected ? connected.wire() : WireVersion.V0_3;
     }
 
     private void closeConnections() {

@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.state;
 
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The addresses under which the server has reported this console's requests. They must be observed, because a tunnel or
@@ -32,7 +34,11 @@ public final class OwnAddresses {
     /** Learns from the latest events, and from the current state of the keys that this console holds or awaits. */
     public void update(ConsoleState state, List<ReportedEvent> events, Function<Key, Optional<ReportedKey>> keys) {
         if (!connectionByAddress.isEmpty()) {
-            events.forEach(this::forgetReusedPort);
+            events.forEach(event -> forgetIfReused(event.address(), event.connection()));
+        }
+        if (!located.isEmpty()) {
+            located.keySet()
+                    .retainAll(state.requests().stream().map(RequestEntry::id).collect(Collectors.toSet()));
         }
         waiting = state.requests().stream()
                 .filter(RequestEntry::isWaiting)
@@ -78,10 +84,25 @@ public final class OwnAddresses {
         }
     }
 
-    private void forgetReusedPort(ReportedEvent event) {
-        Long own = connectionByAddress.get(event.address());
-        if (own != null && event.connection() != 0 && event.connection() != own) {
-            connectionByAddress.remove(event.address());
+    /** Forgets the addresses that these keys show with another connection. Keys may arrive before their events. */
+    public void noteKeys(ConsoleState state, Stream<ReportedKey> reported) {
+        if (connectionByAddress.isEmpty()) {
+            return;
+        }
+        reported.forEach(key -> {
+            ObservedHolder holder = key.holder();
+            // A new leader may report the console's own lock with a new number for its connection.
+            if (holder != null && contains(holder.address()) && !state.holds(key)) {
+                forgetIfReused(holder.address(), holder.connection());
+            }
+            key.queue().forEach(waiter -> forgetIfReused(waiter.address(), waiter.connection()));
+        });
+    }
+
+    private void forgetIfReused(String address, long connection) {
+        Long own = connectionByAddress.get(address);
+        if (own != null && connection != 0 && connection != own) {
+            connectionByAddress.remove(address);
         }
     }
 

@@ -31,13 +31,11 @@ public record QueuePlace(int number, boolean isCertain) {
      * that id, its lease and the end of its wait.
      */
     private static Predicate<ObservedWaiter> signsOf(RequestEntry entry) {
-        Optional<RequestEntry.Frame> sent = entry.frames().reversed().stream()
-                .filter(RequestEntry.Frame::sent)
-                .findFirst();
-        if (sent.isEmpty() || sent.get().wire() == WireVersion.V0_3) {
+        Optional<Long> sentId = entry.wireRequestId();
+        if (sentId.isEmpty()) {
             return waiter -> waiter.owner() == entry.owner();
         }
-        long requestId = sent.get().requestId();
+        long requestId = sentId.get();
         return waiter -> waiter.wire() == WireVersion.V0_4
                 && (int) waiter.owner() == (int) requestId
                 && waiter.leaseMillis() == TimeUnit.SECONDS.toMillis(entry.leaseSeconds())

@@ -1,9 +1,14 @@
 package io.ticketing.app.operations.state;
 
-import io.ticketing.protocol.Field;
+import io.netty.buffer.Unpooled;
+import io.ticketing.app.operations.state.clients.OwnerSeries;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
-import java.nio.ByteBuffer;
+import io.ticketing.wire.WireReader;
+import io.ticketing.wire.v04.ReplyDecoder;
+import io.ticketing.wire.v04.RequestDecoder;
+import io.ticketing.wire.v04.reply.Granted;
+import io.ticketing.wire.v04.request.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param id an increasing number that is unique within this console
  * @param owner the unsigned owner id that is sent with an acquire
+ * @param isOwnerUnique whether no other program uses that owner, so that it identifies this request
  * @param fencingToken the unsigned token to release, or the token that an acquire was granted (0 until then)
  * @param startedNanos the local monotonic instant at which the request started
  * @param endedNanos the instant at which the request ended, or 0 while it runs
@@ -29,6 +35,7 @@ public record RequestEntry(
         int waitSeconds,
         int leaseSeconds,
         long owner,
+        boolean isOwnerUnique,
         long fencingToken,
         long startedNanos,
         long endedNanos,
@@ -57,20 +64,29 @@ public record RequestEntry(
      */
     @SuppressWarnings("ArrayRecordComponent")
     public record Frame(boolean sent, WireVersion wire, byte[] bytes) {
-        private static final int BODY_OFFSET = Field.OPCODE.bytes() + Field.LENGTH.bytes();
-
-        /** Returns the request id of a frame of wire 0.4. */
-        long requestId() {
-            return ByteBuffer.wrap(bytes).getLong(BODY_OFFSET);
+        /** Returns the request id, if this is a request of wire 0.4. */
+        Optional<Long> requestId() {
+            return sent && wire == WireVersion.V0_4
+                    ? decoded(new RequestDecoder(), Request.class).map(Request::requestId)
+                    : Optional.empty();
         }
 
-        private boolean isGrant() {
-            return !sent && bytes[0] == 'A';
+        private Optional<Long> grantedToken() {
+            if (sent) {
+                return Optional.empty();
+            }
+            return switch (wire) {
+                case V0_3 ->
+                    decoded(new io.ticketing.wire.v03.ReplyDecoder(), io.ticketing.wire.v03.reply.Granted.class)
+                            .map(io.ticketing.wire.v03.reply.Granted::fencingToken);
+                case V0_4 -> decoded(new ReplyDecoder(), Granted.class).map(Granted::fencingToken);
+            };
         }
 
-        private long grantedToken() {
-            return ByteBuffer.wrap(bytes)
-                    .getLong(wire == WireVersion.V0_3 ? Field.OPCODE.bytes() : BODY_OFFSET + Field.REQUEST_ID.bytes());
+        private <M> Optional<M> decoded(WireReader reader, Class<M> type) {
+            List<Object> messages = new ArrayList<>(1);
+            reader.readNext(Unpooled.wrappedBuffer(bytes), messages);
+            return messages.stream().filter(type::isInstance).map(type::cast).findFirst();
         }
     }
 
@@ -84,6 +100,7 @@ public record RequestEntry(
                 waitSeconds,
                 leaseSeconds,
                 owner,
+                OwnerSeries.isInSeries(owner),
                 0,
                 startedNanos,
                 0,
@@ -97,7 +114,31 @@ public record RequestEntry(
     public static RequestEntry release(
             long id, Kind kind, Key key, long fencingToken, String reason, long startedNanos) {
         return new RequestEntry(
-                id, kind, key, 0, 0, 0, fencingToken, startedNanos, 0, reason, RUNNING, RUNNING, List.of());
+                id, kind, key, 0, 0, 0, false, fencingToken, startedNanos, 0, reason, RUNNING, RUNNING, List.of());
+    }
+
+    /** Returns this acquire with its owner marked as typed. The operator may have copied it from another client. */
+    public RequestEntry withTypedOwner() {
+        return new RequestEntry(
+                id,
+                kind,
+                key,
+                waitSeconds,
+                leaseSeconds,
+                owner,
+                false,
+                fencingToken,
+                startedNanos,
+                endedNanos,
+                reason,
+                status,
+                observedStatus,
+                frames);
+    }
+
+    /** Returns the id under which the request was last sent, if that was on wire 0.4. */
+    Optional<Long> wireRequestId() {
+        return frames.reversed().stream().filter(Frame::sent).findFirst().flatMap(Frame::requestId);
     }
 
     /** Returns whether the request is still waiting for its outcome. */
@@ -172,9 +213,9 @@ public record RequestEntry(
      */
     private Optional<RequestStatus> crossingGrant() {
         return frames.stream()
-                .filter(Frame::isGrant)
+                .flatMap(frame -> frame.grantedToken().stream())
                 .findFirst()
-                .map(frame -> new RequestStatus.Granted(frame.grantedToken(), false));
+                .map(token -> new RequestStatus.Granted(token, false));
     }
 
     /** Returns this entry updated with the status that the observed keys and events imply. */
@@ -203,6 +244,7 @@ public record RequestEntry(
                 waitSeconds,
                 leaseSeconds,
                 owner,
+                isOwnerUnique,
                 token,
                 startedNanos,
                 nextEndedNanos,

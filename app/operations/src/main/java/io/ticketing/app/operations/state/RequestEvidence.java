@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.state;
 
 import io.ticketing.app.operations.state.RequestStatus.NextHolder;
-import io.ticketing.app.operations.state.clients.OwnerSeries;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
@@ -44,13 +43,13 @@ final class RequestEvidence {
 
     /**
      * Returns whether a decision on the entry's key is the server's reaction to this acquire. An owner that was chosen
-     * by hand, such as 1, may be another program's too, and any owner can be used again after the wait.
+     * by hand may be another program's too, and any owner can be used again after the wait.
      */
     static boolean isAnswerTo(RequestEntry entry, long owner, long decidedNanos) {
         boolean isTooLate = !entry.isRunning()
                 && decidedNanos - entry.endedNanos() > TimeUnit.SECONDS.toNanos(entry.waitSeconds() + LATE_SECONDS);
         return owner == entry.owner()
-                && OwnerSeries.isInSeries(owner)
+                && entry.isOwnerUnique()
                 && decidedNanos - entry.startedNanos() >= 0
                 && !isTooLate;
     }
@@ -93,11 +92,19 @@ final class RequestEvidence {
             return entry;
         }
         if (entry.isAcquire()) {
-            boolean ours = holder != null && holder.owner() == entry.owner();
-            return ours ? entry : entry.withStatus(new RequestStatus.NotHeld());
+            return holder != null && mayBeGrantOf(entry, holder)
+                    ? entry
+                    : entry.withStatus(new RequestStatus.NotHeld());
         }
         boolean still = holder != null && holder.fencingToken() == entry.fencingToken();
         return still ? entry.withStatus(new RequestStatus.StillHeld()) : entry;
+    }
+
+    /** Wire 0.4 has no owner. The server makes one up whose lower half is the request id. */
+    private static boolean mayBeGrantOf(RequestEntry entry, ObservedHolder holder) {
+        return entry.wireRequestId()
+                .map(id -> id.intValue() == (int) holder.owner())
+                .orElse(holder.owner() == entry.owner());
     }
 
     /** Updates the entry from an event. */

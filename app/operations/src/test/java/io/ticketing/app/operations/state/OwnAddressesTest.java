@@ -2,6 +2,7 @@ package io.ticketing.app.operations.state;
 
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.heldBy;
 import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +10,10 @@ import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +50,26 @@ class OwnAddressesTest {
                 events,
                 _ -> Optional.empty());
         assertThat(own.contains(events.getFirst().address())).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, 13, 8, false", "other, 13, 7, true", "other, 13, 0, true", "k, 12, 8, true"})
+    void aKeyRevealsAReusedPortBeforeAnyEvent(String key, long token, long connection, boolean isOwn) {
+        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
+
+        own.noteKeys(holding, Stream.of(heldBy(key, token, "10.0.3.12:4000", 1, connection, WireVersion.V0_3)));
+
+        assertThat(own.contains("10.0.3.12:4000")).isEqualTo(isOwn);
+    }
+
+    @Test
+    void theLocationOfALockIsKeptOnlyWhileItsRequestIsListed() {
+        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
+        own.update(ConsoleState.EMPTY, List.of(), _ -> Optional.empty());
+
+        own.noteGap(holding);
+
+        assertThat(own.contains("10.0.3.12:4000")).isFalse();
     }
 
     @Test

@@ -141,7 +141,7 @@ class RefusedIntentsTest {
 
     @Test
     void aReadOnlyProfileSendsNoAcquire() {
-        isRefused(ended(new Safeguards(false, true), new Intent.Acquire(KEY, 0, 30, 1)), "is read-only");
+        isRefused(ended(new Safeguards(false, true), new Intent.Acquire(KEY, 0, 30, 1, true)), "is read-only");
     }
 
     @Test
@@ -173,7 +173,8 @@ class RefusedIntentsTest {
 
         isRefused(ended(Safeguards.NONE, force("").to(Optional.of(before))), "another server");
         isRefused(ended(Safeguards.NONE, new Intent.Release(KEY, 12).to(Optional.of(before))), "another server");
-        isRefused(ended(Safeguards.NONE, new Intent.Acquire(KEY, 0, 30, 1).to(Optional.empty())), "another server");
+        isRefused(
+                ended(Safeguards.NONE, new Intent.Acquire(KEY, 0, 30, 1, true).to(Optional.empty())), "another server");
         assertThat(written).isEmpty();
     }
 

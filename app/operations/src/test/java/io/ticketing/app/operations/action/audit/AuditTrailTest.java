@@ -43,7 +43,8 @@ class AuditTrailTest {
     private static RequestEntry forced(RequestStatus status) {
         RequestEntry entry =
                 RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, KEY, 5_012, "the holder hangs", 0);
-        return new RequestEntry(1, entry.kind(), KEY, 0, 0, 0, 5_012, 0, 0, entry.reason(), status, status, List.of());
+        return new RequestEntry(
+                1, entry.kind(), KEY, 0, 0, 0, false, 5_012, 0, 0, entry.reason(), status, status, List.of());
     }
 
     private Optional<String> begin() {

@@ -53,6 +53,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
                 Key.of(KeyText.ofField(key)),
                 parsedWaitSeconds().getAsInt(),
                 parsedLeaseSeconds().getAsInt(),
-                typed.orElseGet(owners)));
+                typed.orElseGet(owners),
+                typed.isPresent()));
     }
 }

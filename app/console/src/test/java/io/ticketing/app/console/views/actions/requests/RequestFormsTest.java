@@ -18,14 +18,14 @@ class RequestFormsTest {
     @Test
     void keysAndDurationsAreReadAsTheTablesShowThem() {
         assertThat(acquire("a\\u{0}\\tb", "10 s", "2 min 05 s", "").intent(() -> 7))
-                .contains(new Intent.Acquire(Key.of("a\0\tb"), 10, 125, 7));
+                .contains(new Intent.Acquire(Key.of("a\0\tb"), 10, 125, 7, false));
         assertThat(new ReleaseForm("a\\tb", "5").intent()).contains(new Intent.Release(Key.of("a\tb"), 5));
     }
 
     @Test
     void aValidFormYieldsAnAcquireWithOneOfOurOwners() {
         assertThat(acquire("job", " 10 ", "30", "").intent(() -> 77))
-                .contains(new Intent.Acquire(Key.of("job"), 10, 30, 77));
+                .contains(new Intent.Acquire(Key.of("job"), 10, 30, 77, false));
     }
 
     @ParameterizedTest
@@ -39,7 +39,7 @@ class RequestFormsTest {
     })
     void anOwnerIsUnsignedInDecimalOrHex(String typed, long owner) {
         assertThat(acquire("job", "0", "1", typed).intent(() -> 5))
-                .contains(new Intent.Acquire(Key.of("job"), 0, 1, owner));
+                .contains(new Intent.Acquire(Key.of("job"), 0, 1, owner, true));
     }
 
     @ParameterizedTest
