@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 public final class DrillReportFormatter {
     /** Formats in English, for the command line and for files that programs read. */
     public static final DrillReportFormatter ENGLISH = new DrillReportFormatter(
-            Texts.forPackageOf(DrillReportFormatter.class).inEnglish(), Formats::duration);
+            Texts.forPackageOf(DrillReportFormatter.class).inEnglish(), Formats::measured);
 
     /** Formats what the command prints or puts into JUnit XML. Scripts may read it, so durations are in milliseconds. */
     public static final DrillReportFormatter TERMINAL =
@@ -34,7 +34,7 @@ public final class DrillReportFormatter {
 
     /** Formats in the current language of the console. */
     public static final DrillReportFormatter LOCALIZED =
-            new DrillReportFormatter(Texts.forPackageOf(DrillReportFormatter.class), Formats::duration);
+            new DrillReportFormatter(Texts.forPackageOf(DrillReportFormatter.class), Formats::measured);
 
     private final Texts texts;
     private final Function<Duration, String> durations;

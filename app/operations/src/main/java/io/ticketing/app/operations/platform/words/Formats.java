@@ -64,6 +64,14 @@ public final class Formats {
         return fromSeconds(nanos, Zeros.KEPT);
     }
 
+    /**
+     * Formats the result of a measurement that is compared with others, like "312 ms" or "1.012 s". It is a {@link #duration(long)} that
+     * keeps its milliseconds.
+     */
+    public static String measured(Duration length) {
+        return length.toSeconds() < 1 ? duration(length) : sinceStart(length.toMillis());
+    }
+
     /** Formats a duration that may be negative, such as the difference between two clocks. */
     public static String offset(Duration difference) {
         return (difference.isNegative() ? "-" : "") + duration(difference.abs());

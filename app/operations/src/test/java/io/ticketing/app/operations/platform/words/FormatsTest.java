@@ -52,6 +52,12 @@ class FormatsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, 0 s", "999, 999 ms", "1000, 1 s", "1012, 1.012 s", "64250, 1 min 04.25 s"})
+    void aMeasurementKeepsItsMilliseconds(long millis, String text) {
+        assertThat(Formats.measured(Duration.ofMillis(millis))).isEqualTo(text);
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, 0 KiB", "1, 1 KiB", "1048575, 1 MiB", "1572864, 1.5 MiB", "2147483648, 2 GiB"})
     void aSizeHasTheLargestUnitThatFits(long bytes, String text) {
         assertThat(Formats.size(bytes)).isEqualTo(text);

@@ -140,7 +140,7 @@ class DrillViewModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"HTML, <!doctype html>, >1 s<", "JSON, {, 1012", "XML, <?xml, '1,012 ms'"})
+    @CsvSource({"HTML, <!doctype html>, >1.012 s<", "JSON, {, 1012", "XML, <?xml, '1,012 ms'"})
     void aResultIsSavedInEachFormat(ReportFormat format, String beginning, String outage) {
         Path file = folder.resolve("drill");
         model.save(DrillStories.storedRecord(1, DrillStories.withoutViolations()), format, file);
