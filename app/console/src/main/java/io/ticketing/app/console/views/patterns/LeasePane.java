@@ -3,7 +3,7 @@ package io.ticketing.app.console.views.patterns;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.DrawingPane;
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.columns.PatternColumns;
@@ -48,7 +48,8 @@ final class LeasePane extends HBox {
         chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         chart.accessibleTextProperty().bind(reasons.textProperty());
         chart.minHeightProperty().bind(reasons.fontProperty().map(font -> LeaseChart.HEIGHT_EMS * font.getSize()));
-        HBox heading = Panes.row(12, pattern, keys);
+        Toolbar heading = new Toolbar(pattern, keys);
+        heading.getStyleClass().setAll("lease-heading");
         Label chartTitle = Labels.title(texts.text("chart"));
         chartTitle.minHeightProperty().bind(keys.heightProperty());
         setMinWidth(0);

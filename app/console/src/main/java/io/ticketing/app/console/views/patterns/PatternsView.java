@@ -6,6 +6,7 @@ import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LiveCell;
 import io.ticketing.app.console.kit.LiveRow;
+import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
@@ -27,9 +28,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
@@ -67,7 +71,6 @@ public final class PatternsView extends BorderPane implements View {
         this.clients = new RowsTable<>("clients-table", model.clients, clocks, connect);
         this.leases = new RowsTable<>("leases-table", model.leases, clocks, connect);
         this.lease = new LeasePane(showKeys);
-        lease.managedProperty().bind(lease.visibleProperty());
         lease.setVisible(false);
         prepareTables(showClient);
         filter.textProperty().addListener((_, _, typed) -> keepingSelection(() -> model.filter(typed)));
@@ -83,8 +86,26 @@ public final class PatternsView extends BorderPane implements View {
                         "patterns",
                         window -> Formats.duration(Duration.ofSeconds(window.seconds())),
                         model.windowProperty())));
-        setCenter(new StackPane(patterns, clients, leases));
-        setBottom(lease);
+        setCenter(tablesAboveLease());
+    }
+
+    /** The advice on the lease scrolls if it would take more than half of the height, or the table's last row. */
+    private VBox tablesAboveLease() {
+        StackPane tables = new StackPane(patterns, clients, leases);
+        tables.getStyleClass().add("pattern-tables");
+        VBox.setVgrow(tables, Priority.ALWAYS);
+        ScrollPane advice = Panes.scrolling(lease);
+        advice.getStyleClass().add("lease-scroll");
+        advice.setFocusTraversable(true);
+        advice.setAccessibleText(texts.text("chart"));
+        advice.visibleProperty().bind(lease.visibleProperty());
+        advice.managedProperty().bind(lease.visibleProperty());
+        // A scroll pane does not ask how high its content is once the texts have wrapped.
+        advice.prefViewportHeightProperty().bind(lease.heightProperty());
+        VBox both = new VBox(tables, advice);
+        both.setMinSize(0, 0);
+        advice.maxHeightProperty().bind(both.heightProperty().divide(2));
+        return both;
     }
 
     private RowsTable<?> tableOf(Part part) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LeasedServer;
+import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
@@ -20,7 +21,10 @@ import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
+import java.nio.file.Files;
 import java.util.List;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
 import javafx.scene.control.ScrollBar;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -113,6 +117,35 @@ class PatternsUiTest extends ConsoleTestBase {
         assertThat(text("#pattern-advice")).isEmpty();
         robot.interact(() -> console.window.show(Key.of("order:17")));
         await().until(() -> text("#details-use").startsWith("Marker, declared in the table of names."));
+    }
+
+    @Test
+    void theAdviceLeavesTheTableARowInGermanAtTwiceTheSize() throws Exception {
+        closeConsole();
+        Files.writeString(settings(), "{version: 3, comfort: {percent: 200}}");
+        connect();
+        switchLanguage(Settings.Language.GERMAN);
+        console.open("patterns");
+
+        robot.interact(() -> view().show(new KeyPattern("billing:run")));
+        await().until(() -> !text("#pattern-advice").isEmpty());
+        Screenshots.take("patterns-small-200", console.window);
+
+        assertThat(onFx(() -> robot.lookup("#pattern-name").queryLabeled().isTextTruncated()))
+                .isFalse();
+        Bounds rows = boundsOf("#patterns-table .virtual-flow");
+        assertThat(rows.getHeight())
+                .isGreaterThanOrEqualTo(
+                        boundsOf("#patterns-table .table-row-cell").getHeight());
+        assertThat(boundsOf("#pattern-name").getCenterY())
+                .isBetween(rows.getMaxY(), boundsOf(".patterns-view").getMaxY());
+    }
+
+    private Bounds boundsOf(String query) {
+        return onFx(() -> {
+            Node node = console.window.lookup(query);
+            return node.localToScene(node.getLayoutBounds());
+        });
     }
 
     private PatternsView view() {
