@@ -6,11 +6,13 @@ import static io.ticketing.app.operations.testing.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.shell.ConsoleWindow;
 import io.ticketing.app.console.testing.BusyServer;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
@@ -18,8 +20,8 @@ import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
@@ -82,28 +84,42 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
         robot.clickOn("#replay-slider").type(KeyCode.END);
         await().until(() -> isThere(past, BusyServer.UUID_KEY));
 
-        for (String view :
-                List.of("overview", "keys", "patterns", "blocking", "timeline", "events", "cluster", "compare")) {
-            robot.interact(() -> past.open(view));
-            if (view.equals("events")) {
-                await().until(() -> onFx(() -> past.lookup(".events-table .table-row-cell:filled") != null));
-            }
-            awaitFaultless(past, view);
-        }
+        // Selecting a key also renews the statistics, which are otherwise counted once in each recorded second.
+        robot.interact(() -> past.show(Key.of(BusyServer.UUID_KEY)));
+        await().until(() -> !past.insights().newest().blockers().worst().isEmpty());
+        assertFits(past, "overview", "Kapazität");
+        assertFits(past, "keys", "job:nightly");
+        assertFits(past, "patterns", "job:nightly");
+        assertFits(past, "blocking", "job:nightly");
+        assertFits(past, "timeline", "Zeitraum");
+        assertFits(past, "events", "user:1");
+        assertFits(past, "cluster", "Limits");
+        robot.interact(() -> past.open("compare"));
+        assertFaultless(past, "compare");
         compare(past, "german");
-        awaitFaultless(past, "compared");
+        assertFaultless(past, "compared");
 
         assertThat(robot.lookup("#comparison-figures").queryTableView().getVisibleLeafColumns())
                 .hasSize(17);
     }
 
-    /** A view of a replay gets its rows from a worker at some later tick, and only then fits its columns. */
-    private static void awaitFaultless(ConsoleWindow window, String name) throws IOException {
-        await().untilAsserted(() -> {
-            UiRobot.settleTables();
-            assertThat(onFx(() -> LayoutFaults.in(window))).as(name).isEmpty();
-        });
+    /** A view of a replay gets its data from a worker at some later tick, so this first waits until the data is shown. */
+    private void assertFits(ConsoleWindow window, String view, String awaited) throws IOException {
+        robot.interact(() -> window.open(view));
+        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(window.getCenter())))
+                .as(view)
+                .anyMatch(text -> text.contains(awaited)));
+        await(view + " has no empty part")
+                .until(() -> onFx(
+                        () -> LayoutFaults.visibleNodes(window.getCenter()).noneMatch(EmptyView.class::isInstance)));
+        assertFaultless(window, view);
+    }
+
+    private static void assertFaultless(ConsoleWindow window, String name) throws IOException {
+        UiRobot.settleTables();
+        Set<String> faults = onFx(() -> LayoutFaults.in(window));
         Screenshots.save("layout-replay-" + name, window);
+        assertThat(faults).as(name).isEmpty();
     }
 
     private void record(String suffix) throws Exception {
