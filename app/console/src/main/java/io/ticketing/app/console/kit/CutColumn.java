@@ -28,8 +28,9 @@ public final class CutColumn {
     /** A cell's whole text, the cut that JavaFX has made of it, and the cut that is drawn. */
     private record Cut(String text, String plain, String shown) {}
 
-    /** Compares this cell with the others from now on, after each frame in which it was laid out. */
+    /** Cuts the cell's text in the middle, and compares it with the others after each frame in which it was laid out. */
     public void add(Labeled cell) {
+        cell.getStyleClass().add(Labels.CUT_IN_MIDDLE);
         cell.needsLayoutProperty().subscribe((_, needsLayout) -> {
             if (!needsLayout && cell.getScene() != null) {
                 laidOut.add(cell);

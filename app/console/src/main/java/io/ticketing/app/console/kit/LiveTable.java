@@ -144,10 +144,7 @@ public class LiveTable<R> extends TableView<R> {
         LiveCell<R> cell = new LiveCell<>(nanoTime, pixels -> fitter.need(column.id(), pixels));
         switch (column.overrun()) {
             case NEVER_CUT -> {}
-            case CUT_IN_MIDDLE -> {
-                cell.getStyleClass().add(Labels.CUT_IN_MIDDLE);
-                cuts.add(cell);
-            }
+            case CUT_IN_MIDDLE -> cuts.add(cell);
             case CUT_AT_END -> cell.getStyleClass().add(Labels.CUT_AT_END);
         }
         cell.getStyleClass().addAll(column.styles());

@@ -18,7 +18,7 @@ final class PaletteCell extends ListCell<PaletteCommand> {
     private static final PseudoClass KEY = PseudoClass.getPseudoClass("key");
     private static final PseudoClass OFF = PseudoClass.getPseudoClass("off");
 
-    private final Label title = Labels.of("", Labels.CUT_IN_MIDDLE);
+    private final Label title = Labels.of("");
     private final Label off = Labels.of("", "hint", Labels.CUT_AT_END);
     private final Label shortcut = Labels.uncut("", "shortcut-keys");
     private final Node keyIcon = Icons.of(MaterialDesignK.KEY_VARIANT);

@@ -2,7 +2,6 @@ package io.ticketing.app.console.views.keys;
 
 import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.Icons;
-import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.MissingLetters;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.operations.columns.KeyStatus;
@@ -58,7 +57,6 @@ final class PinnedBar extends Toolbar {
 
     private void addButton(int index) {
         Button button = new Button("", Icons.of(MaterialDesignP.PIN));
-        button.getStyleClass().add(Labels.CUT_IN_MIDDLE);
         button.setMnemonicParsing(false);
         button.setOnAction(_ -> model.reveal(rows.get(index).key()));
         cuts.add(button);

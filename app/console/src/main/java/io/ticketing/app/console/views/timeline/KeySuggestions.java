@@ -34,7 +34,7 @@ final class KeySuggestions extends VBox {
             key.setId("timeline-suggestion-" + index);
             key.setMnemonicParsing(false);
             cuts.add(key);
-            key.getStyleClass().addAll("mono", Labels.CUT_IN_MIDDLE);
+            key.getStyleClass().add("mono");
             key.setOnAction(_ -> open.accept(shown.get(index).key()));
             Label waiters = Labels.uncut("", "muted");
             HBox box = Panes.row(8, key, Panes.spacer(), waiters);

@@ -27,7 +27,7 @@ final class RequestCard extends Card {
     private final Texts texts = Texts.forPackageOf(RequestCard.class);
     private final RequestStatusFormatter formatter;
     private final Label what = Labels.uncut("", "strip-title");
-    private final Label subject = Labels.of("", "mono", Labels.CUT_IN_MIDDLE);
+    private final Label subject = Labels.of("", "mono");
     private final Label asked = new Label();
     private final Label elapsed = Labels.uncut("", "muted");
     private final Label status = Labels.wrapped("");

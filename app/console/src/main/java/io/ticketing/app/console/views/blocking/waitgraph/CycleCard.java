@@ -79,7 +79,7 @@ final class CycleCard extends Card {
 
     private Node link(Subject subject, Supplier<String> name, String styleClass) {
         Hyperlink link = new Hyperlink();
-        link.getStyleClass().addAll(styleClass, Labels.CUT_IN_MIDDLE);
+        link.getStyleClass().add(styleClass);
         link.setOnAction(_ -> open.accept(subject));
         cuts.add(link);
         links.put(link, name);

@@ -2,7 +2,6 @@ package io.ticketing.app.console.views.keys.acquire;
 
 import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.LabelConverter;
-import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.MissingLetters;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.Key;
@@ -119,7 +118,6 @@ final class KeyCompletion extends AutoCompletionBinding<Key> {
         Callback<ListView<T>, ListCell<T>> usual = shown.getCellFactory();
         shown.setCellFactory(view -> {
             ListCell<T> cell = usual.call(view);
-            cell.getStyleClass().add(Labels.CUT_IN_MIDDLE);
             cuts.add(cell);
             return cell;
         });

@@ -89,7 +89,7 @@ public final class OwnRequestsBar extends HBox {
     /** The button comes first, where a sentence that changes its length cannot move it. */
     private final class Line extends HBox {
         private final OwnRequestButton button = new OwnRequestButton(OwnRequestsBar.this::act);
-        private final Label sentence = Labels.of("", "own-sentence", Labels.CUT_IN_MIDDLE);
+        private final Label sentence = Labels.of("", "own-sentence");
         private final Label timeLeft = Labels.uncut("", "hint");
 
         Line() {
