@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.cluster;
 
 import io.ticketing.app.operations.platform.words.Formats;
+import java.time.Duration;
 
 /** A period in which clients were not served. Times come from the local monotonic clock. */
 record Downtime(Kind kind, long fromNanos, long toNanos) {
@@ -25,6 +26,6 @@ record Downtime(Kind kind, long fromNanos, long toNanos) {
     }
 
     String length() {
-        return Formats.duration(nanos());
+        return Formats.measured(Duration.ofNanos(nanos()));
     }
 }

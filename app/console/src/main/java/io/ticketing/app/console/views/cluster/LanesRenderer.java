@@ -357,14 +357,16 @@ final class LanesRenderer {
         for (Downtime outage : all.reversed()) {
             double from = x(outage.fromNanos());
             double to = x(outage.toNanos());
-            double width = builder.widthOf(outage.length()) + em;
+            boolean isOngoing = outage.toNanos() >= now.nowNanos();
+            String length = isOngoing ? Formats.seconds(outage.nanos()) : outage.length();
+            double width = builder.widthOf(length) + em;
             double end = Math.min((from + to + width) / 2, right);
             if (to > left) {
                 builder.box(from, top, Math.max(2, to - from), base - top, ThemeColour.ALARM, OUTAGE_OPACITY);
             }
             if (to > left && end <= free) {
                 builder.box(end - width, labelY - 0.65 * em, width, 1.3 * em, ThemeColour.ALARM);
-                builder.text(end - width + 0.45 * em, labelY, outage.length(), ThemeColour.SURFACE);
+                builder.text(end - width + 0.45 * em, labelY, length, ThemeColour.SURFACE);
                 free = end - width - em;
             }
         }

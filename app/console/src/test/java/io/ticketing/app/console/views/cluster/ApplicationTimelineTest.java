@@ -36,7 +36,7 @@ class ApplicationTimelineTest {
         assertThat(at(13, served(1, Condition.AWAITS_REPLY, 6, 7, 8, 9, 10)))
                 .isEqualTo("Your application has been standing still for 3.0 s.");
         assertThat(at(26, served(1, Condition.SILENT, 6, 7, 8, 9, 10, 22.7, 26)))
-                .isEqualTo("Your application stood still for 13 s.");
+                .isEqualTo("Your application stood still for 12.7 s.");
         assertThat(timeline.standstills()).hasSize(2);
     }
 

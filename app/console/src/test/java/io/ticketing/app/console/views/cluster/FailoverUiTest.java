@@ -117,10 +117,10 @@ class FailoverUiTest {
         assertThat(drawn("cluster-lanes")).contains("1.3 s", "n0: Kill", "n2 elected", "n0: Unreachable");
 
         keep(0, killed, 1_412);
-        assertThat(drawn("cluster-lanes")).contains("1.4 s").doesNotContain("1.3 s");
+        assertThat(drawn("cluster-lanes")).contains("1.412 s").doesNotContain("1.3 s");
         assertThat(robot.lookup("#drill-list .table-cell").<Labeled>queryAll())
                 .extracting(Labeled::getText)
-                .contains("Kill", "0.1.0", "1.4 s")
+                .contains("Kill", "0.1.0", "1.412 s")
                 .doesNotContain("1.3 s");
 
         restartFirstNode();
@@ -133,15 +133,15 @@ class FailoverUiTest {
         long killed = killLeader();
         gaps.add(new GrantGap(killed - 4_000_000, killed + 1_408_000_000));
         pass(40, 2, 5, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.4 s without a grant.");
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.412 s without a grant.");
 
         gaps.add(new GrantGap(now.get(), now.get() + 6 * TENTH));
         pass(5, 2, 0, 1, 2);
         pass(10, 2, 5, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.4 s without a grant.");
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.412 s without a grant.");
         assertThat(drawn("cluster-lanes"))
                 .filteredOn(text -> text.matches("[\\d.]+ m?s"))
-                .containsExactly("1.4 s");
+                .containsExactly("1.412 s");
     }
 
     @Test
@@ -272,9 +272,9 @@ class FailoverUiTest {
         killLeader();
         pass(115, 2, 5, 1, 2);
         showApplication(List.of(ApplicationSnapshots.served(1, Condition.SILENT, 9, 10, 11, 12, 24.7)));
-        assertThat(text("#cluster-headline")).isEqualTo("Your application stood still for 13 s.");
+        assertThat(text("#cluster-headline")).isEqualTo("Your application stood still for 12.7 s.");
         assertThat(text("#cluster-subline")).endsWith("Last outage: 1.3 s without a grant.");
-        assertThat(drawn("cluster-lanes")).contains("13 s", "1.3 s");
+        assertThat(drawn("cluster-lanes")).contains("12.7 s", "1.3 s");
     }
 
     @Test

@@ -66,10 +66,11 @@ public final class Formats {
 
     /**
      * Formats the result of a measurement that is compared with others, like "312 ms" or "1.012 s". It is a {@link #duration(long)} that
-     * keeps its milliseconds.
+     * is rounded to whole milliseconds.
      */
     public static String measured(Duration length) {
-        return length.toSeconds() < 1 ? duration(length) : sinceStart(length.toMillis());
+        long millis = length.plusNanos(500_000).toMillis();
+        return millis < 1_000 ? duration(Duration.ofMillis(millis)) : sinceStart(millis);
     }
 
     /** Formats a duration that may be negative, such as the difference between two clocks. */

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.LeaderChange;
 import io.ticketing.app.operations.state.NodeState;
+import java.time.Duration;
 
 /** The columns of the table of leader changes. */
 final class LeaderChangeColumns extends Columns<LeaderChange> {
@@ -20,7 +21,11 @@ final class LeaderChangeColumns extends Columns<LeaderChange> {
                 .alignedRight()
                 .essential();
         field("withoutLeaderMillis", change -> new Cell.Span(change.leaderlessNanos()))
-                .shown("GAP", 100, (change, _) -> change.isFirst() ? "" : Formats.duration(change.leaderlessNanos()))
+                .shown(
+                        "GAP",
+                        100,
+                        (change, _) ->
+                                change.isFirst() ? "" : Formats.measured(Duration.ofNanos(change.leaderlessNanos())))
                 .alignedRight();
     }
 
