@@ -36,7 +36,9 @@ final class RaftSettings {
     private static final SizeInBytes SNAPSHOT_CHUNK = SizeInBytes.valueOf("128KB");
 
     private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
-    private static final TimeDuration RETRY_CACHE_EXPIRY = TimeDuration.valueOf(5, TimeUnit.SECONDS);
+
+    /** No proposal is ever repeated, so a cached reply would only be more for the garbage collector to copy. */
+    private static final TimeDuration RETRY_CACHE_EXPIRY = millis(1);
 
     /** The leader gives up adding a node that has been silent for this long. */
     private static final TimeDuration STAGING_TIMEOUT = TimeDuration.valueOf(10, TimeUnit.SECONDS);
