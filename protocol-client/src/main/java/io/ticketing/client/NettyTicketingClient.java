@@ -1,8 +1,11 @@
 package io.ticketing.client;
 
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SingleThreadEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.ticketing.net.BriefPolling;
 import io.ticketing.net.EventLoops;
+import io.ticketing.net.PolledFuture;
 import io.ticketing.net.Route;
 import io.ticketing.net.RoutedDialer;
 import io.ticketing.problem.Problem;
@@ -89,6 +92,7 @@ public final class NettyTicketingClient implements TicketingClient {
     private final Runnable awaitShutdown;
     private final Dispatcher dispatcher;
     private final AtomicInteger acquiresInFlight = new AtomicInteger();
+    private final BriefPolling polling = new BriefPolling(System::nanoTime);
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private NettyTicketingClient(
@@ -125,12 +129,18 @@ public final class NettyTicketingClient implements TicketingClient {
     }
 
     private static NettyTicketingClient open(ClientOptions options, Route route, Optional<Path> tokenFile) {
-        EventLoopGroup group = EventLoops.single("ticketing-client");
+        LoneCallerStrategy strategy = new LoneCallerStrategy(System::nanoTime);
+        EventLoopGroup group = EventLoops.single("ticketing-client", strategy);
+        SingleThreadEventLoop loop = (SingleThreadEventLoop) group.next();
+        strategy.watchTasks(() -> loop.pendingTasks() > 0);
         ClientRuntime runtime = new ClientRuntime(
-                group.next(), new RoutedDialer(route)::dial, System::nanoTime, read -> new DefaultThreadFactory(
-                                "ticketing-credentials", true)
+                loop,
+                new RoutedDialer(route)::dial,
+                System::nanoTime,
+                read -> new DefaultThreadFactory("ticketing-credentials", true)
                         .newThread(read)
-                        .start());
+                        .start(),
+                strategy::track);
         NettyTicketingClient client =
                 open(options, tokenFile, runtime, () -> shutDown(group), () -> awaitShutdown(group));
         client.openStandbyConnections();
@@ -186,7 +196,7 @@ public final class NettyTicketingClient implements TicketingClient {
         CompletableFuture<AcquireOutcome> outcome =
                 acquire.future.whenComplete((ended, failure) -> acquiresInFlight.decrementAndGet());
         submit(acquire);
-        return outcome.copy();
+        return forCaller(outcome);
     }
 
     private Optional<Refusal> reserveInFlightSlot() {
@@ -205,12 +215,22 @@ public final class NettyTicketingClient implements TicketingClient {
     public CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap) {
         PendingRelease release = new PendingRelease(request, tap, runtime.now(), options.releasePatience());
         submit(release);
-        return release.future.copy();
+        return forCaller(release.future);
+    }
+
+    /** Returns a copy, so that a caller who completes or cancels it does not affect the request. */
+    private <T> CompletableFuture<T> forCaller(CompletableFuture<T> outcome) {
+        CompletableFuture<T> copy = new PolledFuture<>(polling);
+        var unused = outcome.thenAccept(copy::complete);
+        return copy;
     }
 
     private void submit(PendingRequest pending) {
         try {
-            runtime.loop().execute(() -> dispatcher.submit(pending));
+            runtime.loop().execute(() -> {
+                runtime.onRequest().accept(pending.future());
+                dispatcher.submit(pending);
+            });
         } catch (RejectedExecutionException loopHasEnded) {
             pending.refuse(Dispatcher.closed());
         }

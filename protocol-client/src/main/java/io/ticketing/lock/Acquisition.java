@@ -5,6 +5,7 @@ import static io.ticketing.lock.LockRequest.secondsRoundedUp;
 
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.Refusal;
+import io.ticketing.net.PolledFuture;
 import io.ticketing.protocol.Key;
 import io.ticketing.wire.v04.WireLimits;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class Acquisition {
      * Completes with the lock, completes empty if the wait ended, or fails with a {@link LockException}. The thread
      * that completes this future must not be blocked.
      */
-    final CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>();
+    final CompletableFuture<Optional<HeldLock>> result;
 
     /**
      * Completes when {@link #start} has returned. Until then, the starting thread may be the one that has to release
@@ -64,6 +65,7 @@ final class Acquisition {
      */
     Acquisition(LockConnection connection, Key key, Duration wait, Duration lease, Optional<Thread> caller) {
         this.connection = connection;
+        this.result = new PolledFuture<>(connection.grantPolling);
         this.key = key;
         this.waitNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(wait));
         this.leaseSeconds = secondsRoundedUp(checkedLease(lease).toNanos());

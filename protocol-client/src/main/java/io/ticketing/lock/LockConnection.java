@@ -7,6 +7,7 @@ import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
+import io.ticketing.net.BriefPolling;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.security.SecureRandom;
@@ -33,6 +34,7 @@ final class LockConnection {
 
     final AbandonedRequests abandoned = new AbandonedRequests();
     final Holders holders = new Holders();
+    final BriefPolling grantPolling = new BriefPolling(System::nanoTime);
     final RequestSlots slots;
     final Scheduler scheduler;
     final LeaseClock clock;

@@ -88,7 +88,8 @@ final class ClientFixture implements AutoCloseable {
                     return connecting;
                 },
                 ticker::nanoTime,
-                read -> fileReader.execute(read));
+                read -> fileReader.execute(read),
+                _ -> {});
         NettyTicketingClient client = NettyTicketingClient.open(
                 options.withOnConnection(options.onConnection().andThen(this::note)),
                 tokenFile,
