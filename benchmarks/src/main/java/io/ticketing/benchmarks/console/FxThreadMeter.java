@@ -2,9 +2,6 @@ package io.ticketing.benchmarks.console;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.util.Arrays;
-import java.util.Objects;
-import java.util.Optional;
 import javafx.animation.AnimationTimer;
 
 /**
@@ -37,17 +34,6 @@ final class FxThreadMeter extends AnimationTimer {
             double frameCpuMillis,
             double longestCpuMillis,
             double longestMillis) {}
-
-    /** Returns the processor time that the JavaFX thread has used. Any thread may call it. */
-    static long cpuNanos() {
-        return Arrays.stream(THREADS.getAllThreadIds())
-                .filter(id -> Optional.ofNullable(THREADS.getThreadInfo(id))
-                        .filter(info -> Objects.equals(info.getThreadName(), "JavaFX Application Thread"))
-                        .isPresent())
-                .map(THREADS::getThreadCpuTime)
-                .findFirst()
-                .orElseThrow();
-    }
 
     /** Starts a new measurement. Call it only on the JavaFX thread. */
     void reset() {
