@@ -195,8 +195,7 @@ public final class NettyTicketingClient implements TicketingClient {
         // Decrement before the caller sees the outcome, so that the caller's next acquire is within the limit.
         CompletableFuture<AcquireOutcome> outcome =
                 acquire.future.whenComplete((ended, failure) -> acquiresInFlight.decrementAndGet());
-        submit(acquire);
-        return forCaller(outcome);
+        return submit(acquire, outcome);
     }
 
     private Optional<Refusal> reserveInFlightSlot() {
@@ -214,18 +213,14 @@ public final class NettyTicketingClient implements TicketingClient {
     @Override
     public CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap) {
         PendingRelease release = new PendingRelease(request, tap, runtime.now(), options.releasePatience());
-        submit(release);
-        return forCaller(release.future);
+        return submit(release, release.future);
     }
 
-    /** Returns a copy, so that a caller who completes or cancels it does not affect the request. */
-    private <T> CompletableFuture<T> forCaller(CompletableFuture<T> outcome) {
+    /** Returns a copy of the outcome, so that a caller who completes or cancels it does not affect the request. */
+    private <T> CompletableFuture<T> submit(PendingRequest pending, CompletableFuture<T> outcome) {
         CompletableFuture<T> copy = new PolledFuture<>(polling);
+        // This comes first, because a thread that adds a stage to a completing future may run the loop's stages too.
         var unused = outcome.thenAccept(copy::complete);
-        return copy;
-    }
-
-    private void submit(PendingRequest pending) {
         try {
             runtime.loop().execute(() -> {
                 runtime.onRequest().accept(pending.future());
@@ -234,6 +229,7 @@ public final class NettyTicketingClient implements TicketingClient {
         } catch (RejectedExecutionException loopHasEnded) {
             pending.refuse(Dispatcher.closed());
         }
+        return copy;
     }
 
     @Override
