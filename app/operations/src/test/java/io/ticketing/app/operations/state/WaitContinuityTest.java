@@ -29,13 +29,19 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WaitContinuityTest {
@@ -374,6 +380,60 @@ class WaitContinuityTest {
         assertChartsPeakAtOneWaiter();
     }
 
+    /** Keys (k), events (e) and statistics (s) each report the end of one term and then the start of the next. */
+    @ParameterizedTest
+    @MethodSource("arrivals")
+    void aWaitIsChartedOnceInWhateverOrderAReelectionIsReported(String order, boolean isDropReported) {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        passSecondBySecond(5);
+        now += SECOND;
+        Signal dropped = new Signal.Events(
+                isDropReported ? events().from(ADDRESS).dropped(7, 66_000, KEY).take() : List.of(), 0);
+        queue.clear();
+        Signal emptied = keySignal();
+        Signal steppedDown = statisticsSignal(figures(Role.ROLE_CANDIDATE, -1, term, 10), now);
+        now += SECOND / 5;
+        electedNanos = now;
+        Signal elected = statisticsSignal(leads(0, ++term, 10).setLeaderClaimMillis(0), now);
+        now += SECOND / 5;
+        addWaiter(7, ADDRESS);
+        Signal queued = new Signal.Events(events().from(ADDRESS).queued(7, KEY).take(), 0);
+        Map<Character, Iterator<Signal>> streams = Map.of(
+                'k', List.of(emptied, keySignal()).iterator(),
+                'e', List.of(dropped, queued).iterator(),
+                's', List.of(steppedDown, elected).iterator());
+
+        order.chars()
+                .forEach(stream -> deliver(
+                        Objects.requireNonNull(streams.get((char) stream)).next()));
+        passSecondBySecond(10);
+
+        assertChartsPeakAtOneWaiter();
+    }
+
+    static Stream<Arguments> arrivals() {
+        return ordersOf("kkeess").flatMap(order -> Stream.of(Arguments.of(order, true), Arguments.of(order, false)));
+    }
+
+    private static Stream<String> ordersOf(String letters) {
+        return letters.isEmpty()
+                ? Stream.of("")
+                : letters.chars().distinct().mapToObj(Character::toString).flatMap(first -> ordersOf(
+                                letters.replaceFirst(first, ""))
+                        .map(first::concat));
+    }
+
+    @Test
+    void aWaitWhoseEndTheKeyShowsBeforeTheEventIsChartedOnce() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        passSecondBySecond(5);
+        now += SECOND;
+        emptyQueue();
+        report(events().from(ADDRESS).timedOut(7, 66_000, KEY));
+
+        assertChartsPeakAtOneWaiter();
+    }
+
     private void passSecondBySecond(int seconds) {
         for (int second = 0; second < seconds; second++) {
             pass(1);
@@ -423,6 +483,12 @@ class WaitContinuityTest {
     }
 
     private void queue(long owner, String address) {
+        addWaiter(owner, address);
+        showKey();
+        report(events().from(address).queued(owner, KEY));
+    }
+
+    private void addWaiter(long owner, String address) {
         queue.add(new ObservedWaiter(
                 owner,
                 EventScript.connectionOf(owner),
@@ -432,8 +498,6 @@ class WaitContinuityTest {
                 30_000,
                 List.of(),
                 script.wire));
-        showKey();
-        report(events().from(address).queued(owner, KEY));
     }
 
     private void emptyQueue() {
@@ -442,7 +506,11 @@ class WaitContinuityTest {
     }
 
     private void showKey() {
-        deliver(new Signal.Delta(List.of(reported()), List.of(), 1, 1, now));
+        deliver(keySignal());
+    }
+
+    private Signal keySignal() {
+        return new Signal.Delta(List.of(reported()), List.of(), 1, 1, now);
     }
 
     private ReportedKey reported() {

@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.QueuedRequest;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayDeque;
@@ -13,17 +15,23 @@ import java.util.Map;
 /**
  * Remembers which waiting the listeners have already counted. A key's state can still include a wait that has ended: it
  * may lag behind the events, and it keeps its last queue while there is no leader. Such a wait looks like one whose
- * events were never seen, and would be counted again from its start.
+ * events were never seen, and would be counted again from its start. So would a wait whose last event arrives
+ * after the key or a new term has shown that it is over.
  */
 final class CountedWaits {
     private final Map<Key, Deque<Ended>> recent = new HashMap<>();
+
+    /** The assumed end of each wait whose last event may still arrive. */
+    private final Map<QueuedRequest, Long> assumedEnds;
+
     private final Coverage coverage;
     private long allUntilNanos = Long.MIN_VALUE;
     private long sweptNanos = Long.MIN_VALUE;
 
     private record Ended(LockSpan span, long noticedNanos) {}
 
-    CountedWaits(Coverage coverage) {
+    CountedWaits(Coverage coverage, int maxWaits) {
+        this.assumedEnds = new BoundedMap<>(maxWaits, false);
         this.coverage = coverage;
     }
 
@@ -32,6 +40,13 @@ final class CountedWaits {
         sweep(ended.noticedNanos());
         wait.keys().forEach(key -> recent.computeIfAbsent(key, _ -> new ArrayDeque<>(1))
                 .addLast(ended));
+        if (wait.outcome() == LockSpan.SpanOutcome.NOT_SEEN) {
+            assumedEnds.put(requestOf(wait), wait.toNanos());
+        }
+    }
+
+    private static QueuedRequest requestOf(LockSpan wait) {
+        return new QueuedRequest(wait.connection(), wait.owner(), wait.keys());
     }
 
     /** Records that every wait has been counted up to this time. */
@@ -51,9 +66,8 @@ final class CountedWaits {
 
     /** Returns the part of a wait that is still to be counted, if only its end was seen. */
     LockSpan remainderOf(LockSpan wait) {
-        return wait.fromNanos() < allUntilNanos && allUntilNanos < wait.toNanos()
-                ? wait.beginningAt(allUntilNanos)
-                : wait;
+        long untilNanos = Math.max(allUntilNanos, assumedEnds.getOrDefault(requestOf(wait), Long.MIN_VALUE));
+        return wait.fromNanos() < untilNanos ? wait.beginningAt(Math.min(untilNanos, wait.toNanos())) : wait;
     }
 
     /**

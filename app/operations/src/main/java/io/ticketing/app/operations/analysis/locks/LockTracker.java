@@ -44,7 +44,6 @@ public final class LockTracker {
     private final List<LockListener> listeners = new ArrayList<>();
     private final KeyMirror keys = new KeyMirror();
     private final Coverage coverage = new Coverage();
-    private final CountedWaits counted = new CountedWaits(coverage);
     private final OpenTries tries = new OpenTries();
     private final EventLag lag = new EventLag();
     private final ClientRegistry registry = new ClientRegistry();
@@ -58,6 +57,7 @@ public final class LockTracker {
 
     private final WaitQueues queues;
     private final OpenHolds holds;
+    private final CountedWaits counted;
     private final OpenWaits open;
     private LongPredicate isOwnForcedRelease = _ -> false;
     private @Nullable Client lastReleaser;
@@ -74,6 +74,7 @@ public final class LockTracker {
     public LockTracker(InsightLimits limits) {
         queues = new WaitQueues(limits.waits());
         holds = new OpenHolds(limits.holds(), registry);
+        counted = new CountedWaits(coverage, limits.waits());
         open = new OpenWaits(queues, keys, coverage, counted);
     }
 
