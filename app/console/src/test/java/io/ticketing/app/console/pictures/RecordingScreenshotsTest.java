@@ -84,10 +84,9 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
         robot.clickOn("#replay-slider").type(KeyCode.END);
         await().until(() -> isThere(past, BusyServer.UUID_KEY));
 
-        // Selecting a key also renews the statistics, which are otherwise counted once in each recorded second.
-        robot.interact(() -> past.show(Key.of(BusyServer.UUID_KEY)));
         await().until(() -> !past.insights().newest().blockers().worst().isEmpty());
         assertFits(past, "overview", "Kapazität");
+        robot.interact(() -> past.show(Key.of(BusyServer.UUID_KEY)));
         assertFits(past, "keys", "job:nightly");
         assertFits(past, "patterns", "job:nightly");
         assertFits(past, "blocking", "job:nightly");

@@ -113,6 +113,12 @@ public final class Analysis {
         evaluateAlarms(nowNanos);
     }
 
+    /** Like {@link #refresh}, but reuses no statistics of the last second. Use it when no later refresh may follow. */
+    public void refreshFully(long nowNanos) {
+        insight.ifPresent(stage -> stage.discardCountsBefore(nowNanos));
+        refresh(nowNanos);
+    }
+
     private void evaluateAlarms(long nowNanos) {
         evaluatedNanos = nowNanos;
         if (!areAlarmsSuspended) {
@@ -139,7 +145,7 @@ public final class Analysis {
 
     /** Refreshes the results, and returns what a command reports of them. */
     public Assessment assess(long nowNanos) {
-        refresh(nowNanos);
+        refreshFully(nowNanos);
         return new Assessment(
                 snapshot.diagnosisWith(alarms),
                 snapshot.patterns(),

@@ -192,6 +192,10 @@ final class Insight {
         return statistics.patterns;
     }
 
+    void discardCountsBefore(long nanos) {
+        statistics.discardCountsBefore(nanos);
+    }
+
     void makeChecksDue() {
         statistics.engine.makeDue();
     }

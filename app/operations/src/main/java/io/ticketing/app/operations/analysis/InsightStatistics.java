@@ -125,6 +125,13 @@ final class InsightStatistics {
                 engine.diagnosis());
     }
 
+    /** Makes the next snapshot recompute everything, unless that was already done for this instant. */
+    void discardCountsBefore(long nanos) {
+        if (counted != null && counted.atNanos() < nanos) {
+            counted = null;
+        }
+    }
+
     private Counted count(InsightQuery query, long nowNanos) {
         OpenWaits open = tracker.openWaits();
         patterns.update(nowNanos);

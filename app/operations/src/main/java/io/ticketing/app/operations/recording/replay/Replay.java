@@ -327,7 +327,10 @@ public final class Replay implements Player, AutoCloseable {
     /** Recomputes the statistics. While the replay is not paused, it does so no more often than the views read them. */
     private void refresh(boolean stands) {
         long now = real.getAsLong();
-        if (stands || now - refreshedNanos >= IDLE_MILLIS * NANOS_PER_MILLI) {
+        if (stands) {
+            refreshedNanos = now;
+            analysis.refreshFully(seeker.nowNanos());
+        } else if (now - refreshedNanos >= IDLE_MILLIS * NANOS_PER_MILLI) {
             refreshedNanos = now;
             analysis.refresh(seeker.nowNanos());
         }

@@ -78,6 +78,17 @@ class ReplayTest {
     }
 
     @Test
+    void aStepOfLessThanASecondRenewsTheStatistics() {
+        replay.moveTo(6 * SECOND - SECOND / 10);
+        awaitKey("k5", 6 * SECOND - SECOND / 10);
+
+        replay.toNextEvent();
+        awaitKey("k6", 6 * SECOND + SECOND / 10);
+
+        assertThat(replay.insights().newest().statisticsNanos()).isEqualTo(6 * SECOND + SECOND / 10);
+    }
+
+    @Test
     void itPlaysAtItsSpeedUntilTheEnd() {
         replay.setSpeed(10);
         replay.play();
