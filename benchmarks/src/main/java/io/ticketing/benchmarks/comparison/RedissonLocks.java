@@ -15,7 +15,10 @@ import org.redisson.config.Config;
 
 /** Runs Redis or Valkey in a separate process, and uses the locks of one shared Redisson client. */
 final class RedissonLocks implements ComparedLocks {
-    private static final long WAIT_SECONDS = 30;
+    /** A waiter of the fair lock occasionally misses its turn. It then asks again, so that only one round is slow. */
+    private static final long WAIT_SECONDS = 2;
+
+    private static final int ATTEMPTS = 30;
 
     /** With a lease, Redisson needs no watchdog that renews the lock. */
     private static final long LEASE_SECONDS = 30;
@@ -89,10 +92,12 @@ final class RedissonLocks implements ComparedLocks {
 
     @Override
     public long acquire(int key) throws InterruptedException {
-        if (!locks.get(key).tryLock(WAIT_SECONDS, LEASE_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException("Key " + key + " was not granted within " + WAIT_SECONDS + " s.");
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            if (locks.get(key).tryLock(WAIT_SECONDS, LEASE_SECONDS, TimeUnit.SECONDS)) {
+                return 0;
+            }
         }
-        return 0;
+        throw new IllegalStateException("Key " + key + " was not granted within " + ATTEMPTS * WAIT_SECONDS + " s.");
     }
 
     @Override
