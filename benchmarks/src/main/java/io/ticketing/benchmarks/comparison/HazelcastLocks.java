@@ -20,13 +20,19 @@ final class HazelcastLocks implements ComparedLocks {
 
     private final MemberProcesses members;
     private final HazelcastInstance client;
-    private final List<FencedLock> locks;
+    private final List<FencedLock> locksOfVirtualThreads;
+    private final List<FencedLock> locksOfPlatformThreads;
 
     private HazelcastLocks(MemberProcesses members, HazelcastInstance client) {
         this.members = members;
         this.client = client;
-        this.locks = IntStream.range(0, ContendedLoad.KEYS)
-                .mapToObj(i -> client.getCPSubsystem().getLock("bench-" + i))
+        this.locksOfVirtualThreads = locksNamed("virtual-", client);
+        this.locksOfPlatformThreads = locksNamed("platform-", client);
+    }
+
+    private static List<FencedLock> locksNamed(String prefix, HazelcastInstance client) {
+        return IntStream.range(0, ContendedLoad.KEYS)
+                .mapToObj(i -> client.getCPSubsystem().getLock(prefix + i))
                 .toList();
     }
 
@@ -52,12 +58,17 @@ final class HazelcastLocks implements ComparedLocks {
 
     @Override
     public long acquire(int key) {
-        return locks.get(key).lockAndGetFence();
+        return lockOf(key).lockAndGetFence();
     }
 
     @Override
     public void release(int key, long fencingToken) {
-        locks.get(key).unlock();
+        lockOf(key).unlock();
+    }
+
+    /** A lock gets slower with each thread that has ever taken it, so the two kinds of threads do not share locks. */
+    private FencedLock lockOf(int key) {
+        return (Thread.currentThread().isVirtual() ? locksOfVirtualThreads : locksOfPlatformThreads).get(key);
     }
 
     @Override
