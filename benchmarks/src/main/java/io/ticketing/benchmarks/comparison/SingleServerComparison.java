@@ -38,7 +38,6 @@ final class SingleServerComparison {
             report.printMedianRounds();
             report.printRatios(inMemory, peersInMemory);
             report.printRatios(onDisk, peersOnDisk);
-            report.printRatios(onDisk, List.of(inMemory));
             report.saveChart(Path.of("target", "single-comparison.svg"), List.of(inMemory, onDisk));
             return report.exitCode();
         }
