@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
  * Polls for an event for up to 100 µs before a thread goes to sleep for it. With a server on the same machine, waking a
  * thread takes longer than the server's work. See {@code docs/adr/0034-a-lone-caller-polls-briefly.md}.
  *
- * <p>Polling has to pay for itself. An event that comes in time earns what a wake-up costs, and a poll in vain is
+ * <p>Polling has to shorten waits. An event that comes in time earns what a wake-up costs, and a poll in vain is
  * charged with its duration. Nobody polls while the balance is negative, so polling becomes rare with a distant server
  * or a busy processor. Use one instance for each kind of event. This class is thread-safe.
  */

@@ -30,7 +30,7 @@ final class ClusterComparison {
 
             ComparisonReport report = new ComparisonReport(
                     comparison.run(FIRST_ROUND_LENGTH, LATER_ROUND_LENGTH, rounds), System.out::println);
-            report.printMedianRounds();
+            report.printMedians();
             peers.forEach(peer -> report.printRatios(ours, List.of(peer)));
             report.printFirstRound(ours);
             report.saveChart(Path.of("target", "cluster-comparison.svg"), List.of(ours));

@@ -85,7 +85,7 @@ final class Comparison implements AutoCloseable {
             for (Side side : sides) {
                 for (ThreadKind threads : ThreadKind.values()) {
                     Contender contender = new Contender(side.name(), threads);
-                    Side.Round round = side.run(results.shape(), threads, length);
+                    Round round = side.run(results.shape(), threads, length);
                     results.add(contender, round);
                     System.out.println(results.shape().title + ", " + phase + ": " + contender + ": " + round);
                 }

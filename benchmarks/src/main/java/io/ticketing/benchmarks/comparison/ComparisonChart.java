@@ -30,11 +30,11 @@ final class ComparisonChart {
 
     private static void drawColumn(DrawingBuilder chart, int x, LoadResults load, List<String> highlighted) {
         List<String> services = load.services();
-        double fastest = load.medianRound(load.fastestOf(services)).opsPerSecond();
+        double fastest = load.medians(load.fastestOf(services)).opsPerSecond();
         chart.text(x, yOf(-1), load.shape().title, ThemeColour.TEXT);
         for (int row = 0; row < services.size(); row++) {
             double speed =
-                    load.medianRound(load.fastestOf(List.of(services.get(row)))).opsPerSecond();
+                    load.medians(load.fastestOf(List.of(services.get(row)))).opsPerSecond();
             double length = LONGEST_BAR * speed / fastest;
             chart.box(
                     x,

@@ -19,11 +19,11 @@ final class ComparisonReport {
         this.lines = lines;
     }
 
-    void printMedianRounds() {
+    void printMedians() {
         for (LoadResults load : loads) {
             lines.accept("");
-            lines.accept(load.shape().title + ", median round");
-            load.contenders().forEach(each -> lines.accept("  " + each + ": " + load.medianRound(each)));
+            lines.accept(load.shape().title + ", medians");
+            load.contenders().forEach(each -> lines.accept("  " + each + ": " + load.medians(each)));
         }
     }
 
@@ -46,8 +46,8 @@ final class ComparisonReport {
             hasDrifted = true;
             return "no ratio. " + String.join(" ", drifts) + " Repeat the run on a quiet machine.";
         }
-        return "throughput " + summary(load.ratios(service, peer, Side.Round::opsPerSecond)) + ", p99 "
-                + summary(load.ratios(service, peer, Side.Round::p99Millis));
+        return "throughput " + summary(load.ratios(service, peer, Round::opsPerSecond)) + ", p99 "
+                + summary(load.ratios(service, peer, Round::p99Millis));
     }
 
     private static String summary(List<Double> ratios) {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
@@ -66,17 +65,6 @@ final class ContendedLoad implements AutoCloseable {
 
         double millisAt(double percentile) {
             return latency.getValueAtPercentile(percentile) / 1e6;
-        }
-
-        @Override
-        public String toString() {
-            return String.format(
-                    Locale.ROOT,
-                    "%,.0f ops/s, p50 %.3f ms, p99 %.2f ms, p99.9 %.2f ms",
-                    opsPerSecond,
-                    millisAt(50),
-                    millisAt(99),
-                    millisAt(99.9));
         }
     }
 

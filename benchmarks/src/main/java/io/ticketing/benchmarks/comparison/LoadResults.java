@@ -1,6 +1,5 @@
 package io.ticketing.benchmarks.comparison;
 
-import io.ticketing.benchmarks.comparison.Side.Round;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,24 +40,20 @@ final class LoadResults {
         return contenders().stream().map(this::speeds).allMatch(Steadiness::isWarm);
     }
 
-    Round medianRound(Contender contender) {
-        return measured(contender).stream()
-                .sorted(Comparator.comparingDouble(Round::opsPerSecond))
-                .toList()
-                .get(measuredRounds / 2);
+    Round medians(Contender contender) {
+        return Round.medianOf(measured(contender));
     }
 
     /** Returns the fastest of these services, with the kind of threads that makes it the fastest. */
     Contender fastestOf(List<String> services) {
         return contenders().stream()
                 .filter(contender -> services.contains(contender.service()))
-                .max(Comparator.comparingDouble(
-                        contender -> medianRound(contender).opsPerSecond()))
+                .max(Comparator.comparingDouble(contender -> medians(contender).opsPerSecond()))
                 .orElseThrow();
     }
 
     double firstRoundToSteady(Contender contender) {
-        return all(contender).getFirst().opsPerSecond() / medianRound(contender).opsPerSecond();
+        return all(contender).getFirst().opsPerSecond() / medians(contender).opsPerSecond();
     }
 
     /** Returns the reasons why these two services cannot be compared, or an empty list if both were steady. */

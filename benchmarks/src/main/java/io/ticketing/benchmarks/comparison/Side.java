@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** One of the services in a comparison, with its load. This class is not thread-safe. */
@@ -22,37 +21,6 @@ final class Side implements AutoCloseable {
     @FunctionalInterface
     interface Starter {
         ComparedLocks open() throws IOException, InterruptedException;
-    }
-
-    /**
-     * One run of the load.
-     *
-     * @param nodesMicros the processor time per operation of all nodes together
-     * @param clientMicros the processor time per operation of this process, which generates the load
-     */
-    record Round(ContendedLoad.Result load, double nodesMicros, double clientMicros) {
-        double opsPerSecond() {
-            return load.opsPerSecond();
-        }
-
-        double p99Millis() {
-            return load.millisAt(99);
-        }
-
-        double micros() {
-            return nodesMicros + clientMicros;
-        }
-
-        @Override
-        public String toString() {
-            return String.format(
-                    Locale.ROOT,
-                    "%s; processor time per operation %.1f µs: servers %.1f, client %.1f",
-                    load,
-                    micros(),
-                    nodesMicros,
-                    clientMicros);
-        }
     }
 
     static Side of(Starter starter) throws IOException, InterruptedException {
@@ -77,7 +45,9 @@ final class Side implements AutoCloseable {
         double clientBefore = microsOf(client);
         ContendedLoad.Result result = load.run(shape, length);
         return new Round(
-                result,
+                result.opsPerSecond(),
+                result.millisAt(50),
+                result.millisAt(99),
                 (microsOf(nodes) - nodesBefore) / result.operations(),
                 (microsOf(client) - clientBefore) / result.operations());
     }

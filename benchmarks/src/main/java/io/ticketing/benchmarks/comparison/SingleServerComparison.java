@@ -24,6 +24,7 @@ final class SingleServerComparison {
         Path directory = Comparison.newDirectory();
         try (Comparison comparison = new Comparison()) {
             String inMemory = comparison.add(TicketingLocks::inMemory);
+            String throughLocks = comparison.add(HighLevelLocks::new);
             List<String> peersInMemory = List.of(
                     comparison.add(() -> PostgresLocks.open(postgres, directory)),
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.MEMORY, Kind.PLAIN)),
@@ -35,10 +36,11 @@ final class SingleServerComparison {
 
             ComparisonReport report =
                     new ComparisonReport(comparison.run(ROUND_LENGTH, ROUND_LENGTH, rounds), System.out::println);
-            report.printMedianRounds();
+            report.printMedians();
             report.printRatios(inMemory, peersInMemory);
+            report.printRatios(throughLocks, peersInMemory);
             report.printRatios(onDisk, peersOnDisk);
-            report.saveChart(Path.of("target", "single-comparison.svg"), List.of(inMemory, onDisk));
+            report.saveChart(Path.of("target", "single-comparison.svg"), List.of(inMemory, throughLocks, onDisk));
             return report.exitCode();
         }
     }

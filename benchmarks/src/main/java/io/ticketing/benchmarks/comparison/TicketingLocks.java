@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Runs servers that speak our protocol in separate processes, and uses them with our client. */
+/** Runs servers that speak our protocol in separate processes, and uses them with our low-level client. */
 final class TicketingLocks implements ComparedLocks {
-    private static final String WIRE = "0.4";
+    static final String WIRE = "0.4";
+    static final int WAIT_SECONDS = 30;
+    static final int LEASE_SECONDS = 30;
     private static final int FIRST_PORT = 23_225;
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(90);
-    private static final int WAIT_SECONDS = 30;
-    private static final int LEASE_SECONDS = 30;
 
     private final String name;
     private final Runnable stopServers;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
 class ComparisonReportTest {
@@ -25,9 +24,7 @@ class ComparisonReportTest {
     private static void run(LoadResults load, Contender contender, double whileWarmingUp, double whileMeasured) {
         for (int round = 0; round < WARM_UP_ROUNDS + MEASURED_ROUNDS; round++) {
             double speed = round < WARM_UP_ROUNDS ? whileWarmingUp : whileMeasured;
-            Histogram latency = new Histogram(3);
-            latency.recordValue(Math.round(6_000 / speed));
-            load.add(contender, new Side.Round(new ContendedLoad.Result(speed, latency), 0, 0));
+            load.add(contender, new Round(speed, 0, 6_000 / speed, 0, 0));
         }
     }
 
@@ -54,6 +51,14 @@ class ComparisonReportTest {
                         "    with platform threads: throughput 0.25 (0.25 to 0.25), p99 4.00 (4.00 to 4.00)",
                         "The first round of 64 tasks on 32 keys, to the steady throughput: 0.25");
         assertThat(report.exitCode()).isZero();
+    }
+
+    @Test
+    void anOutlierInTheRoundOfMedianThroughputIsNotReported() {
+        List<Round> rounds =
+                List.of(new Round(100, 1, 3, 30, 60), new Round(200, 9, 90, 99, 99), new Round(300, 2, 4, 20, 50));
+
+        assertThat(Round.medianOf(rounds)).isEqualTo(new Round(200, 2, 4, 30, 60));
     }
 
     @Test

@@ -328,7 +328,7 @@ public final class IntentRunner implements AutoCloseable {
 
     private WireTap tap(TicketingClient asked, long id) {
         return new WireTap() {
-            /** A reply has the wire of its request. A client that is closing no longer tells its wire. */
+            // A reply has the wire of its request. A client that is closing no longer tells its wire.
             private WireVersion wire = WireVersion.V0_3;
 
             @Override
