@@ -164,7 +164,7 @@
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-metrics-api</artifactId>
+        <artifactId>ratis-metrics-default</artifactId>
         <version>${ratis.version}</version>
       </dependency>
       <dependency>

@@ -39,7 +39,7 @@
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-metrics-api</artifactId>
+      <artifactId>ratis-metrics-default</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
