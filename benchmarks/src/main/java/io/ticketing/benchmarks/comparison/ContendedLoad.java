@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -27,6 +28,8 @@ import org.HdrHistogram.Histogram;
  */
 final class ContendedLoad implements AutoCloseable {
     static final int KEYS = 32;
+    static final List<String> KEY_NAMES =
+            IntStream.range(0, KEYS).mapToObj(key -> "bench-" + key).toList();
     static final int THREADS = 64;
     private static final int OPERATIONS_PER_KEY = 1_250;
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);

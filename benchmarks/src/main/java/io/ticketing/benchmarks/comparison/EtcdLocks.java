@@ -115,7 +115,7 @@ final class EtcdLocks implements ComparedLocks {
     @Override
     public long acquire(int key) throws InterruptedException {
         long lease = leases.take();
-        ByteSequence name = ByteSequence.from("bench-" + key, StandardCharsets.UTF_8);
+        ByteSequence name = ByteSequence.from(ContendedLoad.KEY_NAMES.get(key), StandardCharsets.UTF_8);
         LockResponse granted = ComparedLocks.await(client.getLockClient().lock(name, lease));
         held.set(key, new Held(granted.getKey(), lease));
         return granted.getHeader().getRevision();

@@ -6,9 +6,7 @@ import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.Locks;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.stream.IntStream;
 
 /** Uses a server in memory through {@link Locks}, which shows what that class adds to the low-level client. */
 final class HighLevelLocks implements ComparedLocks {
@@ -17,8 +15,6 @@ final class HighLevelLocks implements ComparedLocks {
 
     private final ServerProcesses servers = new ServerProcesses();
     private final Locks locks;
-    private final List<String> keys =
-            IntStream.range(0, ContendedLoad.KEYS).mapToObj(i -> "bench-" + i).toList();
     private final AtomicReferenceArray<HeldLock> held = new AtomicReferenceArray<>(ContendedLoad.KEYS);
 
     HighLevelLocks() throws IOException {
@@ -32,7 +28,7 @@ final class HighLevelLocks implements ComparedLocks {
 
     @Override
     public long acquire(int key) throws InterruptedException {
-        HeldLock lock = locks.acquire(keys.get(key), WAIT, LEASE);
+        HeldLock lock = locks.acquire(ContendedLoad.KEY_NAMES.get(key), WAIT, LEASE);
         held.set(key, lock);
         return lock.fencingToken();
     }

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.redisson.Redisson;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
@@ -44,8 +43,7 @@ final class RedissonLocks implements ComparedLocks {
                 + (kind == Kind.FAIR ? "fair lock" : "plain lock");
         this.server = server;
         this.client = Redisson.create(configOf(address));
-        this.locks = IntStream.range(0, ContendedLoad.KEYS)
-                .mapToObj(i -> "bench-" + i)
+        this.locks = ContendedLoad.KEY_NAMES.stream()
                 .map(kind == Kind.FAIR ? client::getFairLock : client::getLock)
                 .toList();
     }

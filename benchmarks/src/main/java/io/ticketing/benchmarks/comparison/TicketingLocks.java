@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 
 /** Runs servers that speak our protocol in separate processes, and uses them with our low-level client. */
 final class TicketingLocks implements ComparedLocks {
@@ -36,8 +35,8 @@ final class TicketingLocks implements ComparedLocks {
     private final Runnable stopServers;
     private final NettyTicketingClient client;
     private final OwnerSource owners = new OwnerSource(new Random());
-    private final List<KeySet> keys = IntStream.range(0, ContendedLoad.KEYS)
-            .mapToObj(i -> KeySet.of(Key.of("bench-" + i)))
+    private final List<KeySet> keys = ContendedLoad.KEY_NAMES.stream()
+            .map(name -> KeySet.of(Key.of(name)))
             .toList();
 
     private TicketingLocks(String name, ClientOptions options, Runnable stopServers) {
