@@ -73,6 +73,7 @@ final class TutorialTest {
         alice.awaitOutput(next("text"));
 
         Terminal carol = startWorker(program);
+        awaitAWaitOfTwoSeconds();
         killTheLeaderOf(cluster);
         awaitTheKeysOfThePage();
         bob.pressEnter();
@@ -124,6 +125,13 @@ final class TutorialTest {
         String printed = newShell().run("echo yes | " + withServer(next("sh")));
         String result = next("text").lines().toList().getLast();
         assertThat(withoutTimesAndAddresses(printed)).endsWith(withoutTimesAndAddresses(result));
+    }
+
+    /** Keeps a reader's pace. If the leader dies within a second of bob's grant, {@code keys} cannot tell that there was a failover. */
+    private void awaitAWaitOfTwoSeconds() throws IOException {
+        Shell shell = newShell();
+        await().atMost(RunningCommand.TIMEOUT).untilAsserted(() -> assertThat(shell.run(withServer("./ticketing keys")))
+                .containsPattern(" s +1 +([2-9]|\\d{2,})\\.\\d s"));
     }
 
     private void killTheLeaderOf(Terminal cluster) throws IOException, InterruptedException {
