@@ -150,7 +150,7 @@ public final class DemoCommand extends BaseCommand {
     }
 
     private ExitCode watch(Target target) throws InterruptedException {
-        boolean table = StandardStreams.isTerminal();
+        boolean table = StandardStreams.canRedraw();
         if (!table) {
             filter.warnWithoutTable("events");
         }

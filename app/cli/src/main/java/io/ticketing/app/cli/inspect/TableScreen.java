@@ -24,6 +24,8 @@ import org.jline.utils.InfoCmp.Capability;
  */
 final class TableScreen implements AutoCloseable {
     private static final int DISABLED = 0;
+    private static final int DEFAULT_COLUMNS = 80;
+    private static final int DEFAULT_ROWS = 24;
 
     private final Terminal terminal;
     private final Attributes originalAttributes;
@@ -98,11 +100,19 @@ final class TableScreen implements AutoCloseable {
     }
 
     int height() {
-        return terminal.getHeight();
+        return currentSize().getRows();
     }
 
     int width() {
-        return terminal.getWidth();
+        return currentSize().getColumns();
+    }
+
+    /** A serial line, or a terminal that a script has opened, reports a size of zero. */
+    private Size currentSize() {
+        Size reported = terminal.getSize();
+        return new Size(
+                reported.getColumns() > 0 ? reported.getColumns() : DEFAULT_COLUMNS,
+                reported.getRows() > 0 ? reported.getRows() : DEFAULT_ROWS);
     }
 
     /** Redraws the lines that changed, or the whole screen if the terminal was resized. */
@@ -114,7 +124,7 @@ final class TableScreen implements AutoCloseable {
             continued = false;
             take();
         }
-        Size now = terminal.getSize();
+        Size now = currentSize();
         if (!now.equals(size)) {
             size = now;
             display.resize(now.getRows(), now.getColumns());

@@ -81,7 +81,7 @@ public final class WatchCommand extends BaseCommand {
         if (!thresholds.isEmpty()) {
             return failIf();
         }
-        boolean asLines = events || json || csv || !StandardStreams.isTerminal();
+        boolean asLines = events || json || csv || !StandardStreams.canRedraw();
         // Printing events needs no keys, but the server counts as connected only once a snapshot of keys has arrived.
         // Asking only for keys with waiters makes that snapshot smallest.
         ObserverSubscription wanted =

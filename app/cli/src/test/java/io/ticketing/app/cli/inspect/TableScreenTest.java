@@ -29,6 +29,19 @@ class TableScreenTest {
         assertThat(written.toString(UTF_8)).containsSubsequence("notice", "stock", "warning");
     }
 
+    @Test
+    void aTerminalThatReportsNoSizeGets80ColumnsAnd24Rows() throws IOException {
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        Terminal terminal = new LineDisciplineTerminal("test", "xterm-256color", written, UTF_8);
+        terminal.setSize(new Size(0, 0));
+
+        try (TableScreen screen = TableScreen.on(terminal, () -> {})) {
+            screen.show(() -> lines("title", screen.width() + " by " + screen.height()));
+        }
+
+        assertThat(written.toString(UTF_8)).containsSubsequence("title", "80 by 24");
+    }
+
     private static List<AttributedString> lines(String... texts) {
         return Stream.of(texts).map(AttributedString::new).toList();
     }

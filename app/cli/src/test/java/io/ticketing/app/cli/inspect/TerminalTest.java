@@ -14,6 +14,7 @@ import io.ticketing.protocol.KeySet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,26 @@ class TerminalTest extends ShellWithServer {
             }
             type(terminal, "q", LEAVE_SCREEN, "ready:");
             type(terminal, "test $?$modes = 0$(modes); echo same=$?\n", "same=0");
+        } finally {
+            Shell.kill(terminal);
+        }
+    }
+
+    @Test
+    void aDumbTerminalGetsEventsInsteadOfATable() throws Exception {
+        Process terminal = terminal();
+        try (NettyTicketingClient client = Servers.client(address)) {
+            type(terminal, "TERM=dumb ticketing watch" + serverFlags + "\n", "watch");
+            AtomicInteger orders = new AtomicInteger();
+
+            // Nothing tells when the command has subscribed, so each attempt causes a new event.
+            await().atMost(RunningCommand.TIMEOUT).until(() -> {
+                KeySet key = KeySet.of(Key.of("order:" + orders.incrementAndGet()));
+                client.acquire(new AcquireRequest(key, 0, 240, 1)).join();
+                return shell.output().contains("order:");
+            });
+
+            assertThat(shell.output()).doesNotContain("q quit", "\u001b[");
         } finally {
             Shell.kill(terminal);
         }

@@ -38,6 +38,11 @@ public final class StandardStreams {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
+    /** Returns whether there is a terminal that can move its cursor, which a shell inside an editor may not. */
+    public static boolean canRedraw() {
+        return isTerminal() && !System.getenv().getOrDefault("TERM", "").startsWith("dumb");
+    }
+
     /** Returns whether NO_COLOR is unset or empty. */
     public static boolean allowsColour() {
         return System.getenv().getOrDefault("NO_COLOR", "").isEmpty();
