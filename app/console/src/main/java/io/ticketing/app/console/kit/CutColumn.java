@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
@@ -23,10 +24,24 @@ public final class CutColumn {
     private final Map<Labeled, Cut> cuts = new WeakHashMap<>();
     private final Set<Labeled> laidOut = new HashSet<>();
     private final Runnable afterLayout = this::distinguish;
+    private boolean hasClients;
     private @Nullable Scene awaited;
 
-    /** A cell's whole text, the cut that JavaFX has made of it, and the cut that is drawn. */
-    private record Cut(String text, String plain, String shown) {}
+    /**
+     * A cell's whole text and its cuts.
+     *
+     * @param subject the part of the text that must be told apart from the other cells
+     * @param plain the cut without regard to the other cells
+     * @param shown the cut that is drawn
+     */
+    private record Cut(String text, String subject, String plain, String shown) {}
+
+    /** Returns a column in which a client's address is cut before its name. */
+    static CutColumn ofClients() {
+        CutColumn column = new CutColumn();
+        column.hasClients = true;
+        return column;
+    }
 
     /** Cuts the cell's text in the middle, and compares it with the others after each frame in which it was laid out. */
     public void add(Labeled cell) {
@@ -67,15 +82,34 @@ public final class CutColumn {
         } else if (known == null
                 || !known.text().equals(cell.getText())
                 || !known.shown().equals(shown)) {
-            cuts.put(cell, new Cut(cell.getText(), shown, shown));
+            cuts.put(cell, cut(cell, shown));
         }
+    }
+
+    private Cut cut(Labeled cell, String shown) {
+        String text = cell.getText();
+        Optional<NamedClient> named = hasClients ? NamedClient.in(text) : Optional.empty();
+        if (named.isEmpty()) {
+            return new Cut(text, text, shown, shown);
+        }
+        NamedClient client = named.get();
+        Predicate<String> fits = cut -> Fonts.width(cut, cell.getFont()) <= roomIn(cell);
+        return client.withEndOfAddress(fits)
+                .map(cut -> new Cut(text, text, cut, shown))
+                .orElseGet(() -> new Cut(text, client.name(), client.withoutAddress(fits), shown));
+    }
+
+    private static double roomIn(Labeled cell) {
+        double icon = cell.getGraphic() == null ? 0 : cell.getGraphic().prefWidth(-1) + cell.getGraphicTextGap();
+        return cell.getWidth() - cell.snappedLeftInset() - cell.snappedRightInset() - icon;
     }
 
     private void cutAgain() {
         Map<String, String> distinct = DistinctCuts.of(cuts.values().stream()
                 .collect(Collectors.toMap(
-                        Cut::text, Cut::plain, BinaryOperator.minBy(Comparator.comparingInt(String::length)))));
-        cuts.replaceAll((_, cut) -> new Cut(cut.text(), cut.plain(), distinct.getOrDefault(cut.text(), cut.plain())));
+                        Cut::subject, Cut::plain, BinaryOperator.minBy(Comparator.comparingInt(String::length)))));
+        cuts.replaceAll((_, cut) ->
+                new Cut(cut.text(), cut.subject(), cut.plain(), distinct.getOrDefault(cut.subject(), cut.plain())));
         cuts.forEach((cell, cut) -> drawnBy(cell).ifPresent(drawn -> drawn.setText(cut.shown())));
     }
 

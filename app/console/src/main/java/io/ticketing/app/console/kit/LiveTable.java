@@ -131,7 +131,7 @@ public class LiveTable<R> extends TableView<R> {
         leaf.setSortable(false);
         leaf.setComparator(Comparator.comparing(value, column.order(true, 0)));
         leaf.setCellValueFactory(features -> new ReadOnlyObjectWrapper<>(features.getValue()));
-        CutColumn cuts = new CutColumn();
+        CutColumn cuts = column.hasClients() ? CutColumn.ofClients() : new CutColumn();
         leaf.setCellFactory(_ -> cell(column, value, cuts));
         fitter.add(leaf, column);
         // The cells are unmanaged, so they do not ask their rows for a layout when a column's width changes.

@@ -196,6 +196,11 @@ public final class Column<R> {
         return priority;
     }
 
+    /** Returns whether the cells are addresses, which are shown after the names of their clients. */
+    public boolean hasClients() {
+        return NamedFields.isAddress(name);
+    }
+
     public Overrun overrun() {
         return overrun;
     }

@@ -71,6 +71,34 @@ class KeyColumnsUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void holdersLoseTheStartOfTheirAddressesFirstAtTheLargestTextSize() throws IOException {
+        open(1_024, 700, Language.ENGLISH, "comfort: {percent: 200}");
+        show(key("a", "checkout@" + IPV4, 0), key("b", "search-indexer@" + IPV6, 0));
+
+        await().untilAsserted(() ->
+                assertThat(drawnHolders("a", "b")).containsExactly("checkout (…200:54000)", "search-indexer (…54000)"));
+    }
+
+    @Test
+    void holdersWithoutRoomForAnAddressAreToldApartByTheirNames() throws IOException {
+        open(1_024, 700, Language.ENGLISH, "comfort: {percent: 200}");
+        show(
+                key(UUID, "checkout@" + IPV4, 0),
+                key("a", "checkout@" + IPV6, 0),
+                key("b", "search-indexer-of-the-east@" + IPV4, 0),
+                key("c", "search-indexer-of-the-west@" + IPV4, 0));
+
+        await().untilAsserted(() -> assertThat(drawnHolders(UUID, "a")).containsOnly("checkout"));
+        assertThat(drawnHolders("b", "c"))
+                .satisfiesExactly(east -> assertThat(east).endsWith("east"), west -> assertThat(west)
+                        .endsWith("west"));
+    }
+
+    private List<String> drawnHolders(String... keys) {
+        return Stream.of(keys).map(key -> drawnRow(key).get(1)).toList();
+    }
+
+    @Test
     void keyHolderTokenLeaseAndWaitersAreWholeInGermanAt1024By700WithTheDetailsOpen() throws IOException {
         open(1_024, 700, Language.GERMAN, "");
         double topWithoutDetails = onFx(() -> table.localToScene(0, 0).getY());

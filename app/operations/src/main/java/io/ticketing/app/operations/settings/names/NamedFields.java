@@ -33,7 +33,7 @@ public final class NamedFields {
         return field.equals("key") || field.equals("keys") || isAddress(field);
     }
 
-    private static boolean isAddress(String field) {
+    public static boolean isAddress(String field) {
         return field.equals("address") || field.endsWith("Address");
     }
 
