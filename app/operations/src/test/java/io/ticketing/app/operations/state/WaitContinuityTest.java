@@ -12,17 +12,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
-import io.ticketing.app.operations.analysis.account.Item;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
-import io.ticketing.app.operations.settings.names.Expectation;
-import io.ticketing.app.operations.settings.names.KeyUse;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ObservedWaiter;
@@ -31,7 +26,6 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -438,61 +432,6 @@ class WaitContinuityTest {
         report(events().from(ADDRESS).timedOut(7, 66_000, KEY));
 
         assertChartsPeakAtOneWaiter();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 3})
-    void aWaitWhoseLastEventIsLateIsOneDelay(int lateSeconds) {
-        declareMutex();
-        aClientWaitsForAMinute(WireVersion.V0_3);
-        passSecondBySecond(5);
-        now += SECOND;
-        EventScript timedOut = events().from(ADDRESS).timedOut(7, 66_000, KEY);
-        emptyQueue();
-        passSecondBySecond(lateSeconds);
-        report(timedOut);
-        passSecondBySecond(2);
-
-        assertThat(delays()).isEqualTo(1);
-    }
-
-    @Test
-    void aWaitThatGoesOnAfterAFailoverIsOneDelay() {
-        declareMutex();
-        aClientWaitsForAMinute(WireVersion.V0_3);
-        failOver();
-        queue(7, ADDRESS);
-        pass(1);
-        report(events().from(ADDRESS).timedOut(7, 1_000, KEY));
-        emptyQueue();
-        passSecondBySecond(2);
-
-        assertThat(delays()).isEqualTo(1);
-    }
-
-    @Test
-    void aHoldWhoseEndTheKeyShowsBeforeTheEventIsChartedOnce() {
-        aClientWaitsForAMinute(WireVersion.V0_3);
-        queue.clear();
-        report(events().released(MatrixRow.R1, 1, 5, 70_000, KEY).handed(MatrixRow.R1, 7, 6, 5, 60_000, KEY));
-        deliver(new Signal.Delta(List.of(Observed.held(KEY, 6, now, List.of())), List.of(), 1, 1, now));
-        passSecondBySecond(19);
-        now += SECOND;
-        deliver(new Signal.Delta(List.of(), List.of(Key.of(KEY)), 0, 1, now));
-        report(events().released(MatrixRow.R2, 7, 6, 20_000, KEY));
-
-        analysis.refresh(now);
-        assertThat(analysis.insight().activity().held().highest()).isEqualTo(1);
-    }
-
-    /** A lone, patient waiter would otherwise be taken for a leader's standby, whose wait is no delay. */
-    private void declareMutex() {
-        request.query(query -> query.withDeclared(
-                new DeclaredKeys(List.of(), Map.of(), Map.of(new KeyPattern(KEY), Expectation.of(KeyUse.MUTEX)))));
-    }
-
-    private double delays() {
-        return analysis.assess(now).patterns().getFirst().balance().recent().get(Item.DELAYS);
     }
 
     private void passSecondBySecond(int seconds) {

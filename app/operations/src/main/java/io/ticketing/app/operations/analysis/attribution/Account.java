@@ -134,8 +134,7 @@ public final class Account implements LockListener {
                     : span.beginSeen() ? span.fromNanos() : Math.max(span.fromNanos(), updatedNanos);
             book(span.keys(), wait.client(), ledger -> {
                 ledger.spread(Item.WAITED_NANOS, 1, fromNanos, atNanos);
-                // After an assumed end, the wait's last event may still arrive, or its client may ask the next leader.
-                if (wait.end() != null && wait.lastedNanos() >= HarmDetector.DELAY_NANOS) {
+                if (wait.lastedNanos() >= HarmDetector.DELAY_NANOS) {
                     ledger.add(Item.DELAYS, 1, atNanos);
                 }
             });

@@ -55,9 +55,6 @@ public final class LockTracker {
      */
     private final Map<Long, ObservedHolder> formerHolders = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
 
-    /** When a key showed the end of a hold whose last event is probably on its way, by fencing token. */
-    private final Map<Long, Long> awaitedEnds = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
-
     private final WaitQueues queues;
     private final OpenHolds holds;
     private final CountedWaits counted;
@@ -143,12 +140,8 @@ public final class LockTracker {
     private void changeHolder(Key key, @Nullable ObservedHolder after, long nowNanos) {
         ObservedHolder before = keys.holder(key);
         boolean isSameGrant = before != null && after != null && before.fencingToken() == after.fencingToken();
-        if (before != null && !isSameGrant) {
-            if (holds.get(before.fencingToken()) == null) {
-                formerHolders.put(before.fencingToken(), before);
-            } else {
-                awaitedEnds.put(before.fencingToken(), nowNanos);
-            }
+        if (before != null && !isSameGrant && holds.get(before.fencingToken()) == null) {
+            formerHolders.put(before.fencingToken(), before);
         }
         if ((before == null) != (after == null)) {
             listeners.forEach(listener -> listener.heldChanged(key, before == null ? 1 : -1));
@@ -484,7 +477,6 @@ public final class LockTracker {
             return;
         }
         tidiedNanos = nowNanos;
-        awaitedEnds.values().removeIf(shownNanos -> nowNanos - shownNanos > SETTLED_NANOS);
         queues.all().stream()
                 .filter(wait -> isOver(wait, nowNanos))
                 .toList()
@@ -508,10 +500,7 @@ public final class LockTracker {
         boolean isLeftOut = keysLeftOut > 0
                 && !keys.all().containsKey(key)
                 && grant.atNanos() >= coverage.unbrokenSinceNanos(nowNanos);
-        return isSettled(grant.atNanos(), nowNanos)
-                && !isLeftOut
-                && keys.token(key) != grant.fencingToken()
-                && !awaitedEnds.containsKey(grant.fencingToken());
+        return isSettled(grant.atNanos(), nowNanos) && !isLeftOut && keys.token(key) != grant.fencingToken();
     }
 
     /**
