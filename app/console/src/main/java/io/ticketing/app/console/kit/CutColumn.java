@@ -30,7 +30,7 @@ public final class CutColumn {
     /**
      * A cell's whole text and its cuts.
      *
-     * @param subject the part of the text that must be told apart from the other cells
+     * @param subject the part of the text that must be told apart from the other cells, or empty if that part is whole
      * @param plain the cut without regard to the other cells
      * @param shown the cut that is drawn
      */
@@ -95,7 +95,7 @@ public final class CutColumn {
         NamedClient client = named.get();
         Predicate<String> fits = cut -> Fonts.width(cut, cell.getFont()) <= roomIn(cell);
         return client.withEndOfAddress(fits)
-                .map(cut -> new Cut(text, text, cut, shown))
+                .map(cut -> new Cut(text, "", cut, shown))
                 .orElseGet(() -> new Cut(text, client.name(), client.withoutAddress(fits), shown));
     }
 
@@ -106,6 +106,7 @@ public final class CutColumn {
 
     private void cutAgain() {
         Map<String, String> distinct = DistinctCuts.of(cuts.values().stream()
+                .filter(cut -> !cut.subject().isEmpty())
                 .collect(Collectors.toMap(
                         Cut::subject, Cut::plain, BinaryOperator.minBy(Comparator.comparingInt(String::length)))));
         cuts.replaceAll((_, cut) ->

@@ -94,6 +94,14 @@ class KeyColumnsUiTest extends ConsoleTestBase {
                         .endsWith("west"));
     }
 
+    @Test
+    void holdersWhoseAddressesEndAlikeKeepTheirName() throws IOException {
+        open(1_024, 700, Language.ENGLISH, "comfort: {percent: 200}");
+        show(key("a", "checkout@192.168.100.200:54000", 0), key("b", "checkout@192.168.101.200:54000", 0));
+
+        await().untilAsserted(() -> assertThat(drawnHolders("a", "b")).containsOnly("checkout (…200:54000)"));
+    }
+
     private List<String> drawnHolders(String... keys) {
         return Stream.of(keys).map(key -> drawnRow(key).get(1)).toList();
     }
