@@ -210,7 +210,8 @@ class ExamplesTest extends ExampleFixture {
         for (Example check : of(Set.of("history"))
                 .filter(other -> other.source().equals(example.source()))
                 .toList()) {
-            assertThat(shell.run(check.line())).containsPattern("^[1-9][\\d,]* operations: a correct lock service");
+            assertThat(shell.run(check.line()))
+                    .containsPattern("^[1-9]\\d{0,2}(,\\d{3})* operations: a correct lock service");
         }
     }
 }
