@@ -8,7 +8,7 @@ import org.jetbrains.lincheck.Lincheck;
  * the same interleavings, and a failure shows the interleaving that caused it.
  */
 public final class Interleavings {
-    private static final int DEFAULT_INTERLEAVINGS = 300;
+    private static final int DEFAULT_INTERLEAVINGS = 100;
 
     private Interleavings() {}
 

@@ -2,8 +2,8 @@ package io.ticketing.app.system.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.cli.testing.FirstRelease;
 import io.ticketing.app.cli.testing.HeldLocks;
+import io.ticketing.app.cli.testing.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows {@code docs/clusters.md} to the letter, with real processes and while locks are held. */
-@Tag("failures")
+@Tag("examples")
 final class ClusterManualTest {
     static final String PRACTICE = "A cluster to practise on";
     private static final String ONE_SERVER = "From one server to a cluster";
@@ -26,7 +26,7 @@ final class ClusterManualTest {
     private static final long ABOVE_COUNTED_TOKENS = 1_000_000_000L;
 
     @TempDir
-    private static Path release;
+    private static Path releases;
 
     @TempDir
     private Path directory;
@@ -69,7 +69,7 @@ final class ClusterManualTest {
 
     @Test
     void aServerOfTheFirstReleaseBecomesAClusterWithAWarningAndAGapInItsTokens() throws Exception {
-        useTheFirstRelease();
+        use(Release.FIRST);
         follow(ONE_SERVER, 0);
         long token = locks.take();
         shell.run("PATH=$PWD/new:$PATH; export TICKETING_CONSECUTIVE_TOKENS=true");
@@ -152,18 +152,12 @@ final class ClusterManualTest {
 
     @Test
     void theFirstReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
-        useTheFirstRelease();
+        use(Release.FIRST);
         startWithALock();
         assertThat(locks.take()).isLessThan(ABOVE_COUNTED_TOKENS);
         locks.keepTaking();
         for (int block = 0; block < 2; block++) {
-            for (String line : linesOf(UPGRADING, block)) {
-                shell.run(line);
-                if (line.matches("restart 522[56]")) {
-                    letLead(0);
-                    letLead(2);
-                }
-            }
+            restartWhileNodesOfEitherVersionLead(block);
             assertThat(locks.take()).isGreaterThan(ABOVE_COUNTED_TOKENS);
             assertThat(shell.run("curl -fs http://127.0.0.1:5527/health/ready").contains("warnings"))
                     .as("whether the new release answers")
@@ -173,8 +167,22 @@ final class ClusterManualTest {
     }
 
     @Test
+    void theLatestReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
+        use(Release.LATEST);
+        startWithALock();
+        locks.keepTaking();
+        for (int block = 0; block < 2; block++) {
+            restartWhileNodesOfEitherVersionLead(block);
+            assertThat(shell.run("ps -ww -o args= -p $(cat 5227.pid)").contains(releases.toString()))
+                    .as("whether the old release runs")
+                    .isEqualTo(block == 1);
+        }
+        assertThreeMembersWithAllLocks();
+    }
+
+    @Test
     void consecutiveTokensStayShortOverAnUpgrade() throws Exception {
-        useTheFirstRelease();
+        use(Release.FIRST);
         shell.run("export TICKETING_CONSECUTIVE_TOKENS=true");
         startWithALock();
         follow(UPGRADING, 0);
@@ -182,9 +190,19 @@ final class ClusterManualTest {
         assertThreeMembersWithAllLocks();
     }
 
-    private void useTheFirstRelease() throws IOException, InterruptedException {
-        shell.install("old", FirstRelease.program(release));
+    private void use(Release release) throws IOException, InterruptedException {
+        shell.install("old", release.program(releases));
         shell.run("PATH=$PWD/old:$PATH");
+    }
+
+    private void restartWhileNodesOfEitherVersionLead(int block) throws IOException {
+        for (String line : linesOf(UPGRADING, block)) {
+            shell.run(line);
+            if (line.matches("restart 522[56]")) {
+                letLead(0);
+                letLead(2);
+            }
+        }
     }
 
     private void startWithALock() throws IOException {

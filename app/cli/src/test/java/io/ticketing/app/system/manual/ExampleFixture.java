@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The base class of tests that run the examples of the help and the manual as processes. It replaces every address,
  * including the defaults, with the test's own on loopback, and shortens long durations.
  */
-@Tag("failures")
+@Tag("examples")
 public abstract class ExampleFixture {
     final List<String> arguments = new ArrayList<>();
 

@@ -39,7 +39,7 @@ final class ManualShell implements AutoCloseable {
     ManualShell(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
         this.shell = new Shell(directory);
-        for (String tool : List.of("bash", "curl", "openssl", "tar")) {
+        for (String tool : List.of("bash", "curl", "openssl", "ps", "tar")) {
             shell.needs(tool);
         }
         install("new", TicketingProcess.asLaunched());

@@ -83,6 +83,18 @@ class TestScriptTest {
                 .doesNotContain("checked");
     }
 
+    @Test
+    void allTestsIncludeTheExamplesAndRunEachTestOnce() throws Exception {
+        installDisplayTools();
+
+        assertThat(test("--all")).endsWith("\n0\n");
+        assertThat(shell.run("cat target/test.log"))
+                .containsSubsequence(
+                        "-DforkCount=1 -Dtest.left.out=failures,manual -Dgroups=clusters,clients",
+                        "-DforkCount=2 -Dtest.left.out=clusters,clients,failures,manual -Dgroups=pictures,slow",
+                        "-Dgroups=examples");
+    }
+
     @ParameterizedTest
     @CsvSource({"main, false, '', true", "main, true, '', false", "topic, false, '', false", "main, true, true, true"})
     void everyPackageIsCheckedInCiAndOnAMainWithoutUpstream(

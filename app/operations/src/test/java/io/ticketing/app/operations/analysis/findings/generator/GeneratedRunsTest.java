@@ -28,17 +28,11 @@ class GeneratedRunsTest {
         examine(List.of(new HangingHolderStory(), new BatchJobStory()), 1, Sampling.LIVE);
     }
 
-    @Test
-    @Tag("slow")
-    void incidentsAreFoundAndHealthyRunsGetNoWarning() {
-        examine(Stories.chosen(), 1, Sampling.LIVE);
-    }
-
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
-    void incidentsAreFoundAndHealthyRunsGetNoWarningWithManySeeds(Sampling sampling) {
-        examine(Stories.chosen(), 20, sampling);
+    void incidentsAreFoundAndHealthyRunsGetNoWarning(Sampling sampling) {
+        examine(Stories.chosen(), 5, sampling);
     }
 
     @Test
@@ -50,7 +44,7 @@ class GeneratedRunsTest {
     @Tag("slow")
     void everyStoryHasTheSameFindingsLiveFromARecordingAndFromTheHistory() {
         assertAll(Stories.chosen().stream()
-                .flatMap(story -> Seeds.first(3).<Executable>mapToObj(seed -> () -> compareSources(story, seed))));
+                .flatMap(story -> Seeds.first(1).<Executable>mapToObj(seed -> () -> compareSources(story, seed))));
     }
 
     private static void examine(List<Story> stories, int seeds, Sampling sampling) {

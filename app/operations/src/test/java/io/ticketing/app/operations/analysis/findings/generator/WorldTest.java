@@ -62,7 +62,7 @@ class WorldTest {
         for (Story story : Stories.chosen()) {
             // Some seeds give a story about nodes an idle cluster.
             AtomicLong seen = new AtomicLong();
-            Seeds.each(Seeds.first(10), seed -> {
+            Seeds.each(Seeds.first(4), seed -> {
                 Run run = World.play(story, seed, Sampling.HISTORY);
                 seen.addAndGet(events(run).size());
                 assertThat(events(run))

@@ -1,0 +1,56 @@
+package io.ticketing.app.cli.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.testing.ChildJvm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Assumptions;
+
+/** A released version, compiled from git against the current libraries, resources and generated observer messages. */
+public enum Release {
+    FIRST("3d6951a", "protocol-client server app"),
+    LATEST("a984794", "protocol-client server app/operations app/drills app/learn app/console app/cli");
+
+    private final String commit;
+    private final String modules;
+
+    Release(String commit, String modules) {
+        this.commit = commit;
+        this.modules = modules;
+    }
+
+    /**
+     * Builds the release below this directory if necessary, and returns its program. Skips the test if the clone lacks
+     * the commit.
+     */
+    public ChildJvm program(Path releases) throws IOException, InterruptedException {
+        Path directory = Files.createDirectories(releases.resolve(commit));
+        Path classes = directory.resolve("classes");
+
+        if (Files.notExists(classes)) {
+            Shell shell = new Shell(directory);
+            String git = "git -C '" + Path.of("../..").toRealPath() + "'";
+            String type = shell.run(git + " cat-file -t " + commit).strip();
+            if (!type.equals("commit")) {
+                String reason = "Skipped: git does not find the release " + commit + " in this clone: " + type;
+                System.err.println(reason);
+                Assumptions.abort(reason);
+            }
+            String printed = shell.run(
+                    """
+            set -e
+            mkdir compiled
+            # Texts and style sheets lie beside the sources.
+            for module in %s; do %s archive %s:$module/src/main/java | tar -xf - -C compiled; done
+            find compiled -name '*.java' > sources
+            %s -nowarn -parameters -d compiled @sources
+            mv compiled classes
+            """
+                            .formatted(modules, git, commit, ChildJvm.javacShellCommand()));
+            assertThat(classes).as(printed).exists();
+        }
+        return TicketingProcess.asLaunched().withClassesFrom(classes);
+    }
+}
