@@ -1,6 +1,7 @@
 package io.ticketing.server.history;
 
 import com.google.protobuf.ByteString;
+import io.ticketing.file.FileIdentity;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,8 +9,10 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
@@ -26,6 +29,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -39,6 +43,8 @@ import org.slf4j.LoggerFactory;
  * Stores each segment of the server's history in a file that is named after the segment's start time. The methods do
  * not throw: a failed write is retried later, as long as the segment is still in memory. Other files in the directory
  * are left alone.
+ *
+ * <p>A name is all that dates a file after a restart, so the names follow a correction of the clock.
  */
 public final class HistoryDirectory {
     /** The disk space to leave free for a cluster's Raft log, which may be on the same disk and matters more. */
@@ -47,6 +53,11 @@ public final class HistoryDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryDirectory.class);
     private static final String LOCK = "history.lock";
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The wall clock has been set if it moves this much more or less than the monotonic clock. */
+    private static final long JUMP_MILLIS = 2_000;
+
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
                     "'history-'uuuuMMdd'T'HHmmss.SSS'Z.rec'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
@@ -56,8 +67,19 @@ public final class HistoryDirectory {
     private final ToLongFunction<Path> freeBytes;
     private final NavigableMap<Long, SegmentFile> files = new TreeMap<>();
     private @Nullable FileChannel lock;
+    private @Nullable FileIdentity lockFile;
     private long writingStartNanos = Long.MIN_VALUE;
-    private int writtenBytes;
+
+    /** When this process began its history. */
+    private long ownStartNanos = Long.MAX_VALUE;
+
+    /** The time of the last update. */
+    private long nowNanos;
+
+    /** The wall-clock time at which the monotonic clock was 0, as of the last update. */
+    private long originMillis;
+
+    private long checkNanos;
     private boolean isFailing;
     private boolean hasDeletedInVain;
     private long retryNanos;
@@ -65,10 +87,9 @@ public final class HistoryDirectory {
     /**
      * The file of one segment.
      *
-     * @param isOffered false if the file is dated after this server's start because the clock was set back; such a file
-     *     is not sent to observers
+     * @param isInherited whether the file is from an earlier process, so that only the wall clock tells its age
      */
-    private record SegmentFile(Path path, long bytes, boolean isOffered) {}
+    private record SegmentFile(Path path, long bytes, boolean isInherited) {}
 
     HistoryDirectory(Path path, HistoryLimits limits, ToLongFunction<Path> freeBytes) {
         this.path = path;
@@ -102,18 +123,25 @@ public final class HistoryDirectory {
     }
 
     /** Writes the parts of these segments that are not on disk yet, and deletes the files that exceed the limits. */
-    void update(NavigableMap<Long, Segment> memory, long nowNanos, long wallMillis) {
+    void update(NavigableMap<Long, Segment> memory, long atNanos, long wallMillis) {
+        nowNanos = atNanos;
+        ownStartNanos = Math.min(ownStartNanos, memory.isEmpty() ? atNanos : memory.firstKey());
         if (isFailing && nowNanos < retryNanos) {
             return;
         }
         try {
-            if (lock == null || !Files.isDirectory(path)) {
-                open(memory, nowNanos, wallMillis);
+            long newOriginMillis = wallMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos);
+            if (lockFile == null || !lockFile.isInPlace()) {
+                forgetMissingFiles();
+                open(newOriginMillis);
+            } else if (nowNanos >= checkNanos) {
+                forgetMissingFiles();
             }
-            trim(nowNanos);
+            followClock(newOriginMillis);
+            trim();
             for (Segment segment : memory.tailMap(writingStartNanos).values()) {
                 write(segment);
-                trim(nowNanos);
+                trim();
             }
             if (isFailing) {
                 LOG.info("Writing the history to {} works again.", path);
@@ -128,30 +156,91 @@ public final class HistoryDirectory {
             }
             isFailing = true;
             retryNanos = nowNanos + RETRY_NANOS;
-            writtenBytes = 0;
         }
     }
 
-    private void open(NavigableMap<Long, Segment> memory, long nowNanos, long wallMillis) throws IOException {
+    private void open(long newOriginMillis) throws IOException {
         close();
-        files.clear();
-        writingStartNanos = Long.MIN_VALUE;
         if (!Files.isDirectory(path)) {
             Files.createDirectories(path, withPermissions("rwx------"));
         }
         FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         lock = channel;
+        lock(channel);
+        followClock(newOriginMillis);
+        inheritFiles();
+        lockFile = FileIdentity.of(path.resolve(LOCK));
+    }
+
+    private void inheritFiles() throws IOException {
+        Set<Path> known = files.values().stream().map(SegmentFile::path).collect(Collectors.toSet());
         try (Stream<Path> all = Files.list(path)) {
-            lock(channel);
-            long ownStartNanos = memory.isEmpty() ? nowNanos : memory.firstKey();
-            all.forEach(file -> startMillis(file).ifPresent(millis -> {
-                long startNanos = nowNanos - TimeUnit.MILLISECONDS.toNanos(wallMillis - millis);
-                files.put(startNanos, new SegmentFile(file, file.toFile().length(), startNanos < ownStartNanos));
-            }));
-        } catch (IOException | UncheckedIOException failed) {
-            close();
-            throw failed;
+            all.filter(file -> !known.contains(file)).forEach(file -> startOf(file, originMillis)
+                    .ifPresent(start -> files.putIfAbsent(
+                            start, new SegmentFile(file, file.toFile().length(), true))));
         }
+    }
+
+    /** Stops offering the files that somebody has removed or emptied, and has those in memory written again. */
+    private void forgetMissingFiles() {
+        checkNanos = nowNanos + CHECK_NANOS;
+        int before = files.size();
+        files.values().removeIf(file -> Files.notExists(file.path()) || (file.bytes() > 0 && isEmpty(file.path())));
+        if (files.size() < before) {
+            LOG.warn(
+                    "{} of the history's files were deleted, moved or emptied in {}. The server writes again what it still has in memory, and the rest is missing from the history. Locks are not affected.",
+                    before - files.size(),
+                    path);
+            writingStartNanos = Long.MIN_VALUE;
+        }
+    }
+
+    private static boolean isEmpty(Path file) {
+        return Files.exists(file) && file.toFile().length() == 0;
+    }
+
+    /**
+     * Takes the new time for the right one if the clock has been set. The names of inherited files are then believed,
+     * unless they would put a file after this process's start, which shows that the earlier clock was wrong as well.
+     */
+    private void followClock(long newOriginMillis) throws IOException {
+        long shiftNanos = TimeUnit.MILLISECONDS.toNanos(newOriginMillis - originMillis);
+        if (Math.abs(newOriginMillis - originMillis) > JUMP_MILLIS && !files.isEmpty()) {
+            boolean areNamesRight =
+                    newestInheritedNanos().stream().allMatch(start -> start - shiftNanos < ownStartNanos);
+            // Go in the order in which no file takes a name that another still has.
+            for (long start : List.copyOf(shiftNanos > 0 ? files.descendingKeySet() : files.keySet())) {
+                SegmentFile file = Objects.requireNonNull(files.get(start));
+                if (!file.isInherited() || (!areNamesRight && start < ownStartNanos)) {
+                    files.put(start, renamed(file, pathOf(start, newOriginMillis)));
+                }
+            }
+            files.values().removeIf(SegmentFile::isInherited);
+            originMillis = newOriginMillis;
+            inheritFiles();
+        }
+        originMillis = newOriginMillis;
+    }
+
+    private static SegmentFile renamed(SegmentFile file, Path to) throws IOException {
+        try {
+            return new SegmentFile(Files.move(file.path(), to), file.bytes(), false);
+        } catch (FileAlreadyExistsException | NoSuchFileException takenOrGone) {
+            return new SegmentFile(file.path(), file.bytes(), false);
+        }
+    }
+
+    /** Returns the start of the newest inherited file that is not dated in the future. */
+    private Optional<Long> newestInheritedNanos() {
+        return files.headMap(ownStartNanos, false).descendingMap().entrySet().stream()
+                .filter(file -> file.getValue().isInherited())
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private Path pathOf(long startNanos, long originMillis) {
+        return path.resolve(
+                NAME.format(Instant.ofEpochMilli(originMillis + TimeUnit.NANOSECONDS.toMillis(startNanos))));
     }
 
     /**
@@ -187,37 +276,41 @@ public final class HistoryDirectory {
         }
     }
 
-    private static OptionalLong startMillis(Path file) {
+    private static OptionalLong startOf(Path file, long originMillis) {
         try {
-            return OptionalLong.of(
-                    NAME.parse(file.getFileName().toString(), Instant::from).toEpochMilli());
+            long millis =
+                    NAME.parse(file.getFileName().toString(), Instant::from).toEpochMilli();
+            return OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(millis - originMillis));
         } catch (DateTimeParseException notOurs) {
             return OptionalLong.empty();
         }
     }
 
+    /** Appends to the segment's file, or writes all of it if the file is not as the last write left it. */
     private void write(Segment segment) throws IOException {
-        if (segment.startNanos() != writingStartNanos) {
-            writingStartNanos = segment.startNanos();
-            writtenBytes = 0;
-        }
+        writingStartNanos = segment.startNanos();
+        Optional<SegmentFile> known =
+                Optional.ofNullable(files.get(writingStartNanos)).filter(file -> !file.isInherited());
+        Path file = known.map(SegmentFile::path).orElseGet(() -> pathOf(writingStartNanos, originMillis));
+        int writtenBytes = known.filter(own -> own.bytes() == file.toFile().length())
+                .map(own -> (int) own.bytes())
+                .orElse(0);
         ByteString rest = segment.bytes().substring(writtenBytes);
         freeSpaceFor(rest.size());
         if (segment.bytes().size() > limits.diskBytes()) {
             writingStartNanos++;
             throw new IOException("a single file would exceed --history-size; raise that limit");
         }
-        Path file =
-                path.resolve(NAME.format(Instant.ofEpochMilli(segment.header().startWallMillis())));
-        files.put(segment.startNanos(), new SegmentFile(file, segment.bytes().size(), true));
         if (writtenBytes == 0) {
+            files.values().removeIf(replaced -> replaced.path().equals(file));
             Files.deleteIfExists(file);
             Files.createFile(file, withPermissions("rw-------"));
         }
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.APPEND)) {
             rest.writeTo(out);
+        } finally {
+            files.put(writingStartNanos, new SegmentFile(file, file.toFile().length(), false));
         }
-        writtenBytes = segment.bytes().size();
     }
 
     /**
@@ -237,9 +330,16 @@ public final class HistoryDirectory {
         hasDeletedInVain = false;
     }
 
-    private void trim(long nowNanos) throws IOException {
-        while (!files.isEmpty() && files.firstKey() < nowNanos - limits.age().toNanos()) {
-            delete(files.firstKey());
+    /**
+     * Deletes the files that exceed the limits. The time for which the server was down does not count towards the age of
+     * an inherited file here, because a wrong clock at the start would otherwise delete the whole history.
+     */
+    private void trim() throws IOException {
+        long downNanos = ownStartNanos - newestInheritedNanos().orElse(ownStartNanos);
+        for (long start : List.copyOf(files.headMap(oldestNanos()).keySet())) {
+            if (!Objects.requireNonNull(files.get(start)).isInherited() || start + downNanos < oldestNanos()) {
+                delete(start);
+            }
         }
         long bytes = files.values().stream().mapToLong(SegmentFile::bytes).sum();
         if (bytes > limits.diskBytes()) {
@@ -266,14 +366,14 @@ public final class HistoryDirectory {
     }
 
     /**
-     * Returns all history files except the one being written, in the order of deletion: first those that are dated in
-     * the future and so are never sent to observers, then the oldest.
+     * Returns all history files except the one being written, in the order of deletion: first those that are not sent
+     * to observers, then the oldest.
      */
     private List<Map.Entry<Long, SegmentFile>> finished() {
         return files.entrySet().stream()
                 .filter(file -> file.getKey() != writingStartNanos)
                 .map(Map.Entry::copyOf)
-                .sorted(Comparator.comparing(file -> file.getValue().isOffered()))
+                .sorted(Comparator.comparing(this::isOffered))
                 .toList();
     }
 
@@ -292,7 +392,16 @@ public final class HistoryDirectory {
     }
 
     private Stream<Map.Entry<Long, SegmentFile>> offered() {
-        return files.entrySet().stream().filter(file -> file.getValue().isOffered());
+        return files.entrySet().stream().filter(this::isOffered);
+    }
+
+    /** An inherited file is not sent to observers while the clock makes it too old, or later than this start. */
+    private boolean isOffered(Map.Entry<Long, SegmentFile> file) {
+        return !file.getValue().isInherited() || (file.getKey() >= oldestNanos() && file.getKey() < ownStartNanos);
+    }
+
+    private long oldestNanos() {
+        return nowNanos - limits.age().toNanos();
     }
 
     ByteString read(long startNanos, int offset, int length) {
@@ -312,6 +421,7 @@ public final class HistoryDirectory {
     void close() {
         try (FileChannel _ = lock) {
             lock = null;
+            lockFile = null;
         } catch (IOException failed) {
             LOG.debug("The lock on {} could not be released, and stays until the process exits.", path, failed);
         }

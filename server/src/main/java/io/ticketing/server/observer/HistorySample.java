@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param missed the number of events that were skipped before the first event
  * @param changed the changed keys, or null if the rate limit postpones them to a later sample
+ * @param followsGap whether no sample was taken for a while before this one, which then has all keys
  * @param all all keys if a new history segment begins or this node has become the leader; otherwise null
  */
 record HistorySample(
@@ -20,6 +21,7 @@ record HistorySample(
         long missed,
         @Nullable List<KeySnapshot> changed,
         List<Key> gone,
+        boolean followsGap,
         @Nullable List<KeySnapshot> all) {
     /**
      * Returns whether the node is a single server or the leader. The history stores keys only while this is true,

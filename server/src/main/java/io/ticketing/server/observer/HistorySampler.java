@@ -27,6 +27,9 @@ final class HistorySampler {
     private static final long SECOND = 1_000_000_000L;
     private static final long EVERY_NANOS = SECOND / 2;
 
+    /** A writer that has been behind for this long is not just busy. */
+    private static final long STALL_NANOS = 5 * SECOND;
+
     private final Mirror mirror = new Mirror(this::changed);
     private final StateFeed feed;
     private final EventRing ring;
@@ -45,6 +48,7 @@ final class HistorySampler {
     private long keysDueNanos;
     private boolean isMirrorRecent;
     private boolean hasWarned;
+    private int skippedSamples;
 
     HistorySampler(LockSource lockLoop, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
         this.feed = new StateFeed(lockLoop, limits.perSecond(), limits.maxKeys());
@@ -104,7 +108,16 @@ final class HistorySampler {
         dueNanos = figures.getClock().getMonotonicNanos() + EVERY_NANOS;
         if (!writer.isBehind()) {
             writer.write(collect(figures, newestEvent, Math.ceilDiv(limits.perSecond(), 2)));
+        } else if (++skippedSamples == STALL_NANOS / EVERY_NANOS) {
+            LOG.warn(
+                    "The history has not been written for {} s, and has a gap until writing resumes. Check its disk. Locks are not affected.",
+                    STALL_NANOS / SECOND);
         }
+    }
+
+    /** Returns whether the history's thread has not kept up for seconds, usually because its disk hangs. */
+    boolean isStalled() {
+        return skippedSamples >= STALL_NANOS / EVERY_NANOS;
     }
 
     /** Writes all pending changes to the history, because the server is stopping. */
@@ -119,12 +132,15 @@ final class HistorySampler {
         long nowNanos = figures.getClock().getMonotonicNanos();
         boolean decides = HistorySample.isLeaderOrSingle(figures);
         boolean tookOver = decides && (last == null || !HistorySample.isLeaderOrSingle(last));
+        boolean followsGap = isStalled();
+        boolean needsAll = tookOver || followsGap;
+        skippedSamples = 0;
         last = figures;
         long firstWanted = nextEvent;
         List<RingEntry> events = takeEvents(newestEvent, maxEvents);
         long missed = nextEvent - firstWanted - events.size();
-        if ((nowNanos < keysDueNanos || !isMirrorRecent) && !tookOver) {
-            return new HistorySample(figures, events, missed, null, List.of(), null);
+        if ((nowNanos < keysDueNanos || !isMirrorRecent) && !needsAll) {
+            return new HistorySample(figures, events, missed, null, List.of(), false, null);
         }
         Set<Key> keys = decides ? pending.keySet() : Set.of();
         pending = new HashMap<>();
@@ -136,7 +152,8 @@ final class HistorySampler {
                 missed,
                 keys.stream().map(mirror::find).filter(Objects::nonNull).toList(),
                 keys.stream().filter(key -> mirror.find(key) == null).toList(),
-                writer.takeFullStateRequest() || tookOver ? all.toList() : null);
+                followsGap,
+                writer.takeFullStateRequest() || needsAll ? all.toList() : null);
     }
 
     private List<RingEntry> takeEvents(long newest, int max) {

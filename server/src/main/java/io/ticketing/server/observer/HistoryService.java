@@ -1,7 +1,10 @@
 package io.ticketing.server.observer;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ReadHistory;
+import io.ticketing.observer.proto.Refused;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.loop.LockSource;
 import java.util.Set;
@@ -96,8 +99,18 @@ final class HistoryService {
         lockLoop.execute(() -> sampler.feed().activate(KeyScope.ALL));
     }
 
+    /** Sends the history, or refuses at once if the request would only wait in a queue that nothing empties. */
     void send(Channel channel, ReadHistory wanted) {
-        writer.send(wanted, channel, lockLoop.nowNanos());
+        if (sampler.isStalled()) {
+            Refused.Builder refused = Refused.newBuilder()
+                    .setText("The server cannot send its history, because it has not been able to write it for several"
+                            + " seconds. Check the disk of its --history directory. Locks are not affected.");
+            var _ = channel.writeAndFlush(
+                            ObserverReply.newBuilder().setRefused(refused).build())
+                    .addListener(ChannelFutureListener.CLOSE);
+        } else {
+            writer.send(wanted, channel, lockLoop.nowNanos());
+        }
     }
 
     /** Returns how far the history goes back, or 0 while it is empty. */

@@ -105,6 +105,10 @@ final class HistoryWriter {
     private void store(HistorySample sample) throws IOException {
         Clock clock = sample.figures().getClock();
         long nowNanos = clock.getMonotonicNanos();
+        if (sample.followsGap()) {
+            // Readers show a gap where a segment does not begin at the end of the one before.
+            last = null;
+        }
         if (last == null) {
             beginSegment(sample);
         }

@@ -8,6 +8,7 @@ import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.SignalBlock;
 import io.ticketing.recording.SignalEntry;
+import io.ticketing.server.endtoend.LogLines;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryStoreTest {
     private static final long SECOND = 1_000_000_000L;
@@ -159,6 +162,74 @@ class HistoryStoreTest {
 
         assertThat(segments(second).subList(0, before.size())).isEqualTo(before);
         assertThat(second.startNanos()).hasValue(-79 * SECOND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-365, 365})
+    void aWrongClockAtTheStartCostsNothingOnceItIsCorrected(int days) throws IOException {
+        HistoryStore first = run(history(80_000, 80_000, 8), 100);
+        long before = bytes(first);
+        first.close();
+        now = 0;
+        wallMillis += Duration.ofDays(days).toMillis();
+        HistoryStore second = run(history(80_000, 80_000, 8), 100);
+        assertThat(second.startNanos()).hasValue(SECOND);
+
+        wallMillis -= Duration.ofDays(days).toMillis();
+
+        assertThat(run(second, 1).startNanos()).hasValue(-99 * SECOND);
+        second.close();
+        now = 0;
+        HistoryStore third = run(history(80_000, 80_000, 8), 1);
+        assertThat(third.select(ALL, now))
+                .containsOnlyKeys(-200 * SECOND, -140 * SECOND, -100 * SECOND, -40 * SECOND, SECOND);
+        assertThat(bytes(third)).isGreaterThan(2 * before).isEqualTo(bytesOnDisk());
+    }
+
+    @Test
+    void aClockThatWasAheadBeforeTheRestartTooHidesNothingWhenItIsSetBack() throws IOException {
+        run(history(80_000, 80_000, 8), 100).close();
+        now = 0;
+        HistoryStore second = run(history(80_000, 80_000, 8), 10);
+
+        wallMillis -= Duration.ofHours(1).toMillis();
+
+        assertThat(run(second, 1).startNanos()).hasValue(-99 * SECOND);
+        assertThat(bytes(second)).isEqualTo(bytesOnDisk());
+    }
+
+    @Test
+    void theFilesFromBeforeALongStopAreNotSentAndAreDeletedWithinTheAge() throws IOException {
+        run(history(80_000, 80_000, 1), 50).close();
+        now = 0;
+        wallMillis += Duration.ofDays(3).toMillis();
+
+        HistoryStore second = run(history(80_000, 80_000, 1), 1);
+
+        assertThat(second.startNanos()).hasValue(SECOND);
+        assertThat(bytes(run(second, 61))).isEqualTo(bytesOnDisk());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void filesThatAreDeletedOrEmptiedAreReportedAndWrittenAgainFromMemory(boolean deletes) throws IOException {
+        HistoryStore history = run(history(8_000, 80_000, 60), 300);
+
+        try (LogLines log = new LogLines()) {
+            for (File file : folder.toFile().listFiles()) {
+                if (deletes) {
+                    Files.delete(file.toPath());
+                } else if (file.length() > 0) {
+                    Files.write(file.toPath(), new byte[0]);
+                }
+            }
+            run(history, 11);
+
+            assertThat(log.lines()).singleElement().asString().contains("were deleted, moved or emptied");
+        }
+        assertThat(history.startNanos().orElseThrow()).isGreaterThan(150 * SECOND);
+        assertThat(bytes(history)).isGreaterThan(6_500).isEqualTo(bytesOnDisk());
+        assertThat(HistoryDirectory.problemOf(folder).orElseThrow()).contains("another server uses it");
     }
 
     @Test

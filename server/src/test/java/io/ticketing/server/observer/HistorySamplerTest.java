@@ -204,7 +204,33 @@ class HistorySamplerTest {
         keep(stuck::add);
         fixture.pass(60);
 
+        Observer observer = fixture.observer();
+        observer.send(READ);
+
         assertThat(stuck).hasSize(4);
+        assertThat(observer.read().getLast().getRefused().getText()).contains("Check the disk");
+    }
+
+    @Test
+    void afterADiskHasHungTheHistoryBeginsAgainWithAllKeysAndCountsTheMissedEvents() throws IOException {
+        List<Runnable> stuck = new ArrayList<>();
+        AtomicBoolean hangs = new AtomicBoolean();
+        keep(task -> (hangs.get() ? (Executor) stuck::add : (Executor) Runnable::run).execute(task));
+        hangs.set(true);
+        fixture.pass(10);
+        hold(200);
+        fixture.pass(10);
+        hangs.set(false);
+        stuck.forEach(Runnable::run);
+        fixture.pass(1);
+
+        assertThat(kept(Signal.Snapshot.class).getFirst().keys()).hasSize(200);
+        List<Signal.Events> batches = kept(Signal.Events.class);
+        assertThat(batches.getFirst().missed()).isPositive();
+        assertThat(batches.stream()
+                        .mapToLong(batch -> batch.missed() + batch.events().size())
+                        .sum())
+                .isEqualTo(400);
     }
 
     @Test
