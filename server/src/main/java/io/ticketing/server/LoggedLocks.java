@@ -27,11 +27,12 @@ import org.slf4j.event.Level;
 
 /**
  * Connects the loop that handles lock requests to a Raft log on disk, so that every change to the locks is stored.
- * Cluster nodes use this class, and so does a single server with a data directory. One thread opens and closes it; the
- * other methods are thread-safe.
+ * Cluster nodes use this class, and so does a single server with a data directory. This class is thread-safe.
  */
 final class LoggedLocks {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedLocks.class);
+
+    private static final long RESCUE_SECONDS = 60;
 
     private final ClusterConfig cluster;
     private final Clocks clocks;
@@ -71,9 +72,12 @@ final class LoggedLocks {
      *
      * @throws IOException with a message for the user
      */
-    void open() throws IOException {
-        directory = DataDirectory.open(cluster);
-        raft = RaftNodeFactory.start(cluster, replica, new Events(), clocks.nanoTime());
+    synchronized void open() throws IOException {
+        DataDirectory locked = DataDirectory.open(cluster);
+        directory = locked;
+        RaftNode started = RaftNodeFactory.start(cluster, replica, new Events(), clocks.nanoTime());
+        raft = started;
+        started.keep(locked);
     }
 
     /** Returns a future that completes when this server first becomes leader, after it has applied the whole log. */
@@ -90,7 +94,7 @@ final class LoggedLocks {
 
     /** See {@link ServingMode#prepareToStop}. */
     void prepareToStop() {
-        log().filter(RaftNode::isOpen).ifPresent(log -> {
+        log().filter(log -> log.isOpen() && !log.hasLostFiles()).ifPresent(log -> {
             drain().join();
             log.prepareToStop();
         });
@@ -113,7 +117,11 @@ final class LoggedLocks {
                 });
     }
 
-    void close() {
+    /** Closes the log. If its files were lost, this writes them again and completes {@link #broken}. */
+    synchronized void close() {
+        if (closing) {
+            return;
+        }
         closing = true;
         log().ifPresent(RaftNode::close);
         if (directory != null) {
@@ -123,6 +131,11 @@ final class LoggedLocks {
                 LOG.warn("Cannot close the data directory {}: {}", cluster.dataDirectory(), failed.getMessage());
             }
         }
+        log().flatMap(RaftNode::rescueData).ifPresent(outcome -> {
+            if (!broken.complete(outcome)) {
+                LOG.error("{}", outcome);
+            }
+        });
     }
 
     /** Stands in for the Raft log, which is opened after the loop has been created. */
@@ -192,8 +205,20 @@ final class LoggedLocks {
         }
 
         @Override
+        public void filesLost(String cause) {
+            LOG.error("{} The server confirms nothing more, and tries to write its data again.", cause);
+            loop.execute(loop::stop);
+            String unfinished = cause + " The server has not been able to write its data again within "
+                    + RESCUE_SECONDS + " s. Check its disk, and do not start it before the longest lease of your"
+                    + " clients has passed.";
+            var _ = broken.completeOnTimeout(unfinished, RESCUE_SECONDS, TimeUnit.SECONDS);
+            Thread.ofPlatform().daemon().name("ticketing-rescue").start(LoggedLocks.this::close);
+        }
+
+        /** Lost files make Ratis fail in many ways, and none of those names the cause. */
+        @Override
         public void broken(String sentence) {
-            if (!closing) {
+            if (!closing && log().filter(RaftNode::hasLostFiles).isEmpty()) {
                 broken.complete(sentence);
             }
         }

@@ -281,7 +281,8 @@ public final class TicketingServer implements AutoCloseable {
 
     /**
      * Returns a future that completes with a message for the user if the server fails fatally, because it ran out of
-     * memory or cannot read or write its log. The caller must then close the server.
+     * memory, cannot read or write its log, or has lost its files. The caller must then close the server. A loss that
+     * {@link #close} discovers completes the future too.
      */
     public CompletionStage<String> broken() {
         return mode.broken();

@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.FileIdentity;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.file.WholeFile;
@@ -14,6 +15,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -28,10 +30,14 @@ public final class DataDirectory implements AutoCloseable {
     private static final Pattern ADDRESS_NAME = Pattern.compile(".+-\\d{3,5}");
     private static final int MAX_OWNER_BYTES = 64 << 10;
 
-    private final FileChannel channel;
+    private final ClusterConfig cluster;
+    private FileChannel channel;
+    private FileIdentity lockFile;
 
-    private DataDirectory(FileChannel channel) {
+    private DataDirectory(ClusterConfig cluster, FileChannel channel) throws IOException {
+        this.cluster = cluster;
         this.channel = channel;
+        this.lockFile = FileIdentity.of(cluster.dataDirectory().resolve(LOCK));
     }
 
     /**
@@ -53,7 +59,7 @@ public final class DataDirectory implements AutoCloseable {
             checkOwner(directory, ownerOf(cluster));
             lock(channel, directory);
             claim(directory, ownerOf(cluster));
-            return new DataDirectory(channel);
+            return new DataDirectory(cluster, channel);
         } catch (IOException refused) {
             channel.close();
             throw refused;
@@ -271,8 +277,22 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** Locks and claims the directory again if the files for that are gone, and returns those files. */
+    synchronized List<Path> writeMissingFiles() throws IOException {
+        List<Path> written = new ArrayList<>(NodeFiles.writeIfMissing(
+                cluster.dataDirectory().resolve(OWNER), WholeFile.Contents.of(ownerOf(cluster))));
+        if (!lockFile.isInPlace()) {
+            channel.close();
+            channel = FileChannel.open(lockFile.path(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            lock(channel, cluster.dataDirectory());
+            lockFile = FileIdentity.of(lockFile.path());
+            written.add(lockFile.path());
+        }
+        return written;
+    }
+
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         channel.close();
     }
 }

@@ -1,6 +1,5 @@
 package io.ticketing.server.raft;
 
-import io.ticketing.file.WholeFile;
 import io.ticketing.net.BlockingDialer;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
@@ -8,7 +7,6 @@ import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.Replica;
-import io.ticketing.server.replica.SnapshotCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -26,7 +24,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Starts a new generation of a cluster, which means a fresh start that nodes with older data can never take part in. It
@@ -200,31 +198,20 @@ public final class GenerationBootstrap implements AutoCloseable {
                         Stream.of(aboveToken, replica.highestToken()))
                 .max(Long::compareUnsigned)
                 .orElseThrow();
-        Path current = NodeFiles.of(cluster).directory();
-        NodeFiles staged = new NodeFiles(Files.createTempDirectory(cluster.dataDirectory(), "new-history-"));
+        StagedData staged = new StagedData(cluster);
         fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, holders));
-        Files.createDirectories(RaftSettings.directoryOf(cluster));
-        Optional<Path> kept = Optional.empty();
-        if (Files.exists(current)) {
-            Path aside = Files.createTempDirectory(cluster.dataDirectory(), "given-up-");
-            Files.move(current, aside.resolve(current.getFileName()));
-            kept = Optional.of(aside);
-        }
-        Files.move(staged.directory(), current);
-        WholeFile.flushDirectory(RaftSettings.directoryOf(cluster));
+        Optional<Path> kept = staged.install();
         try (Stream<Path> all = Files.walk(cluster.dataDirectory().toRealPath())) {
             giveToOwner(all.toList());
         }
         return kept;
     }
 
-    private void fill(NodeFiles files, Replica.Copy state) throws IOException {
+    private void fill(StagedData staged, Replica.Copy state) throws IOException {
         long firstTerm = Generations.firstTermAfter(term, Clocks.system().since2026());
         long index = state.progress().appliedIndex();
-        Path snapshot = Files.createDirectory(files.snapshots())
-                .resolve(SimpleStateMachineStorage.getSnapshotFileName(firstTerm, index));
-        WholeFile.write(snapshot, out -> SnapshotCodec.write(state, out));
-        RaftMetadataFiles metadata = new RaftMetadataFiles(Files.createDirectory(files.log()));
+        staged.writeSnapshot(TermIndex.valueOf(firstTerm, index), state);
+        RaftMetadataFiles metadata = staged.metadata();
         metadata.writeTerm(firstTerm);
         RaftPeer self = RaftPeers.peer(cluster.slot(), cluster.self().raft());
         metadata.writeMembers(LogEntryProto.newBuilder()
@@ -232,7 +219,7 @@ public final class GenerationBootstrap implements AutoCloseable {
                 .setIndex(index)
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(self.getRaftPeerProto()))
                 .build());
-        grantAgesIn(files).write(GrantTimes.of(state.holders(), System.nanoTime()));
+        grantAgesIn(staged.files()).write(GrantTimes.of(state.holders(), System.nanoTime()));
     }
 
     /**

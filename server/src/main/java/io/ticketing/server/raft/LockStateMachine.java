@@ -6,7 +6,12 @@ import io.ticketing.server.replica.NewerFormatException;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -21,6 +26,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -47,16 +53,29 @@ final class LockStateMachine extends BaseStateMachine {
     private final MemberAddresses addresses;
     private final String adviceAfterDamage;
     private final SnapshotStore store;
+    private final StorageGuard guard;
     private final SnapshotPolicy policy = new SnapshotPolicy();
+
+    /** Held while the replica and the last applied entry change, so that {@link #applied} sees both or neither. */
+    private final Object applying = new Object();
+
+    /**
+     * The state after the last applied entry.
+     *
+     * @param at that entry, or empty if none has been applied
+     */
+    record Applied(Optional<TermIndex> at, Replica.Copy state) {}
 
     LockStateMachine(
             Replica replica,
             RaftEventListener listener,
             LeadershipTracker leadership,
             MemberAddresses addresses,
+            StorageGuard guard,
             String adviceAfterDamage,
             LongSupplier nanoTime) {
         this.addresses = addresses;
+        this.guard = guard;
         this.adviceAfterDamage = adviceAfterDamage;
         this.replica = replica;
         this.listener = listener;
@@ -69,13 +88,48 @@ final class LockStateMachine extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
         super.initialize(server, groupId, storage);
         store.open(storage);
+        guard.begin();
         getLifeCycle().startAndTransition(() -> store.load().ifPresent(this::load), IOException.class);
     }
 
     private void load(SnapshotStore.Loaded snapshot) {
-        replica.load(snapshot.copy());
+        synchronized (applying) {
+            replica.load(snapshot.copy());
+            setLastAppliedTermIndex(snapshot.at());
+        }
         policy.begun();
-        setLastAppliedTermIndex(snapshot.at());
+        guard.snapshotLoaded(fileOf(Objects.requireNonNull(store.latest())));
+    }
+
+    private static SnapshotFile fileOf(SnapshotInfo snapshot) {
+        return new SnapshotFile(snapshot.getFiles().getFirst().getPath(), snapshot.getIndex());
+    }
+
+    Applied applied() {
+        synchronized (applying) {
+            return new Applied(
+                    Optional.ofNullable(getLastAppliedTermIndex()).filter(at -> at.getIndex() >= 0), replica.copy());
+        }
+    }
+
+    /** Writes the files with the cluster's members and their addresses. See {@link NodeFiles#writeIfMissing}. */
+    List<Path> writeMissingFiles(NodeFiles files) throws IOException {
+        List<Path> written = new ArrayList<>(addresses.writeIfMissing(files.memberAddresses()));
+        Optional<LogEntryProto> members = store.configuration();
+        if (members.isPresent()) {
+            written.addAll(new RaftMetadataFiles(files.log()).writeMembersIfMissing(members.get()));
+        }
+        return written;
+    }
+
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        return new AfterWrite(() -> guard.flushed(index));
+    }
+
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        return new AfterWrite(guard.truncating(index)::run);
     }
 
     /** Prepares for a snapshot from the leader. Ratis calls this before it replaces the local snapshot directory. */
@@ -88,6 +142,7 @@ final class LockStateMachine extends BaseStateMachine {
         }
         store.awaitWriter();
         getLifeCycle().transition(LifeCycle.State.PAUSING);
+        guard.replacingSnapshot();
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
@@ -104,8 +159,11 @@ final class LockStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto proto = transaction.getLogEntry();
         LogEntry entry = decoded(proto);
-        boolean counted = replica.apply(entry, proto.getIndex(), nanoTime.getAsLong());
-        updateLastAppliedTermIndex(proto.getTerm(), proto.getIndex());
+        boolean counted;
+        synchronized (applying) {
+            counted = replica.apply(entry, proto.getIndex(), nanoTime.getAsLong());
+            updateLastAppliedTermIndex(proto.getTerm(), proto.getIndex());
+        }
         listener.applied(entry, proto.getIndex(), counted);
         policy.applied(proto.getSerializedSize());
         if (policy.isDue(store.latestBytes()) && !store.isWriting()) {
@@ -118,7 +176,8 @@ final class LockStateMachine extends BaseStateMachine {
 
     private CompletionStage<?> beginSnapshot() {
         policy.begun();
-        return store.begin(getLastAppliedTermIndex(), replica::copy);
+        // After a loss, the path may lead to somebody else's directory.
+        return guard.check().isPresent() ? DONE : store.begin(getLastAppliedTermIndex(), replica::copy);
     }
 
     /**
@@ -150,8 +209,10 @@ final class LockStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        super.notifyTermIndexUpdated(term, index);
-        replica.skipTo(index);
+        synchronized (applying) {
+            super.notifyTermIndexUpdated(term, index);
+            replica.skipTo(index);
+        }
     }
 
     @Override
@@ -178,7 +239,11 @@ final class LockStateMachine extends BaseStateMachine {
             store.finish();
         }
         SnapshotInfo newest = store.latest();
-        return newest == null ? RaftLog.INVALID_LOG_INDEX : newest.getIndex();
+        if (newest == null || guard.loss().isPresent()) {
+            return RaftLog.INVALID_LOG_INDEX;
+        }
+        guard.snapshotTaken(fileOf(newest));
+        return newest.getIndex();
     }
 
     @Override

@@ -44,12 +44,21 @@ final class MemberAddresses {
         members.forEach(member -> lines.add(member.getId().toStringUtf8() + " " + member.getAddress()));
         try {
             if (lines.size() > written) {
-                WholeFile.write(file, String.join("\n", new TreeSet<>(lines)) + "\n");
+                WholeFile.write(file, contents());
                 written = lines.size();
             }
         } catch (IOException failed) {
             LOG.warn("Cannot write {}: {}", file, failed.getMessage());
         }
+    }
+
+    /** See {@link NodeFiles#writeIfMissing}. */
+    synchronized List<Path> writeIfMissing(Path to) throws IOException {
+        return written == 0 ? List.of() : NodeFiles.writeIfMissing(to, contents());
+    }
+
+    private WholeFile.Contents contents() {
+        return WholeFile.Contents.of(String.join("\n", new TreeSet<>(lines)) + "\n");
     }
 
     boolean has(RaftPeerId id, HostPort address) {

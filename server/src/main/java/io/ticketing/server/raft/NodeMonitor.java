@@ -3,12 +3,14 @@ package io.ticketing.server.raft;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.replica.GrantTimes;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,7 @@ final class NodeMonitor implements AutoCloseable {
     private static final long TRANSFER_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int THREADS = 3;
 
+    private final NodeFiles files;
     private final int slot;
     private final boolean isSingleServer;
     private final int configuredNodes;
@@ -47,6 +50,7 @@ final class NodeMonitor implements AutoCloseable {
     private long nextTransferNanos;
 
     NodeMonitor(ClusterConfig cluster, StatusReader status, RaftNodeComponents components, IntConsumer handOverTo) {
+        this.files = NodeFiles.of(cluster);
         this.slot = cluster.slot();
         this.isSingleServer = cluster.isSingleServer();
         this.configuredNodes = cluster.nodes().size();
@@ -64,6 +68,16 @@ final class NodeMonitor implements AutoCloseable {
         every(DISK_MILLIS, this::checkDisk);
         every(HEALTH_MILLIS, this::checkHealth);
         every(HEALTH_MILLIS, this::markGrants);
+        every(HEALTH_MILLIS, components.guard()::check);
+    }
+
+    /** Keeps the directory locked and claimed, even if its files are deleted. */
+    void keep(DataDirectory directory) {
+        every(DISK_MILLIS, () -> {
+            if (components.guard().check().isEmpty()) {
+                restore(directory::writeMissingFiles);
+            }
+        });
     }
 
     private void every(long millis, Runnable job) {
@@ -109,14 +123,32 @@ final class NodeMonitor implements AutoCloseable {
     }
 
     private void checkDisk() {
-        components.disk().measure();
+        if (components.guard().check().isEmpty()) {
+            restore(() -> components.safetyRules().writeMissingFiles(files));
+            restore(() -> components.machine().writeMissingFiles(files));
+            components.disk().measure();
+        }
         saveGrantAges();
+    }
+
+    private static void restore(CheckedSupplier<List<Path>, IOException> writer) {
+        try {
+            for (Path file : writer.get()) {
+                LOG.warn(
+                        "{} was missing, and the server has written it again. Keep clean-up jobs away from the data"
+                                + " directory.",
+                        file);
+            }
+        } catch (IOException failed) {
+            LOG.debug("Cannot write a missing file again: {}", failed.toString());
+        }
     }
 
     private void saveGrantAges() {
         markGrants();
         try {
-            if (components.replica().holderCount() > 0) {
+            if (components.replica().holderCount() > 0
+                    && components.guard().loss().isEmpty()) {
                 components.grantAges().write(components.replica().grantTimes());
             }
         } catch (IOException failed) {

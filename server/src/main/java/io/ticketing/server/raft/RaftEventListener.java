@@ -45,6 +45,14 @@ public interface RaftEventListener {
     void afterTransfer();
 
     /**
+     * Called once when the log or the snapshot is no longer in the data directory. The node confirms nothing from now
+     * on. It must be closed, on another thread, and then {@linkplain RaftNode#rescueData rescued}.
+     *
+     * @param cause a sentence that says what is gone
+     */
+    void filesLost(String cause);
+
+    /**
      * Called when the log has failed and the node must stop.
      *
      * @param sentence a message for the operator: what happened and what to do

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The two metadata files that Ratis keeps next to the log: the current term with the vote, and the cluster's
@@ -69,7 +71,27 @@ final class RaftMetadataFiles {
 
     /** Sets the current term, and marks the node's vote in that term as already used. */
     void writeTerm(long term) throws IOException {
-        WholeFile.write(votes, "term=" + term + "\nvotedFor=nobody\n");
+        WholeFile.write(votes, usedVote(term));
+    }
+
+    /** Like {@link #writeTerm}, but see {@link NodeFiles#writeIfMissing}. */
+    List<Path> writeTermIfMissing(long term) throws IOException {
+        return NodeFiles.writeIfMissing(votes, usedVote(term));
+    }
+
+    private static WholeFile.Contents usedVote(long term) {
+        return WholeFile.Contents.of("term=" + term + "\nvotedFor=nobody\n");
+    }
+
+    /** Reads the log entry in the configuration file, or returns null if there is no such file. */
+    @Nullable
+    LogEntryProto readMembers() throws IOException {
+        return Files.exists(members) ? LogEntryProto.parseFrom(Files.readAllBytes(members)) : null;
+    }
+
+    /** Like {@link #writeMembers}, but see {@link NodeFiles#writeIfMissing}. */
+    List<Path> writeMembersIfMissing(LogEntryProto configuration) throws IOException {
+        return NodeFiles.writeIfMissing(members, configuration::writeTo);
     }
 
     /** Writes this log entry to the configuration file. */

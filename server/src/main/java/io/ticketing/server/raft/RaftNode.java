@@ -6,6 +6,7 @@ import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
@@ -38,6 +39,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     private final RaftNodeComponents components;
     private final LeadershipTransfer transfer;
     private final NodeMonitor monitor;
+    private final DataRescue rescue;
     private final ClientId self = ClientId.randomId();
     private final AtomicLong lastCall = new AtomicLong();
 
@@ -53,6 +55,9 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         this.components = components;
         this.transfer = new LeadershipTransfer(cluster, server, status, components);
         this.monitor = new NodeMonitor(cluster, status, components, transfer::startTo);
+        this.rescue = new DataRescue(cluster, division, components);
+        components.guard().beforeFailedFlush(rescue::prepareBriefly);
+        components.guard().logOpened(status::firstIndex, status.flushIndex());
         EarlyElection early = new EarlyElection(division, components.statusClient(), components.safetyRules());
         components.safetyRules().begin(status, early::checkLeader, transfer::start);
         monitor.start();
@@ -164,9 +169,29 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         transfer.beforeStop();
     }
 
+    /** Keeps this node's data directory locked and claimed while the node runs, even if its files are deleted. */
+    public void keep(DataDirectory directory) {
+        monitor.keep(directory);
+    }
+
+    /** Checks the disk, and returns whether {@link RaftEventListener#filesLost} has been called. */
+    public boolean hasLostFiles() {
+        return components.guard().check().isPresent();
+    }
+
+    /**
+     * Writes the node's data again if its files were lost. Call it after this node and its data directory are closed.
+     *
+     * @return a message for the operator, or empty if nothing was lost
+     */
+    public Optional<String> rescueData() {
+        return components.guard().loss().map(rescue::finish);
+    }
+
     @Override
     public void close() {
         monitor.stop();
+        components.guard().check().ifPresent(rescue::prepare);
         try {
             server.close();
         } catch (IOException failed) {

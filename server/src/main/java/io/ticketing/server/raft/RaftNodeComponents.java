@@ -11,6 +11,8 @@ record RaftNodeComponents(
         RaftSafetyRules safetyRules,
         ClusterStatusClient statusClient,
         PeerMonitor peers,
+        LockStateMachine machine,
+        StorageGuard guard,
         DiskMonitor disk,
         GrantAgesFile grantAges,
         FatalErrorHandler fatalErrors,

@@ -87,7 +87,8 @@ public final class RaftNodeFactory {
         replica.mergeGrantTimes(grantAges.read(), nanoTime.getAsLong());
 
         RaftGroup group = RaftPeers.groupOf(cluster);
-        RaftSafetyRules rules = new RaftSafetyRules(files, disk, replica, nanoTime);
+        StorageGuard guard = new StorageGuard(cluster.dataDirectory(), files, listener::filesLost);
+        RaftSafetyRules rules = new RaftSafetyRules(files, disk, guard, replica, nanoTime);
         SocketSettings sockets = socketsWith.apply(rules);
         MemberAddresses addresses = new MemberAddresses(files.memberAddresses());
         sockets.peers().neverFallBackTo(addresses::has);
@@ -96,11 +97,12 @@ public final class RaftNodeFactory {
         boolean mayFound = !cluster.joins() && !stored.hasData();
         PeerMonitor peers = new PeerMonitor(cluster, client, rules, replica, handler, mayFound, nanoTime);
         LeadershipTracker leadership = new LeadershipTracker(listener, cluster.slot());
+        LockStateMachine machine = new LockStateMachine(
+                replica, listener, leadership, addresses, guard, LogOpenErrors.adviceAfterDamage(cluster), nanoTime);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeers.idOf(cluster.slot()))
                 .setGroup(cluster.joins() ? RaftPeers.withoutPeers(group) : group)
-                .setStateMachine(new LockStateMachine(
-                        replica, listener, leadership, addresses, LogOpenErrors.adviceAfterDamage(cluster), nanoTime))
+                .setStateMachine(machine)
                 .setProperties(RaftSettings.of(cluster))
                 .setParameters(sockets.parameters())
                 .setThreadGroup(handler.threads())
@@ -113,7 +115,18 @@ public final class RaftNodeFactory {
                 group,
                 server,
                 new RaftNodeComponents(
-                        replica, listener, leadership, rules, client, peers, disk, grantAges, handler, nanoTime));
+                        replica,
+                        listener,
+                        leadership,
+                        rules,
+                        client,
+                        peers,
+                        machine,
+                        guard,
+                        disk,
+                        grantAges,
+                        handler,
+                        nanoTime));
     }
 
     /**

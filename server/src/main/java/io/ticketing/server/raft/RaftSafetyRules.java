@@ -5,6 +5,9 @@ import io.ticketing.server.raft.rpc.RpcHooks;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class RaftSafetyRules implements RpcHooks {
     private final NodeFiles files;
     private final DiskMonitor disk;
+    private final StorageGuard guard;
     private final TermCeiling ceiling;
     private final Replica replica;
     private final LongSupplier nanoTime;
@@ -38,9 +42,11 @@ final class RaftSafetyRules implements RpcHooks {
     private volatile boolean shutdownRequested;
     private volatile OptionalLong caughtUpNanos = OptionalLong.empty();
 
-    RaftSafetyRules(NodeFiles files, DiskMonitor disk, Replica replica, LongSupplier nanoTime) throws IOException {
+    RaftSafetyRules(NodeFiles files, DiskMonitor disk, StorageGuard guard, Replica replica, LongSupplier nanoTime)
+            throws IOException {
         this.files = files;
         this.disk = disk;
+        this.guard = guard;
         this.ceiling = new TermCeiling(files.termCeiling());
         this.replica = replica;
         this.nanoTime = nanoTime;
@@ -80,11 +86,26 @@ final class RaftSafetyRules implements RpcHooks {
     }
 
     /** Lets the node vote from now on, including after a restart. */
-    void admit() throws IOException {
+    synchronized void admit() throws IOException {
         Files.deleteIfExists(files.notAdmitted());
         WholeFile.flushDirectory(files.directory());
         lowestTermToFollow = 0;
         isVoter = true;
+    }
+
+    /** Writes the files that limit this node's votes. See {@link NodeFiles#writeIfMissing}. */
+    synchronized List<Path> writeMissingFiles(NodeFiles to) throws IOException {
+        List<Path> written = new ArrayList<>(ceiling.writeIfMissing(to.termCeiling()));
+        if (!isVoter) {
+            written.addAll(NodeFiles.writeIfMissing(to.notAdmitted(), WholeFile.Contents.of("")));
+        }
+        written.addAll(new RaftMetadataFiles(to.log()).writeTermIfMissing(status().storedTerm()));
+        return written;
+    }
+
+    private void checkFiles() throws IOException {
+        var _ = guard.check();
+        guard.throwIfLost();
     }
 
     @Override
@@ -98,6 +119,7 @@ final class RaftSafetyRules implements RpcHooks {
         if (!isVoter) {
             throw new IOException("This node started without data, and does not vote yet.");
         }
+        checkFiles();
         // Check the disk first, because Ratis stops holding elections permanently if it fails to write a vote.
         disk.checkWritable();
         enter(term);
@@ -114,6 +136,7 @@ final class RaftSafetyRules implements RpcHooks {
         if (status().storedTerm() < term) {
             throw new IOException("This node has not written its vote to disk.");
         }
+        checkFiles();
         WholeFile.flushDirectory(files.log());
     }
 
@@ -123,7 +146,9 @@ final class RaftSafetyRules implements RpcHooks {
             throw new IOException("This node started without data, and no majority has confirmed this leader yet.");
         }
         activityCount.incrementAndGet();
+        guard.throwIfLost();
         if (term > status().term()) {
+            checkFiles();
             disk.checkWritable();
         }
         enter(term);
@@ -132,6 +157,7 @@ final class RaftSafetyRules implements RpcHooks {
 
     @Override
     public void beforeReceivingSnapshot() throws IOException {
+        checkFiles();
         files.deleteIncomingSnapshots();
     }
 
@@ -178,6 +204,7 @@ final class RaftSafetyRules implements RpcHooks {
                         && own.flushIndex() < request.getEntriesList().getLast().getIndex())) {
             throw new IOException("This node has not written the request to disk yet.");
         }
+        guard.throwIfLost();
         if (own.commitIndex() >= request.getLeaderCommit()) {
             caughtUp();
         }
@@ -213,7 +240,7 @@ final class RaftSafetyRules implements RpcHooks {
         StatusReader opened = status;
         return new NodeReport(
                         opened == null ? 0 : opened.term(),
-                        opened != null && isVoter,
+                        opened != null && isVoter && guard.loss().isEmpty(),
                         disk.state().flushNanos(),
                         replica.grantTimes(),
                         leaderHasEnded,

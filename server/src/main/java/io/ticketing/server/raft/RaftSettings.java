@@ -103,6 +103,8 @@ final class RaftSettings {
         // If this setting were on, Ratis would append on another thread, outside the monitor that FollowerWriteLock
         // holds around the append.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
+        // With this setting off, Ratis waits for the state machine after its own flush, which AfterWrite relies on.
+        RaftServerConfigKeys.Log.StateMachineData.setSync(properties, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SNAPSHOT_CHUNK);

@@ -69,6 +69,7 @@ final class SnapshotStore {
         storage.init(raftStorage);
         metadata = new RaftMetadataFiles(
                 raftStorage.getStorageDir().getCurrentDir().toPath());
+        members = metadata.readMembers();
         incoming = raftStorage.getStorageDir().getTmpDir().toPath();
         WholeFile.tidy(storage.getSnapshotFile(0, 0).toPath().resolveSibling("."));
     }
@@ -76,6 +77,11 @@ final class SnapshotStore {
     /** Records the most recently applied configuration entry. */
     void setConfiguration(LogEntryProto configuration) {
         members = configuration;
+    }
+
+    /** Returns the most recently applied configuration entry, if any. Any thread may call this. */
+    Optional<LogEntryProto> configuration() {
+        return Optional.ofNullable(members);
     }
 
     StateMachineStorage storage() {

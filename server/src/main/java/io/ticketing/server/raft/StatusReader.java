@@ -90,6 +90,11 @@ final class StatusReader {
                 .orElse(TermIndex.INITIAL_VALUE);
     }
 
+    /** Returns the index of the oldest entry that has not been purged, or -1 if there is none. */
+    long firstIndex() {
+        return division.getRaftLog().getStartIndex();
+    }
+
     /** Returns the index up to which the log is on disk. */
     long flushIndex() {
         return division.getRaftLog().getFlushIndex();

@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.slf4j.Logger;
@@ -59,7 +58,7 @@ final class StorageValidator {
      */
     private void restoreSnapshots() throws IOException {
         String aside = files.snapshots().getFileName() + ".tmp";
-        Optional<Path> newest = filesIn(files.directory()).stream()
+        Optional<Path> newest = NodeFiles.filesIn(files.directory()).stream()
                 .filter(path -> path.getFileName().toString().startsWith(aside))
                 .max(Comparator.naturalOrder());
         if (newest.isPresent() && Files.notExists(files.snapshots())) {
@@ -77,7 +76,7 @@ final class StorageValidator {
      */
     private void dropLogBeforeSnapshot(long lastLogged) throws IOException {
         if (lastLogged < newestSnapshot().map(SnapshotFile::index).orElse(-1L)) {
-            for (LogSegmentFile file : logFiles()) {
+            for (LogSegmentFile file : files.logSegments()) {
                 LOG.warn(
                         "{} is being deleted, because this node's snapshot is newer and contains all of it.",
                         file.path());
@@ -89,7 +88,7 @@ final class StorageValidator {
 
     /** Returns whether a log segment or a snapshot exists, whether valid or not. */
     boolean hasData() throws IOException {
-        return !logFiles().isEmpty() || newestSnapshot().isPresent();
+        return !files.logSegments().isEmpty() || newestSnapshot().isPresent();
     }
 
     private void repairMetadata() throws IOException {
@@ -140,7 +139,7 @@ final class StorageValidator {
     private List<LogEntryProto> entriesAfterSnapshot() throws IOException {
         long covered = newestSnapshot().map(SnapshotFile::index).orElse(-1L);
         List<LogEntryProto> entries = new ArrayList<>();
-        for (LogSegmentFile file : logFiles()) {
+        for (LogSegmentFile file : files.logSegments()) {
             file.entries().stream().filter(entry -> entry.getIndex() > covered).forEach(entries::add);
         }
         return entries;
@@ -158,7 +157,7 @@ final class StorageValidator {
             covered = snapshot.get().index();
         }
         long last = -1;
-        for (LogSegmentFile file : logFiles()) {
+        for (LogSegmentFile file : files.logSegments()) {
             last = checked(file, Math.max(covered, last));
         }
         return last;
@@ -174,25 +173,9 @@ final class StorageValidator {
         return file.check();
     }
 
-    private List<LogSegmentFile> logFiles() throws IOException {
-        return filesIn(files.log()).stream()
-                .flatMap(path -> LogSegmentFile.of(path).stream())
-                .sorted(Comparator.comparingLong(LogSegmentFile::first))
-                .toList();
-    }
-
     private Optional<SnapshotFile> newestSnapshot() throws IOException {
-        return filesIn(files.snapshots()).stream()
+        return NodeFiles.filesIn(files.snapshots()).stream()
                 .flatMap(path -> SnapshotFile.of(path).stream())
                 .max(Comparator.comparingLong(SnapshotFile::index));
-    }
-
-    private static List<Path> filesIn(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-        }
     }
 }

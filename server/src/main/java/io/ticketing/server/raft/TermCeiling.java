@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -38,6 +39,11 @@ final class TermCeiling {
         if (term > ceiling) {
             raise(term);
         }
+    }
+
+    /** See {@link NodeFiles#writeIfMissing}. */
+    synchronized List<Path> writeIfMissing(Path to) throws IOException {
+        return NodeFiles.writeIfMissing(to, WholeFile.Contents.of(ceiling + "\n"));
     }
 
     private synchronized void raise(long term) throws IOException {

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes that restart with no data or with old data while a lock is held. */
@@ -58,6 +60,22 @@ final class LostDataTest {
                 "ticketing_cluster_follower_last_contact_seconds{slot=");
         cluster.stop((emptied + 1) % TestCluster.SIZE);
         assertThat(cluster.acquire("other")).isGreaterThan(token);
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows does not let anybody remove the open files.")
+    void allNodesLoseTheirDirectoriesWhileTheyRunAndRestartWithTheLock() throws IOException {
+        for (int slot = 0; slot < TestCluster.SIZE; slot++) {
+            Files.move(cluster.dataOf(slot), directory.resolve("moved-" + slot));
+        }
+        for (int slot = 0; slot < TestCluster.SIZE; slot++) {
+            assertThat(cluster.awaitEnd(slot)).contains(cluster.dataOf(slot) + " was deleted or moved");
+        }
+
+        cluster.startAll();
+
+        assertThat(cluster.acquire("other")).isGreaterThan(token);
+        assertHeldAt(cluster.awaitLeader());
     }
 
     @Test

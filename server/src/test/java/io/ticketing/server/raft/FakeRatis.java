@@ -87,7 +87,11 @@ final class FakeRatis {
     RaftSafetyRules rules(NodeFiles files) throws IOException {
         Files.writeString(files.termCeiling(), "1000\n");
         RaftSafetyRules rules = new RaftSafetyRules(
-                files, new DiskMonitor(files, () -> Long.MAX_VALUE, () -> 0), new Replica(), () -> 0);
+                files,
+                new DiskMonitor(files, () -> Long.MAX_VALUE, () -> 0),
+                new StorageGuard(files.directory(), files, _ -> {}),
+                new Replica(),
+                () -> 0);
         rules.begin(
                 new StatusReader(division),
                 () -> {},

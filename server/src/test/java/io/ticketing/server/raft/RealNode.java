@@ -82,6 +82,14 @@ final class RealNode implements Closeable {
         node = start();
     }
 
+    /** Restarts a node whose files were lost, and returns what it told the operator. */
+    String rescue() throws IOException {
+        stop();
+        String outcome = node.rescueData().orElseThrow();
+        node = start();
+        return outcome;
+    }
+
     /** A request in flight, on a connection of its own. */
     interface Sent {
         RaftNettyServerReplyProto reply() throws IOException;
@@ -187,6 +195,11 @@ final class RealNode implements Closeable {
 
         @Override
         public void afterTransfer() {}
+
+        @Override
+        public void filesLost(String cause) {
+            failures.add(cause);
+        }
 
         @Override
         public void broken(String sentence) {

@@ -187,6 +187,9 @@ class SnapshotStoreTest {
         public void afterTransfer() {}
 
         @Override
+        public void filesLost(String cause) {}
+
+        @Override
         public void broken(String sentence) {}
     }
 }

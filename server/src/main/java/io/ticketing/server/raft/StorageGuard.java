@@ -1,0 +1,233 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.file.FileIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices that a running node's log or snapshot is no longer in its data directory. It checks after each flush, before
+ * the flush counts, so the node confirms nothing that a restart would not find. A loss is final. This class is
+ * thread-safe. See {@code docs/adr/0036-a-server-checks-its-files-after-each-flush.md}.
+ */
+final class StorageGuard {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageGuard.class);
+    private static final String WHILE_RUNNING = " while the server was running.";
+
+    private final Path dataDirectory;
+    private final NodeFiles files;
+    private final Consumer<String> lost;
+
+    /** The truncations of the log that Ratis has queued. Until they are done, the files match no known index. */
+    private final Set<Object> truncations = ConcurrentHashMap.newKeySet();
+
+    private volatile Optional<String> loss = Optional.empty();
+    private volatile @Nullable FileIdentity directory;
+    private volatile Consumer<String> beforeFailedFlush = _ -> {};
+    private volatile long flushedIndex = -1;
+    private LongSupplier firstIndex = () -> -1;
+    private Optional<SnapshotFile> snapshot = Optional.empty();
+    private boolean isReplacingSnapshot;
+    private @Nullable FileIdentity openSegment;
+
+    /** The closed segments that are newer than the snapshot, as of the last complete check. */
+    private List<Path> closedSegments = List.of();
+
+    /**
+     * Creates a guard that checks nothing until {@link #begin} is called.
+     *
+     * @param lost called once, with a sentence that says what is gone; it must not block
+     */
+    StorageGuard(Path dataDirectory, NodeFiles files, Consumer<String> lost) {
+        this.dataDirectory = dataDirectory;
+        this.files = files;
+        this.lost = lost;
+    }
+
+    /** Starts to watch the directory, which must exist by now. */
+    void begin() throws IOException {
+        directory = FileIdentity.of(files.directory());
+    }
+
+    /**
+     * Records the extent of the log that was found on the disk.
+     *
+     * @param first returns the index of the oldest entry that Ratis has not purged, or -1 if there is none
+     */
+    synchronized void logOpened(LongSupplier first, long lastIndex) {
+        firstIndex = first;
+        flushedIndex = Math.max(flushedIndex, lastIndex);
+    }
+
+    /** Records the newest snapshot. Call it before Ratis may delete what the snapshot replaces. */
+    synchronized void snapshotTaken(SnapshotFile newest) {
+        snapshot = Optional.of(newest);
+    }
+
+    /** Excuses missing files until {@link #snapshotLoaded}, because Ratis swaps them for the leader's snapshot. */
+    synchronized void replacingSnapshot() {
+        isReplacingSnapshot = true;
+    }
+
+    synchronized void snapshotLoaded(SnapshotFile loaded) {
+        snapshotTaken(loaded);
+        isReplacingSnapshot = false;
+        // Ratis drops its queued writes when it installs a snapshot.
+        truncations.clear();
+    }
+
+    /** Announces that the entries from this index on will be deleted. Run the result once they are. */
+    Runnable truncating(long index) {
+        Object truncation = new Object();
+        truncations.add(truncation);
+        return () -> truncated(truncation, index);
+    }
+
+    private synchronized void truncated(Object truncation, long index) {
+        flushedIndex = Math.min(flushedIndex, index - 1);
+        openSegment = null;
+        truncations.remove(truncation);
+    }
+
+    /**
+     * Checks that the entries up to this index are where a restart would find them. Call it on the thread that writes
+     * the log, after the flush.
+     *
+     * @throws IOException if they are not, or if that cannot be found out
+     */
+    void flushed(long index) throws IOException {
+        Optional<String> found = checkFlush(index);
+        if (found.isPresent()) {
+            beforeFailedFlush.accept(found.get());
+            throw new IOException(found.get());
+        }
+    }
+
+    private synchronized Optional<String> checkFlush(long index) throws IOException {
+        if (loss.isEmpty() && !isUnchanged()) {
+            search(index);
+        }
+        if (loss.isEmpty()) {
+            flushedIndex = index;
+        }
+        return loss;
+    }
+
+    /** Sets what runs before a flush fails for a loss. A leader's log closes at that failure, and forgets its entries. */
+    void beforeFailedFlush(Consumer<String> step) {
+        beforeFailedFlush = step;
+    }
+
+    private boolean isUnchanged() throws IOException {
+        return openSegment != null
+                && openSegment.isInPlace()
+                && snapshot.map(SnapshotFile::path).map(Files::exists).orElse(true)
+                && closedSegments.stream().allMatch(Files::exists);
+    }
+
+    /** Checks all files, and returns what is gone. An error that hides the files is not taken for a loss. */
+    synchronized Optional<String> check() {
+        try {
+            if (loss.isEmpty()) {
+                search(truncations.isEmpty() ? flushedIndex : -1);
+            }
+        } catch (IOException unknown) {
+            LOG.debug("Cannot check the files in {}: {}", dataDirectory, unknown.toString());
+        }
+        return loss;
+    }
+
+    /** Returns the result of the earlier checks, without touching the disk. */
+    Optional<String> loss() {
+        return loss;
+    }
+
+    /** Throws if an earlier check has found a loss. */
+    void throwIfLost() throws IOException {
+        Optional<String> found = loss;
+        if (found.isPresent()) {
+            throw new IOException(found.get());
+        }
+    }
+
+    /** Returns the index up to which this node may have told anybody that it has the log. */
+    long flushedIndex() {
+        return flushedIndex;
+    }
+
+    /** Returns whether the node's own directory is still at its path, although files may be missing from it. */
+    boolean isDirectoryInPlace() throws IOException {
+        FileIdentity own = directory;
+        return own == null || own.isInPlace();
+    }
+
+    private void search(long lastIndex) throws IOException {
+        // Look twice, because a listing can miss a file that Ratis is just renaming.
+        if (directory != null && whatIsGone(lastIndex).isPresent()) {
+            loss = whatIsGone(lastIndex);
+            loss.ifPresent(lost);
+        }
+    }
+
+    private Optional<String> whatIsGone(long lastIndex) throws IOException {
+        if (!isDirectoryInPlace()) {
+            String fate = Files.notExists(dataDirectory) ? " was deleted or moved" : " was emptied or replaced";
+            return Optional.of("The data directory " + dataDirectory + fate + WHILE_RUNNING);
+        }
+        if (isReplacingSnapshot) {
+            return Optional.empty();
+        }
+        Optional<Path> missing = snapshot.map(SnapshotFile::path).filter(Files::notExists);
+        if (missing.isPresent()) {
+            return Optional.of("The snapshot " + missing.get() + " was deleted or moved" + WHILE_RUNNING);
+        }
+        return lastIndex < 0 ? Optional.empty() : whatIsGoneOfLog(lastIndex);
+    }
+
+    private Optional<String> whatIsGoneOfLog(long lastIndex) throws IOException {
+        List<LogSegmentFile> segments = files.logSegments();
+        long covered = snapshot.map(SnapshotFile::index).orElse(-1L);
+        // Ask after the listing, because Ratis forgets a segment before it deletes the file.
+        long first = firstIndex.getAsLong();
+        long missing = firstMissing(segments, first < 0 ? covered + 1 : first);
+        if (missing <= lastIndex) {
+            return Optional.of(
+                    "The log file with entry " + missing + " was deleted or moved from " + files.log() + WHILE_RUNNING);
+        }
+        Optional<Path> open = segments.stream()
+                .filter(segment -> segment.last().isEmpty())
+                .map(LogSegmentFile::path)
+                .findFirst();
+        FileIdentity known = openSegment;
+        if (known == null || !open.equals(Optional.of(known.path()))) {
+            openSegment = open.isPresent() ? FileIdentity.of(open.get()) : null;
+        } else if (truncations.isEmpty() && !known.isInPlace() && Files.exists(known.path())) {
+            return Optional.of("The log file " + known.path() + " was replaced" + WHILE_RUNNING);
+        }
+        closedSegments = segments.stream()
+                .filter(segment -> segment.last().orElse(-1) > covered)
+                .map(LogSegmentFile::path)
+                .toList();
+        return Optional.empty();
+    }
+
+    /** Returns the first index from {@code from} on that is in none of the sorted segments. */
+    private static long firstMissing(List<LogSegmentFile> segments, long from) {
+        long next = from;
+        for (LogSegmentFile segment : segments) {
+            if (segment.first() <= next) {
+                next = Math.max(next, segment.last().orElse(Long.MAX_VALUE - 1) + 1);
+            }
+        }
+        return next;
+    }
+}
