@@ -14,11 +14,13 @@ import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,6 +62,7 @@ public final class RecordCommand extends BaseCommand {
 
     private volatile boolean isStopped;
     private boolean hasConnected;
+    private Optional<Problem> reportedLoss = Optional.empty();
 
     @Override
     protected ExitCode run() throws InterruptedException {
@@ -105,14 +108,25 @@ public final class RecordCommand extends BaseCommand {
 
     private ExitCode recordInto(Recorder begun, Target target) throws InterruptedException {
         try {
-            return record(begun, target);
+            ExitCode code = record(begun, target);
+            reportLoss(begun);
+            return code;
         } catch (IOException failed) {
             return fail(
                     ExitCode.USAGE,
                     "The recording has stopped, because " + file + " cannot be written any more: "
                             + AppProblem.ofWriting(failed)
-                            + ". The part written so far is readable. Free some disk space, and start a new"
-                            + " recording.");
+                            + (begun.loss().isPresent()
+                                    ? ". Start a new recording under another name."
+                                    : ". The part written so far is readable. Free some disk space, and start a new"
+                                            + " recording."));
+        }
+    }
+
+    private void reportLoss(Recorder recorder) {
+        if (!recorder.loss().equals(reportedLoss)) {
+            reportedLoss = recorder.loss();
+            reportedLoss.ifPresent(loss -> warn(loss.toString()));
         }
     }
 
@@ -144,6 +158,7 @@ public final class RecordCommand extends BaseCommand {
                 return ExitCode.NO_CONNECTION;
             }
             recorder.tick();
+            reportLoss(recorder);
             if (recorder.neededBytes().isPresent()) {
                 return endFor(recorder.neededBytes().getAsLong());
             }

@@ -59,7 +59,7 @@ public final class DrillResults {
             try {
                 List<Path> files =
                         newestFirst(place).stream().limit(MAX_RESULTS).toList();
-                files.stream()
+                files.reversed().stream()
                         .filter(file -> !known.contains(file))
                         .flatMap(this::read)
                         .forEach(this::addToList);
@@ -71,10 +71,7 @@ public final class DrillResults {
     }
 
     private void addToList(DrillRecord added) {
-        all = Stream.concat(Stream.of(added), all.stream())
-                .sorted(Comparator.comparingLong(DrillRecord::wallMillis).reversed())
-                .limit(MAX_RESULTS)
-                .toList();
+        all = Stream.concat(Stream.of(added), all.stream()).limit(MAX_RESULTS).toList();
     }
 
     private Stream<DrillRecord> read(Path file) {
@@ -94,7 +91,13 @@ public final class DrillResults {
 
     private void write(DrillRecord newest, Path place) {
         try {
-            String name = String.format(Locale.ROOT, "drill-%013d.json", newest.wallMillis());
+            // The names give the order, so a result must not get the earliest name because the clock was set back.
+            long afterOthers = newestFirst(place).stream()
+                    .mapToLong(file ->
+                            Long.parseLong(String.valueOf(file.getFileName()).replaceAll("\\D", "")) + 1)
+                    .findFirst()
+                    .orElse(0);
+            String name = String.format(Locale.ROOT, "drill-%013d.json", Math.max(newest.wallMillis(), afterOthers));
             WholeFile.write(Files.createDirectories(place).resolve(name), DrillRecordJson.text(newest));
             known.add(place.resolve(name));
             for (Path old : newestFirst(place).stream().skip(MAX_RESULTS).toList()) {

@@ -74,16 +74,20 @@ final class DrillResultsTest {
     }
 
     @Test
-    void theOldestResultIsEvicted() throws IOException {
+    void theOldestResultIsEvictedEvenIfTheClockWasSetBack() throws IOException {
         for (int at = 1; at <= DrillResults.MAX_RESULTS; at++) {
             Files.writeString(
                     folder.resolve("drill-%013d.json".formatted(at)),
                     DrillRecordJson.text(DrillStories.storedRecord(at, 0, 900)));
         }
         DrillResults results = opened();
-        results.add(DrillStories.storedRecord(999, 0, 900));
+        DrillRecord newest = DrillStories.storedRecord(0, 0, 900);
+        results.add(newest);
 
-        assertThat(results.all()).hasSize(DrillResults.MAX_RESULTS);
+        assertThat(results.all())
+                .hasSize(DrillResults.MAX_RESULTS)
+                .startsWith(newest)
+                .isEqualTo(opened().all());
         assertThat(folder.resolve("drill-0000000000001.json")).doesNotExist();
     }
 

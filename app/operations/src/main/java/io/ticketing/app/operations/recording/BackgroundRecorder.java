@@ -153,7 +153,8 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
                     nanoTime.getAsLong() - open.sinceNanos,
                     open.recorder.bytes(),
                     new Reason.Stopped(),
-                    Optional.of(cause));
+                    Optional.of(cause),
+                    open.recorder.loss());
         }
     }
 
@@ -174,7 +175,13 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
             open.retryNanos = nanoTime.getAsLong() + RETRY_NANOS;
         }
         status = new RecordingStatus.Running(
-                open.file, open.sinceNanos, open.recorder.bytes(), open.limitBytes, buffer.missed(), open.problem);
+                open.file,
+                open.sinceNanos,
+                open.recorder.bytes(),
+                open.limitBytes,
+                buffer.missed(),
+                open.problem,
+                open.recorder.loss());
         if (open.problem.isEmpty()) {
             reasonToEnd(open.recorder).ifPresent(this::end);
         }
@@ -204,7 +211,12 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
         running = null;
         buffer.end();
         status = new RecordingStatus.Ended(
-                open.file, nanoTime.getAsLong() - open.sinceNanos, open.recorder.bytes(), reason, problem);
+                open.file,
+                nanoTime.getAsLong() - open.sinceNanos,
+                open.recorder.bytes(),
+                reason,
+                problem,
+                open.recorder.loss());
     }
 
     private Optional<Problem> close(Recorder recorder) {

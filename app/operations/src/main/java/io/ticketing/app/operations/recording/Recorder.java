@@ -1,18 +1,24 @@
 package io.ticketing.app.operations.recording;
 
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.observer.Signal;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
 import io.ticketing.recording.SignalBlock;
 import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Writes the updates received from servers (keys, events, statistics and connection changes) to a recording file,
  * normally one block per second. When the file reaches half of the size limit, it is renamed to {@code FILE.1},
  * replacing an older file of that name, and a new file starts with the full state. Updates that could not be written
- * are kept, and a later call writes them. This class is not thread-safe.
+ * are kept, and a later call writes them. If the file is deleted, moved or emptied, the recording goes on in a new file
+ * at the same path, and {@link #loss} says so. This class is not thread-safe.
  */
 public final class Recorder implements AutoCloseable {
     private static final long BLOCK_NANOS = 1_000_000_000L;
@@ -63,6 +70,7 @@ public final class Recorder implements AutoCloseable {
     private long fullStateNanos;
     private long fullStateBytes;
     private long bytesSinceFullState;
+    private Optional<Problem> loss = Optional.empty();
 
     /**
      * Starts a recording.
@@ -111,7 +119,7 @@ public final class Recorder implements AutoCloseable {
 
     /** Creates the file and writes its header. The file is deleted again if the header cannot be written. */
     private Appender begin() throws IOException {
-        Appender next = opener.create(path);
+        Appender next = loss.isPresent() ? createAgain() : opener.create(path);
         long beginNanos =
                 pending.isEmpty() ? nanoTime.getAsLong() : pending.getFirst().atNanos();
         long ageMillis = (nanoTime.getAsLong() - beginNanos) / 1_000_000;
@@ -127,6 +135,15 @@ public final class Recorder implements AutoCloseable {
         fullStateNanos = beginNanos;
         isPathFree = false;
         return next;
+    }
+
+    private Appender createAgain() throws IOException {
+        Files.createDirectories(path.toAbsolutePath().getParent());
+        try {
+            return opener.create(path);
+        } catch (FileAlreadyExistsException other) {
+            throw new ProblemException(AppProblem.of("recording.replaced"), other);
+        }
     }
 
     /** Records an update that has just been received from this node. */
@@ -158,6 +175,7 @@ public final class Recorder implements AutoCloseable {
 
     private void flush() throws IOException {
         appendPending();
+        startAgainIfLost();
         if (neededBytes().isPresent()) {
             return;
         }
@@ -177,6 +195,28 @@ public final class Recorder implements AutoCloseable {
                 || nanoTime.getAsLong() - fullStateNanos
                         >= Math.max(FULL_STATE_EVERY_NANOS, fullStateBytes * NANOS_PER_FULL_STATE_BYTE)
                 || bytesSinceFullState >= Math.max(MIN_BYTES_BETWEEN_FULL_STATES, fullStateBytes);
+    }
+
+    /** Call this after a write, so that a file that is gone never passes for a written one. */
+    private void startAgainIfLost() throws IOException {
+        Appender open = file();
+        if (open.isIntact()) {
+            return;
+        }
+        loss = Optional.of(AppProblem.of("recording.lost", path, Formats.timeOfDay(wall.millis())));
+        try (open) {
+            file = null;
+            isPathFree = true;
+            isFullStateOwed = true;
+            written = 0;
+            open.clearPath();
+        }
+        appendFullState();
+    }
+
+    /** Returns a message about the last time that the file was deleted, moved or emptied, if it ever was. */
+    public Optional<Problem> loss() {
+        return loss;
     }
 
     private void rotate() throws IOException {
@@ -233,9 +273,14 @@ public final class Recorder implements AutoCloseable {
     /** Writes the pending entries and closes the file. */
     @Override
     public void close() throws IOException {
-        try (Appender _ = file()) {
+        try {
             if (!pending.isEmpty()) {
                 appendPending();
+            }
+            startAgainIfLost();
+        } finally {
+            if (file != null) {
+                file.close();
             }
         }
     }

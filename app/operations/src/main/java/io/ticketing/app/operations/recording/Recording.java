@@ -100,6 +100,15 @@ public final class Recording implements AutoCloseable {
         return startWallMillis() + (atNanos - startNanos()) / NANOS_PER_MILLI;
     }
 
+    /** Returns what the recorder's wall clock showed at this instant, including any jumps until then. */
+    public long clockReading(long atNanos) {
+        return index.blocks().stream()
+                .filter(block -> block.lastNanos() >= atNanos)
+                .findFirst()
+                .map(block -> block.wallMillis() - (block.lastNanos() - atNanos) / NANOS_PER_MILLI)
+                .orElseGet(() -> wallMillis(atNanos));
+    }
+
     /** Converts a wall-clock time to a monotonic instant. This is the inverse of {@link #wallMillis}. */
     public long nanos(long wallMillis) {
         return startNanos() + (wallMillis - startWallMillis()) * NANOS_PER_MILLI;

@@ -17,17 +17,26 @@ public sealed interface RecordingStatus {
      * @param limitBytes the size limit for the current file and the rotated older file together
      * @param missedEvents the number of events that were dropped while the disk could not be written
      * @param problem why writing currently fails, or empty; new signals are buffered in the meantime
+     * @param loss what happened if the file was deleted, moved or emptied during the recording
      */
     record Running(
-            Path file, long sinceNanos, long bytes, long limitBytes, long missedEvents, Optional<Problem> problem)
+            Path file,
+            long sinceNanos,
+            long bytes,
+            long limitBytes,
+            long missedEvents,
+            Optional<Problem> problem,
+            Optional<Problem> loss)
             implements RecordingStatus {}
 
     /**
      * The recording has ended, and the file can be read.
      *
      * @param problem why the last seconds of the recording are missing, or empty
+     * @param loss what happened if the file was deleted, moved or emptied during the recording
      */
-    record Ended(Path file, long lengthNanos, long bytes, Reason reason, Optional<Problem> problem)
+    record Ended(
+            Path file, long lengthNanos, long bytes, Reason reason, Optional<Problem> problem, Optional<Problem> loss)
             implements RecordingStatus {}
 
     /** The reason why a recording ended. */

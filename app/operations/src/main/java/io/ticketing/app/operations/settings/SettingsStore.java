@@ -3,9 +3,11 @@ package io.ticketing.app.operations.settings;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.names.StoredNames;
 import io.ticketing.problem.Problem;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -42,12 +44,17 @@ public final class SettingsStore implements AutoCloseable {
 
     private FileVersion polledVersion = new FileVersion(0, 0);
 
+    /** Whether a poll or a write has seen the file, and how many polls have missed it since. Only the background thread uses them. */
+    private boolean hasFile;
+
+    private int pollsWithoutFile;
+
     private record FileVersion(long modifiedMillis, long bytes) {}
 
     /**
      * Creates an instance with these initial settings.
      *
-     * @param problems called on the background thread if the file cannot be written
+     * @param problems called on the background thread if the file cannot be written, or has been removed
      */
     public SettingsStore(SettingsFile file, Settings settings, Consumer<Problem> problems) {
         this.file = file;
@@ -109,6 +116,7 @@ public final class SettingsStore implements AutoCloseable {
 
     private synchronized void wrote(Settings all) {
         written = all;
+        hasFile = true;
     }
 
     /**
@@ -134,7 +142,23 @@ public final class SettingsStore implements AutoCloseable {
         return polled;
     }
 
+    /**
+     * Writes the file again if it has been removed, because the commands read the servers' read-only marks from it. It
+     * waits for a second poll, since some editors move a file away while they save it.
+     */
+    private void restoreIfGone() {
+        if (!Files.notExists(file.path())) {
+            hasFile = true;
+            pollsWithoutFile = 0;
+        } else if (hasFile && ++pollsWithoutFile == 2) {
+            Settings known = written();
+            problems.accept(
+                    file.saveChanges(known, known).orElseGet(() -> AppProblem.of("settings.gone", file.path())));
+        }
+    }
+
     void poll(Executor owner, Runnable taken) {
+        restoreIfGone();
         Settings known = written();
         readIfChanged()
                 .map(theirs -> known.with(theirs.profiles()).withAlarms(theirs.alarms()))

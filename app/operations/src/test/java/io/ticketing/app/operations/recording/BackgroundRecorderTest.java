@@ -73,6 +73,19 @@ class BackgroundRecorderTest {
         assertThat(events()).extracting(ReportedEvent::sequence).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L);
     }
 
+    @Test
+    void aDeletedFileIsReportedUntilAndAfterTheEnd() throws IOException {
+        openSession(SERVER);
+        recorder.begin(file, LIMIT);
+        Files.delete(file);
+        emitEverySecond(1, 4);
+
+        assertThat(running().loss()).isPresent();
+        recorder.end(new RecordingStatus.Reason.Stopped());
+        assertThat(((RecordingStatus.Ended) recorder.status()).loss()).isPresent();
+        assertThat(events()).extracting(ReportedEvent::sequence).endsWith(4L);
+    }
+
     /** If the recorder's thread died silently, the recording would appear to continue. */
     @Test
     void anUnexpectedErrorEndsTheRecordingAndIsReported() throws IOException {

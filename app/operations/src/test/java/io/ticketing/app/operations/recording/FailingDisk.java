@@ -25,6 +25,16 @@ final class FailingDisk implements Appender.Opener {
             }
 
             @Override
+            public boolean isIntact() throws IOException {
+                return disk.isIntact();
+            }
+
+            @Override
+            public void clearPath() throws IOException {
+                disk.clearPath();
+            }
+
+            @Override
             public void close() throws IOException {
                 disk.close();
                 open.remove(this);

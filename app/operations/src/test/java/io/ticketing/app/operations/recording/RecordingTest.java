@@ -25,7 +25,11 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RecordingTest {
     private static final HostPort NODE = new HostPort("10.0.0.1", 5325);
@@ -256,6 +260,52 @@ class RecordingTest {
         try (Recording recording = Recording.open(folder.resolve("a.rec.1"))) {
             assertThat(keysAt(recording, recording.endNanos())).containsExactly("b");
         }
+    }
+
+    private enum Accident {
+        DELETED,
+        FOLDER_MOVED,
+        ROTATED,
+        EMPTIED
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows does not let anybody move the folder of an open file.")
+    void aFileThatIsGoneIsReportedAndBeginsAgainWithAllKeys(Accident accident) throws IOException {
+        file = Files.createDirectory(folder.resolve("monday")).resolve("a.rec");
+        try (Recorder recorder = recorder(LIMIT)) {
+            recordOneSecond(recorder, "a");
+            assertThat(recorder.loss()).isEmpty();
+            switch (accident) {
+                case DELETED -> Files.delete(file);
+                case FOLDER_MOVED -> Files.move(file.getParent(), folder.resolve("aside"));
+                case ROTATED -> {
+                    Files.move(file, folder.resolve("aside"));
+                    Files.createFile(file);
+                }
+                case EMPTIED -> Files.write(file, new byte[0]);
+            }
+            recordOneSecond(recorder, "b");
+
+            assertThat(recorder.loss()).get().asString().contains(file + " was deleted, moved or emptied");
+            assertThat(recorder.bytes()).isEqualTo(Files.size(file));
+        }
+        try (Recording recording = Recording.open(file)) {
+            assertThat(recording.defects()).isEmpty();
+            assertThat(keysAt(recording, recording.endNanos())).containsExactly("b");
+        }
+    }
+
+    @Test
+    void aLossJustBeforeTheEndIsReportedAndAnotherFileIsNotOverwritten() throws IOException {
+        Recorder recorder = recorder(LIMIT);
+        recordOneSecond(recorder, "a");
+        Files.move(file, folder.resolve("aside"));
+        Files.writeString(file, "notes");
+
+        assertThatThrownBy(recorder::close).hasMessageContaining("another file has taken its place");
+        assertThat(file).hasContent("notes");
     }
 
     private void recordOneSecond(Recorder recorder, String key) throws IOException {

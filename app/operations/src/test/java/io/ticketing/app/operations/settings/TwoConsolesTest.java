@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,6 +96,23 @@ class TwoConsolesTest {
         }
 
         assertThat(shown).containsExactly(marking.apply(START));
+    }
+
+    @Test
+    void aDeletedFileIsReportedAndWrittenAgainWithItsMarks() throws IOException {
+        inAConsole(saving(OLD.with(PRODUCTION)));
+        List<String> problems = new ArrayList<>();
+        try (SettingsStore console =
+                new SettingsStore(file(), file().load().settings(), problem -> problems.add(problem.toString()))) {
+            console.poll(Runnable::run, () -> {});
+            Files.delete(file().path());
+            console.poll(Runnable::run, () -> {});
+            assertThat(file().path()).as("while an editor may be saving it").doesNotExist();
+            console.poll(Runnable::run, () -> {});
+        }
+
+        assertThat(file().profiles().all()).containsExactly(OLD.with(PRODUCTION));
+        assertThat(problems).singleElement().asString().contains("written it again");
     }
 
     @Test

@@ -33,6 +33,9 @@ record RecordingFormatter(Texts texts) {
         String length = Formats.duration(ended.lengthNanos());
         String size = Formats.size(ended.bytes());
         return switch (ended.reason()) {
+            case Reason.Stopped _
+            when ended.loss().isPresent() || ended.problem().isPresent() ->
+                texts.text("status.incomplete", ended.file(), size);
             case Reason.Stopped _ -> texts.text("status.ended", ended.file(), length, size);
             case Reason.OtherServer _ -> texts.text("status.left", ended.file(), length, size);
             case Reason.SmallLimit(long neededBytes) ->
@@ -40,17 +43,21 @@ record RecordingFormatter(Texts texts) {
         };
     }
 
-    /** Describes a write error or missed events, or returns an empty string if there are none. */
+    /** Describes a write error, a lost file or missed events, or returns an empty string if there are none. */
     String problem(RecordingStatus status) {
         return switch (status) {
             case RecordingStatus.Running running
             when running.problem().isPresent() ->
                 texts.text("problem.running", running.problem().get());
             case RecordingStatus.Running running
+            when running.loss().isPresent() -> Texts.localized(running.loss().get());
+            case RecordingStatus.Running running
             when running.missedEvents() > 0 -> texts.text("problem.missed", Formats.count(running.missedEvents()));
             case RecordingStatus.Ended ended
             when ended.problem().isPresent() ->
                 texts.text("problem.ended", ended.problem().get());
+            case RecordingStatus.Ended ended
+            when ended.loss().isPresent() -> Texts.localized(ended.loss().get());
             case RecordingStatus.Off _,
                     RecordingStatus.Running _,
                     RecordingStatus.Ended _,

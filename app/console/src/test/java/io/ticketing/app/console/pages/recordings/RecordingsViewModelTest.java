@@ -45,7 +45,7 @@ class RecordingsViewModelTest {
         @Override
         public void start(Path file, long limit) {
             limitBytes = limit;
-            status = new RecordingStatus.Running(file, 0, 0, limit, 0, Optional.empty());
+            status = new RecordingStatus.Running(file, 0, 0, limit, 0, Optional.empty(), Optional.empty());
         }
 
         @Override
@@ -84,7 +84,13 @@ class RecordingsViewModelTest {
     @Test
     void aFullDiskIsReportedWithWhatHappensToNewData() {
         recorders.status = new RecordingStatus.Running(
-                Path.of("a.rec"), 0, 2_097_152, 1, 0, Optional.of(Problem.verbatim("No space left on device")));
+                Path.of("a.rec"),
+                0,
+                2_097_152,
+                1,
+                0,
+                Optional.of(Problem.verbatim("No space left on device")),
+                Optional.empty());
 
         assertThat(formatter.problem(recorders.status))
                 .contains("No space left on device")
@@ -96,11 +102,27 @@ class RecordingsViewModelTest {
     }
 
     @Test
+    void aRecordingWhoseFileWasLostIsNotCalledComplete() {
+        RecordingStatus ended = new RecordingStatus.Ended(
+                Path.of("a.rec"),
+                Observed.SECOND,
+                0,
+                new RecordingStatus.Reason.Stopped(),
+                Optional.empty(),
+                Optional.of(Problem.verbatim("a.rec was deleted.")));
+
+        assertThat(formatter.status(ended, 0)).contains("a part of it is missing");
+        assertThat(formatter.problem(ended)).isEqualTo("a.rec was deleted.");
+    }
+
+    @Test
     void aLimitTooSmallForTheKeysIsReportedWithASufficientOne() {
         RecordingStatus.Reason small = new RecordingStatus.Reason.SmallLimit(24L * 1024 * 1024);
 
         assertThat(formatter.status(
-                        new RecordingStatus.Ended(Path.of("a.rec"), Observed.SECOND, 0, small, Optional.empty()), 0))
+                        new RecordingStatus.Ended(
+                                Path.of("a.rec"), Observed.SECOND, 0, small, Optional.empty(), Optional.empty()),
+                        0))
                 .contains("too little room")
                 .contains("at least 24 MiB");
     }

@@ -49,11 +49,15 @@ record ArchiveDirectory(Path path, String prefix) {
 
     /**
      * Creates the directory if necessary, and returns the path of the file for an archiving session that begins at this
-     * time.
+     * time. The names give the order of the sessions, so after the clock was set back the name has a later time.
      */
     Path newSessionFile(long wallMillis) throws IOException {
         Files.createDirectories(path);
-        String begun = NAME.format(Instant.ofEpochMilli(wallMillis));
+        long afterOthers = ofAllTunnels().stream()
+                .mapToLong(file -> lastUseMillis(file) + 1)
+                .max()
+                .orElse(wallMillis);
+        String begun = NAME.format(Instant.ofEpochMilli(Math.max(wallMillis, afterOthers)));
         return path.resolve(prefix + begun + ProcessHandle.current().pid() + ".rec");
     }
 
@@ -90,8 +94,7 @@ record ArchiveDirectory(Path path, String prefix) {
     }
 
     /**
-     * Returns the wall-clock time at which the console began the archiving session that wrote this file, or 0 if the
-     * file's name does not contain it.
+     * Returns the time in the file's name, which is no earlier than the start of its session, or 0 if there is none.
      */
     static long sessionStartMillis(Path file) {
         try {
@@ -100,6 +103,11 @@ record ArchiveDirectory(Path path, String prefix) {
         } catch (DateTimeException renamed) {
             return 0;
         }
+    }
+
+    /** Returns when the file was last written, or the time in its name if the clock has been set back since. */
+    static long lastUseMillis(Path file) {
+        return Math.max(file.toFile().lastModified(), sessionStartMillis(file));
     }
 
     /** Returns the error message that explains why an unreadable file is skipped. */
@@ -135,8 +143,9 @@ record ArchiveDirectory(Path path, String prefix) {
     void shrink(long limitBytes) throws IOException {
         long bytes = bytes();
         List<Path> files = new ArrayList<>(ofAllTunnels().reversed());
-        Map<Path, Long> writtenMillis = files.stream()
-                .collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
+        Map<Path, Long> writtenMillis =
+                files.stream().collect(Collectors.toMap(file -> file, ArchiveDirectory::lastUseMillis));
+        // A session's older file ties with its newer one after the clock was set back, and the sort is stable.
         files.sort(Comparator.comparing(writtenMillis::get));
         for (Path oldest : files) {
             if (bytes <= limitBytes) {

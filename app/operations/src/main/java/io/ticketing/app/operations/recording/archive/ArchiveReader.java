@@ -47,8 +47,7 @@ final class ArchiveReader {
                 session = ArchiveDirectory.sessionName(file);
                 before = null;
                 hasRestarted = false;
-                isBeyondRange =
-                        ArchiveDirectory.sessionStartMillis(file) - ArchiveSearch.SLACK_MILLIS > query.latestMillis();
+                isBeyondRange = false;
             }
             cancellation.checkCancelled();
             if (!isBeyondRange) {
@@ -62,7 +61,7 @@ final class ArchiveReader {
         Optional<Recording> opened = open(file);
         if (opened.isPresent()) {
             try (Recording recording = opened.get()) {
-                RecordingCursor cursor = recording.cursorAt(beginningIn(recording), 0, 0);
+                RecordingCursor cursor = cursorBeforeRange(recording);
                 for (Optional<SignalEntry> next = next(cursor, file);
                         next.isPresent() && !isBeyondRange;
                         next = next(cursor, file)) {
@@ -73,9 +72,32 @@ final class ArchiveReader {
         }
     }
 
-    private long beginningIn(Recording recording) {
-        long earliestMillis = Math.max(query.earliestMillis(), recording.startWallMillis());
-        return recording.nanos(earliestMillis - ArchiveSearch.SLACK_MILLIS);
+    /**
+     * Skips what is before the time range. The file is indexed by the console's clock at its start, which may differ
+     * from the clock of the events, so the next event must confirm the position.
+     */
+    private RecordingCursor cursorBeforeRange(Recording recording) {
+        if (query.earliestMillis() > recording.startWallMillis()) {
+            long nanos = recording.nanos(query.earliestMillis() - ArchiveSearch.SLACK_MILLIS);
+            if (isBeforeRange(recording.cursorAt(nanos, 0, 0))) {
+                return recording.cursorAt(nanos, 0, 0);
+            }
+        }
+        return recording.cursorAt(recording.startNanos(), 0, 0);
+    }
+
+    private boolean isBeforeRange(RecordingCursor cursor) {
+        try {
+            for (Optional<SignalEntry> next = cursor.peek(); next.isPresent(); cursor.skip(), next = cursor.peek()) {
+                if (next.get().signal() instanceof Signal.Events batch
+                        && !batch.events().isEmpty()) {
+                    return batch.events().getFirst().wallMillis() < query.earliestMillis();
+                }
+            }
+            return false;
+        } catch (UncheckedIOException reportedWhenTheFileIsRead) {
+            return false;
+        }
     }
 
     private Optional<Recording> open(Path file) {

@@ -36,6 +36,9 @@ final class ArchiveSearch {
     private @Nullable SourcedEvent newer;
     private boolean isOver;
 
+    /** Whether the rest of this session is before the time range. An earlier session may have had another clock. */
+    private boolean isBeforeRange;
+
     /**
      * Creates a search.
      *
@@ -63,6 +66,7 @@ final class ArchiveSearch {
 
     private void search(List<Path> files) {
         String beginning = files.isEmpty() ? "" : ArchiveDirectory.sessionName(files.getFirst());
+        boolean hasPassedRange = false;
         for (Path file : files) {
             if (isOver || !isWanted.getAsBoolean()) {
                 return;
@@ -71,7 +75,13 @@ final class ArchiveSearch {
                 beginning = ArchiveDirectory.sessionName(file);
                 begin();
             }
-            search(file);
+            // Opening a file reads all of it, so look further back only where the console's clock gives a reason to.
+            boolean isTooOld =
+                    hasPassedRange && ArchiveDirectory.lastUseMillis(file) + SLACK_MILLIS < query.earliestMillis();
+            if (!isBeforeRange && !isTooOld) {
+                search(file);
+                hasPassedRange |= isBeforeRange;
+            }
         }
         if (!isOver) {
             begin();
@@ -88,6 +98,7 @@ final class ArchiveSearch {
             newer = null;
         }
         addHeldOutages();
+        isBeforeRange = false;
     }
 
     /**
@@ -115,7 +126,7 @@ final class ArchiveSearch {
                 take(new SourcedEvent(entry.node(), event));
             }
         }
-        return !isOver && isWanted.getAsBoolean();
+        return !isOver && !isBeforeRange && isWanted.getAsBoolean();
     }
 
     private void takeOutage(EventLine outage) {
@@ -143,11 +154,11 @@ final class ArchiveSearch {
         addHeldOutages();
         newer = event;
         add(event.line(query.names()));
-        isOver |= event.event().wallMillis() + SLACK_MILLIS < query.earliestMillis();
+        isBeforeRange |= event.event().wallMillis() + SLACK_MILLIS < query.earliestMillis();
     }
 
     private void add(EventLine line) {
-        if (!isOver && query.wanted().test(line)) {
+        if (!isOver && !isBeforeRange && query.wanted().test(line)) {
             newestFirst.add(line);
             isOver = newestFirst.size() >= maxLines;
         }

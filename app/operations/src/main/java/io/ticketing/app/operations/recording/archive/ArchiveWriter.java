@@ -9,13 +9,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes events to the archive's files while archiving is enabled. Events that cannot be written are dropped; readers
- * detect such gaps from the sequence numbers. This class is not thread-safe.
+ * detect such gaps from the sequence numbers. Readers also rely on the times of events rising within a session, so a
+ * new session begins when the server's clock is set back. This class is not thread-safe.
  */
 final class ArchiveWriter {
     private static final long TRY_AGAIN_NANOS = 30_000_000_000L;
@@ -29,6 +31,9 @@ final class ArchiveWriter {
     private long limitBytes;
     private boolean isFailing;
     private long failedNanos;
+
+    /** The latest time of an event in the current session. */
+    private long latestMillis = Long.MIN_VALUE;
 
     /** Creates the recorder for a new file. Tests replace it to simulate a full disk. */
     @FunctionalInterface
@@ -45,7 +50,7 @@ final class ArchiveWriter {
     /**
      * Creates a writer that stores nothing until it is given a limit.
      *
-     * @param problems called once each time writing starts to fail
+     * @param problems called once each time writing starts to fail, or the current file is removed
      */
     ArchiveWriter(
             ArchiveDirectory directory,
@@ -79,8 +84,18 @@ final class ArchiveWriter {
 
     void accept(HostPort node, Signal signal) {
         if (limitBytes > 0) {
+            if (signal instanceof Signal.Events batch && !batch.events().isEmpty()) {
+                followClock(batch.events().getLast().wallMillis());
+            }
             write(recorder -> recorder.accept(node, signal));
         }
+    }
+
+    private void followClock(long eventMillis) {
+        if (eventMillis + ArchiveSearch.SLACK_MILLIS < latestMillis) {
+            end();
+        }
+        latestMillis = Math.max(latestMillis, eventMillis);
     }
 
     /**
@@ -98,8 +113,13 @@ final class ArchiveWriter {
             return;
         }
         try {
-            operation.to(opened());
+            Recorder recorder = opened();
+            Optional<Problem> earlierLoss = recorder.loss();
+            operation.to(recorder);
             isFailing = false;
+            if (!recorder.loss().equals(earlierLoss)) {
+                problems.accept(AppProblem.of("archive.lost", directory.path()));
+            }
         } catch (IOException failed) {
             fail(failed);
         }
@@ -138,6 +158,7 @@ final class ArchiveWriter {
 
     /** Flushes and closes the current file. */
     void end() {
+        latestMillis = Long.MIN_VALUE;
         try (Recorder _ = file) {
             file = null;
         } catch (IOException failed) {

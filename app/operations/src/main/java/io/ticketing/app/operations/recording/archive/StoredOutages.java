@@ -27,7 +27,7 @@ final class StoredOutages {
      */
     static Optional<EventLine> line(Recording recording, SignalEntry entry) {
         return entry.signal() instanceof Signal.Lost lost
-                ? Outage.of(lost.problem(), recording.wallMillis(entry.atNanos()))
+                ? Outage.of(lost.problem(), recording.clockReading(entry.atNanos()))
                         .map(EventLine.OfOutage::new)
                 : Optional.empty();
     }

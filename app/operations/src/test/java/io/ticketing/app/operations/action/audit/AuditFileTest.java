@@ -55,6 +55,17 @@ class AuditFileTest {
     }
 
     @Test
+    void aLineAfterTheFolderWasMovedIsInANewFileAtThePath() throws IOException {
+        AuditFile audit = file();
+        assertThat(audit.append(line("a", ""))).isEmpty();
+        Files.move(path().getParent(), folder.resolve("rotated"));
+
+        assertThat(audit.append(line("b", ""))).isEmpty();
+
+        assertThat(audit.read().lines()).containsExactly(line("b", ""));
+    }
+
+    @Test
     void aDetailIsStoredWithItsCodeAndInEnglish() throws IOException {
         Problem detail = Problem.of("lost.reply", Problem.of("closed.server"));
         assertThat(file().append(line("a", "").ended("now", AuditOutcome.unknown(detail))))

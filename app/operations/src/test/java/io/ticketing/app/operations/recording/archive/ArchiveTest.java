@@ -25,6 +25,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests writing events to the archive and searching them, in virtual time. */
 class ArchiveTest {
@@ -40,6 +42,7 @@ class ArchiveTest {
     private final List<String> problems = new ArrayList<>();
     private long nowNanos = 5 * SECOND;
     private boolean isDiskFull;
+    private long clockErrorMillis;
 
     @BeforeEach
     void begin() {
@@ -47,7 +50,7 @@ class ArchiveTest {
     }
 
     private Instant wall() {
-        return Instant.ofEpochMilli(1_764_590_400_000L + nowNanos / 1_000_000);
+        return Instant.ofEpochMilli(1_764_590_400_000L + clockErrorMillis + nowNanos / 1_000_000);
     }
 
     private ArchiveWriter files(long limitBytes) {
@@ -222,7 +225,10 @@ class ArchiveTest {
                 .isEmpty();
 
         assertThat(seen).hasSizeGreaterThan(100);
-        assertThat(seen.getLast().wallMillis()).isBetween(latestMillis + 60_000, latestMillis + 62_000);
+        assertThat(seen)
+                .as("the first event beyond the range in each session")
+                .filteredOn(line -> line instanceof EventLine.OfEvent && line.wallMillis() > latestMillis + 60_000)
+                .hasSize(3);
     }
 
     @Test
@@ -282,6 +288,70 @@ class ArchiveTest {
     }
 
     @Test
+    void aDeletedFolderIsReportedAndArchivingGoesOn() throws IOException {
+        ArchiveWriter files = files(LIMIT);
+        report(files, NODE, 1);
+        Files.delete(directory.newestFirst().getFirst());
+        Files.delete(directory.path());
+        report(files, NODE, 2);
+        report(files, NODE, 3);
+        files.end();
+
+        assertThat(problems).singleElement().asString().contains("were deleted or moved");
+        assertThat(lineLabels()).containsExactly("began", "3");
+    }
+
+    @Test
+    void aSessionAfterTheConsolesClockWasSetBackIsStillTheNewestAndIsDeletedLast() throws IOException {
+        Path earlier = Files.write(directory.newSessionFile(9_000), new byte[100]);
+        Files.setLastModifiedTime(earlier, FileTime.fromMillis(10_000));
+        Path later = Files.write(directory.newSessionFile(1_000), new byte[100]);
+        Files.setLastModifiedTime(later, FileTime.fromMillis(2_000));
+
+        assertThat(directory.newestFirst()).containsExactly(later, earlier);
+        directory.shrink(100);
+        assertThat(directory.newestFirst()).containsExactly(later);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-300_000, 86_400_000})
+    void eventsAreFoundByTheirOwnTimesWhateverTheClocksDid(int consoleErrorMillis) throws IOException {
+        long startMillis = Observed.granted(0, "k", 1).wallMillis();
+        clockErrorMillis = startMillis - wall().toEpochMilli() + consoleErrorMillis;
+        ArchiveWriter files = files(LIMIT);
+        // Each event's time in milliseconds equals its sequence number, and the server's clock is set back twice.
+        LongStream.range(0, 600).forEach(second -> report(files, NODE, 1_000 * second));
+        report(files, NODE, 100_500);
+        report(files, NODE, 1);
+        files.end();
+        Predicate<EventLine> inRange =
+                line -> line instanceof EventLine.OfEvent && Math.abs(line.wallMillis() - startMillis - 100_500) <= 500;
+        var query = new Archive.ArchiveQuery(HostPort::host, inRange, startMillis + 100_000, startMillis + 101_000);
+
+        List<EventLine> exported = new ArrayList<>();
+        new ArchiveReader(query, exported::add, () -> {}).readAll(directory);
+
+        assertThat(exported)
+                .hasSize(3)
+                .isEqualTo(
+                        new ArchiveSearch(query, 10, () -> true).run(directory).lines());
+    }
+
+    @Test
+    void anOutageAfterTheClockWasCorrectedHasTheCorrectedTime() {
+        ArchiveWriter files = files(LIMIT);
+        report(files, NODE, 1);
+        clockErrorMillis = 3_600_000;
+        long lostMillis = wall().toEpochMilli();
+        report(files, AppProblem.of("outage.lost", "n1"));
+        files.end();
+
+        assertThat(find(EventLine.OfOutage.class::isInstance, 1).lines())
+                .extracting(EventLine::wallMillis)
+                .containsExactly(lostMillis);
+    }
+
+    @Test
     void aLimitOfZeroWritesNoFiles() throws IOException {
         ArchiveWriter files = files(0);
         report(files, NODE, 1);
@@ -294,7 +364,9 @@ class ArchiveTest {
     @Test
     void shrinkingDeletesTheLeastRecentlyModifiedFileFirst() throws IOException {
         Path running = Files.write(directory.newSessionFile(1_000), new byte[100]);
+        Files.setLastModifiedTime(running, FileTime.fromMillis(1_500));
         Path ended = Files.write(directory.newSessionFile(2_000), new byte[100]);
+        Files.setLastModifiedTime(running, FileTime.fromMillis(4_000));
         Files.setLastModifiedTime(ended, FileTime.fromMillis(3_000));
 
         directory.shrink(100);
