@@ -20,7 +20,8 @@ import java.util.function.Consumer;
  * @param wire the only protocol version to accept, or empty to use whichever the server uses
  * @param retry whether to resend a request that lost its connection, as long as the request has time left
  * @param connectPatience the minimum time that a request waits for a usable connection, even if its own wait is shorter
- * @param releasePatience how long a release is retried; the time restarts when the reply is lost for the first time
+ * @param releasePatience how long a release is retried before it gets an outcome, even while the client is rejected;
+ *     the time restarts when the reply is lost for the first time
  * @param replyGrace how long a reply may be overdue before the outcome is unknown; it counts from the end of an
  *     acquire's wait, or from sending a release
  * @param handshakeTimeout the time limit for connecting, and again for the handshake

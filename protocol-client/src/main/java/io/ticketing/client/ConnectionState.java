@@ -28,8 +28,9 @@ public sealed interface ConnectionState {
 
     /**
      * The server, or a majority of the cluster's nodes, rejected the client. For example, the client token is wrong, or
-     * the address is not a Ticketing server. Requests are refused at once. The client tries again every five seconds,
-     * and stays in this state until a server accepts it.
+     * the address is not a Ticketing server. Acquires are refused at once, but a release waits for
+     * {@link ClientOptions#releasePatience()} if retries are on. The client tries again every five seconds, or about
+     * every second while a release waits, and stays in this state until a server accepts it.
      */
     record Rejected(HostPort address, Refusal refusal) implements ConnectionState {}
 

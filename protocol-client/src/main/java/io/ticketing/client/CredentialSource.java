@@ -19,19 +19,19 @@ final class CredentialSource {
     private final ClientRuntime runtime;
     private final ClientTls tls;
     private final Optional<Path> tokenFile;
-    private Credentials current;
+    private volatile Credentials current;
     private boolean isReading;
     private Future<?> waitOver;
 
-    /** Reads the files for the first time, on the calling thread. */
-    CredentialSource(ClientRuntime runtime, ClientOptions options, Optional<Path> tokenFile) {
+    CredentialSource(ClientRuntime runtime, ClientTls tls, Optional<Path> tokenFile, Credentials first) {
         this.runtime = runtime;
-        this.tls = options.tls();
+        this.tls = tls;
         this.tokenFile = tokenFile;
         this.waitOver = runtime.loop().newSucceededFuture(true);
-        this.current = Credentials.read(options, tokenFile);
+        this.current = first;
     }
 
+    /** Any thread may call this method. */
     Credentials current() {
         return current;
     }

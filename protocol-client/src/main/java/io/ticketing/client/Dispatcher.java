@@ -4,7 +4,11 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -96,8 +100,9 @@ final class Dispatcher implements SessionEvents {
 
     private void disconnect() {
         standbys.close();
+        Refusal why = connection() instanceof ConnectionState.Rejected rejected ? rejected.refusal() : closed();
         reconnector.close();
-        declineParked(closed());
+        takeParked().forEach(pending -> pending.decline(why));
         List.copyOf(pausing).forEach(this::resume);
     }
 
@@ -114,16 +119,22 @@ final class Dispatcher implements SessionEvents {
         dispatch(pending);
     }
 
+    /** Nobody waits for this release, so it may wait for a connection as long as the lease lasts. */
     @Override
-    public void unwantedGrant(ReleaseRequest request) {
-        PendingRelease release = new PendingRelease(request, WireTap.NONE, runtime.now(), options.releasePatience());
+    public void unwantedGrant(ReleaseRequest request, Duration lease) {
+        long grantNanos = runtime.now();
+        Duration patience = Collections.max(List.of(lease, options.releasePatience()));
+        PendingRelease release = new PendingRelease(request, WireTap.NONE, grantNanos, patience);
         var unused = release.future.thenAccept(outcome -> {
             if (!(outcome instanceof ReleaseOutcome.Released || outcome instanceof ReleaseOutcome.NotCurrent)) {
                 LOG.warn(
                         "The grant of {} with the token {} came too late for its caller, and its release is not confirmed."
-                                + " The key is free at the latest when the lease ends. Outcome: {}",
+                                + " The key may stay locked until its lease ends, at about {}. Outcome: {}",
                         request.keys(),
                         Long.toUnsignedString(request.fencingToken()),
+                        Instant.now()
+                                .plus(lease.minusNanos(runtime.now() - grantNanos))
+                                .truncatedTo(ChronoUnit.SECONDS),
                         outcome);
             }
         });
@@ -133,7 +144,7 @@ final class Dispatcher implements SessionEvents {
     /** Sends the request, or queues it until there is a connection. */
     private void dispatch(PendingRequest pending) {
         Session session = reconnector.session();
-        if (connection() instanceof ConnectionState.Rejected rejected) {
+        if (connection() instanceof ConnectionState.Rejected rejected && !outlastsRejection(pending)) {
             pending.decline(rejected.refusal());
         } else if (isClosedFor(pending)) {
             pending.decline(closed());
@@ -144,13 +155,26 @@ final class Dispatcher implements SessionEvents {
         }
     }
 
+    /**
+     * Returns whether the request waits for a server to accept the client again. A refused acquire costs its caller
+     * one attempt, but a refused release would cost everybody the rest of a lease.
+     */
+    private boolean outlastsRejection(PendingRequest pending) {
+        return pending instanceof PendingRelease && options.retry();
+    }
+
     private void park(PendingRequest pending) {
         parked.add(pending);
         after(pending.deadlineNanos() - runtime.now(), pending, () -> giveUpOn(pending));
+        reconnector.hurryIfRejected();
     }
 
     private void giveUpOn(PendingRequest pending) {
         if (!parked.remove(pending)) {
+            return;
+        }
+        if (connection() instanceof ConnectionState.Rejected rejected) {
+            pending.decline(rejected.refusal());
             return;
         }
         // If a node has rejected the client, report that and not the missing connection. That node may be the leader or
@@ -188,6 +212,10 @@ final class Dispatcher implements SessionEvents {
     }
 
     private void send(Session session, PendingRequest pending) {
+        if (!pending.maySend()) {
+            pending.decline(new Refusal(Refusal.Reason.NO_CONNECTION, Problem.of("outdated")));
+            return;
+        }
         long now = runtime.now();
         pending.sendOn(session, now).ifPresentOrElse(pending::decline, () -> expectReply(session, pending, now));
     }
@@ -251,6 +279,13 @@ final class Dispatcher implements SessionEvents {
         }
     }
 
+    /** Repeats the release, which is safe because it can end no grant but its own. */
+    @Override
+    public void undecided(PendingRelease release, Refusal refusal) {
+        release.markReplyLost(runtime.now());
+        notServed(release, refusal);
+    }
+
     private void resume(PendingRequest pending) {
         if (pausing.remove(pending)) {
             dispatch(pending);
@@ -272,14 +307,21 @@ final class Dispatcher implements SessionEvents {
         lastEnd = refusalAfter(end);
         if (end instanceof SessionEnd.Rejected) {
             standbys.close();
-            declineParked(end.refusal());
+            takeParked().forEach(pending -> rejected(pending, end));
         }
         unanswered.forEach(pending -> unanswered(pending, end));
         reconnector.endFailedSearch().ifPresent(leader -> takeParked()
                 .forEach(pending -> declineAsMoved(pending, leader, leader.address())));
+        if (!parked.isEmpty()) {
+            reconnector.hurryIfRejected();
+        }
         if (closing != null) {
             withdrawn.complete(null);
         }
+    }
+
+    private void rejected(PendingRequest pending, SessionEnd end) {
+        retryIf(outlastsRejection(pending) && pending.canRetry(runtime.now()), pending, end);
     }
 
     /**
@@ -300,7 +342,7 @@ final class Dispatcher implements SessionEvents {
         }
         Runnable next =
                 switch (end.type()) {
-                    case REJECTED -> () -> pending.decline(end.refusal());
+                    case REJECTED -> () -> rejected(pending, end);
                     case REDIRECTED -> () -> redirect(pending, (SessionEnd.Redirected) end);
                     case LOST, WITHDRAWN, DECLINED -> () -> retryIf(pending.canRetry(runtime.now()), pending, end);
                     case PASSED_OVER -> () -> retryIf(true, pending, end);
@@ -323,10 +365,6 @@ final class Dispatcher implements SessionEvents {
         } else {
             pending.decline(end.refusal());
         }
-    }
-
-    private void declineParked(Refusal refusal) {
-        takeParked().forEach(pending -> pending.decline(refusal));
     }
 
     private List<PendingRequest> takeParked() {

@@ -54,8 +54,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  *     client knows no address of the leader.</td></tr>
  * <tr><td>any</td><td>The reply is E with auth_failed, the certificate is rejected, or the peer is not a Ticketing
  *     server.</td><td>It was not executed. If retries are on, it is sent to the next node. Once a majority of the
- *     addresses fail in this way, it is refused*, and so are later requests until a node accepts the
- *     client. The client tries again every 5 s.</td></tr>
+ *     addresses fail in this way, the client is rejected, and tries again every 5 s.</td></tr>
+ * <tr><td>acquire</td><td>The client is rejected.</td><td>It is refused* at once.</td></tr>
+ * <tr><td>release</td><td>The client is rejected.</td><td>If retries are on, it waits until its time is over, and the
+ *     client tries about every second meanwhile. Then it is refused*.</td></tr>
  * <tr><td>any</td><td>No reply arrives within the wait and the grace period, but other data arrived in the grace
  *     period.</td><td>The outcome is unknown, and a grant that arrives later is released. If retries are on, a release
  *     first waits a second grace period, in case the connection fell silent later.</td></tr>
@@ -65,7 +67,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  *     is alive.</td><td>The connection counts as lost.</td></tr>
  * <tr><td>any</td><td>The server's name no longer has the connection's IP address, and the server does not answer a
  *     test request within 3 s.</td><td>The connection counts as lost.</td></tr>
- * <tr><td>any</td><td>Wire 0.4: the reply is I.</td><td>The outcome is unknown.</td></tr>
+ * <tr><td>any</td><td>Wire 0.4: the reply is I.</td><td>The outcome is unknown. If retries are on, a release is in
+ *     doubt instead, and is resent after 50 ms.</td></tr>
  * <tr><td>any</td><td>Wire 0.4: the reply is M, and retries are on.</td><td>It was not executed, and is resent as on
  *     wire 0.3. The old connection closes when its other requests are answered, or after 200 ms.</td></tr>
  * <tr><td>any</td><td>Wire 0.4: the reply is E with not_active or no_leader, or M without a leader. Time is left, and
@@ -79,7 +82,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>acquire</td><td>The client is closed before the request was sent.</td><td>It is refused* as closed.</td></tr>
  * <tr><td>acquire</td><td>The client is closed after the request was sent.</td><td>The outcome is unknown, and a grant
  *     that still arrives is released.</td></tr>
- * <tr><td>release</td><td>The client is closed.</td><td>It goes on for up to 5 s. After that it is refused* as closed,
+ * <tr><td>release</td><td>The client is closed.</td><td>It goes on for up to 5 s. After that it is refused*,
  *     or the outcome is unknown if it was sent.</td></tr>
  * </table>
  */
@@ -87,6 +90,9 @@ public final class NettyTicketingClient implements TicketingClient {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private final ClientOptions options;
+    private final Route route;
+    private final Optional<Path> tokenFile;
+    private final CredentialSource credentials;
     private final ClientRuntime runtime;
     private final Runnable shutdown;
     private final Runnable awaitShutdown;
@@ -97,15 +103,20 @@ public final class NettyTicketingClient implements TicketingClient {
 
     private NettyTicketingClient(
             ClientOptions options,
+            Route route,
             Optional<Path> tokenFile,
+            Credentials first,
             ClientRuntime runtime,
             Runnable shutdown,
             Runnable awaitShutdown) {
         this.options = options;
+        this.route = route;
+        this.tokenFile = tokenFile;
+        this.credentials = new CredentialSource(runtime, options.tls(), tokenFile, first);
         this.runtime = runtime;
         this.shutdown = shutdown;
         this.awaitShutdown = awaitShutdown;
-        this.dispatcher = new Dispatcher(runtime, options, new CredentialSource(runtime, options, tokenFile));
+        this.dispatcher = new Dispatcher(runtime, options, credentials);
     }
 
     /**
@@ -128,7 +139,21 @@ public final class NettyTicketingClient implements TicketingClient {
         return open(options, route, Optional.of(tokenFile));
     }
 
+    /**
+     * Opens another client like this one, but without a connection listener. This client may be closed. The new client
+     * starts with the token and the certificates that this one has read last, so the call waits for no file, and works
+     * even if a file is gone or was a pipe. Any thread may call this method.
+     */
+    public NettyTicketingClient openAnother() {
+        return open(options.withOnConnection(ignored -> {}), route, tokenFile, credentials.current());
+    }
+
     private static NettyTicketingClient open(ClientOptions options, Route route, Optional<Path> tokenFile) {
+        return open(options, route, tokenFile, Credentials.read(options, tokenFile));
+    }
+
+    private static NettyTicketingClient open(
+            ClientOptions options, Route route, Optional<Path> tokenFile, Credentials first) {
         LoneCallerStrategy strategy = new LoneCallerStrategy(System::nanoTime);
         EventLoopGroup group = EventLoops.single("ticketing-client", strategy);
         SingleThreadEventLoop loop = (SingleThreadEventLoop) group.next();
@@ -141,8 +166,9 @@ public final class NettyTicketingClient implements TicketingClient {
                         .newThread(read)
                         .start(),
                 strategy::track);
-        NettyTicketingClient client =
-                open(options, tokenFile, runtime, () -> shutDown(group), () -> awaitShutdown(group));
+        NettyTicketingClient client = new NettyTicketingClient(
+                options, route, tokenFile, first, runtime, () -> shutDown(group), () -> awaitShutdown(group));
+        loop.execute(client.dispatcher::connect);
         client.openStandbyConnections();
         return client;
     }
@@ -164,7 +190,14 @@ public final class NettyTicketingClient implements TicketingClient {
             ClientRuntime runtime,
             Runnable shutdown,
             Runnable awaitShutdown) {
-        NettyTicketingClient client = new NettyTicketingClient(options, tokenFile, runtime, shutdown, awaitShutdown);
+        NettyTicketingClient client = new NettyTicketingClient(
+                options,
+                Route.DIRECT,
+                tokenFile,
+                Credentials.read(options, tokenFile),
+                runtime,
+                shutdown,
+                awaitShutdown);
         runtime.loop().execute(client.dispatcher::connect);
         return client;
     }

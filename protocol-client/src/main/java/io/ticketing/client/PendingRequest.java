@@ -4,6 +4,7 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.wire.SendCondition;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,11 +15,17 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class PendingRequest permits PendingAcquire, PendingRelease {
     final WireTap tap;
 
+    private final SendCondition condition;
     private boolean replyLost;
     private @Nullable Future<?> timer;
 
     PendingRequest(WireTap tap) {
         this.tap = GuardedTap.of(tap);
+        this.condition = tap instanceof SendCondition ofCaller ? ofCaller : SendCondition.ALWAYS;
+    }
+
+    boolean maySend() {
+        return condition.maySend();
     }
 
     /**

@@ -28,6 +28,8 @@ final class Reconnector implements SessionEvents {
     private static final int MIN_CLUSTER_NODES = 3;
     /** A rejection ends only when somebody changes a token or a certificate, and the server logs each one. */
     private static final Duration REJECTED_PAUSE = Duration.ofSeconds(5);
+    /** The pause while a release waits. Within the release's default time, the client can try each of five nodes. */
+    private static final Duration HURRIED_PAUSE = Duration.ofMillis(900);
 
     private final ClientRuntime runtime;
     private final ClientOptions options;
@@ -42,6 +44,7 @@ final class Reconnector implements SessionEvents {
     private int attempt;
     private int redirectsInARow;
     private long readyNanos;
+    private long rejectedNanos;
     private long reads;
     private volatile ConnectionState state;
     /** The leader that a node named most recently on one of this object's connections. */
@@ -248,8 +251,13 @@ final class Reconnector implements SessionEvents {
     }
 
     @Override
-    public void unwantedGrant(ReleaseRequest release) {
-        listener.unwantedGrant(release);
+    public void undecided(PendingRelease release, Refusal refusal) {
+        listener.undecided(release, refusal);
+    }
+
+    @Override
+    public void unwantedGrant(ReleaseRequest release, Duration lease) {
+        listener.unwantedGrant(release, lease);
     }
 
     @Override
@@ -311,7 +319,20 @@ final class Reconnector implements SessionEvents {
     private void retrySlowly() {
         rotation.skipIp(target);
         rotation.skip(target);
-        nextTry = runtime.loop().schedule(this::reconnect, REJECTED_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+        rejectedNanos = runtime.now();
+        retryAfterRejection(REJECTED_PAUSE);
+    }
+
+    /** Shortens the current pause of a rejected client, because a request is waiting for the next attempt. */
+    void hurryIfRejected() {
+        if (isRejected() && nextTry != null && nextTry.cancel(false)) {
+            retryAfterRejection(HURRIED_PAUSE);
+        }
+    }
+
+    private void retryAfterRejection(Duration pause) {
+        long leftNanos = Math.max(0, rejectedNanos + pause.toNanos() - runtime.now());
+        nextTry = runtime.loop().schedule(this::reconnect, leftNanos, TimeUnit.NANOSECONDS);
     }
 
     private void planAfterFailure(SessionEnd end) {

@@ -108,7 +108,9 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     /** Passes a grant to its caller, or has it released if the caller has given up or has closed the client. */
     void deliver(PendingAcquire acquire, long fencingToken) {
         if (isWithdrawing || acquire.future.isDone()) {
-            events.unwantedGrant(new ReleaseRequest(acquire.keys(), fencingToken));
+            events.unwantedGrant(
+                    new ReleaseRequest(acquire.keys(), fencingToken),
+                    Duration.ofSeconds(acquire.request.leaseSeconds()));
             acquire.completeUnknown(Problem.of("closed.client"));
         } else {
             acquire.grant(fencingToken);

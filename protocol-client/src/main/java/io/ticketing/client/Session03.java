@@ -8,6 +8,7 @@ import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.wire.v03.ReplyEncoder;
 import io.ticketing.wire.v03.RequestEncoder;
+import io.ticketing.wire.v03.WireLimits;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.ErrorReply;
 import io.ticketing.wire.v03.reply.Granted;
@@ -41,7 +42,9 @@ final class Session03 extends Session {
 
     private final InFlight03 inFlight = new InFlight03();
     private final boolean isOurServer;
-    private boolean hasForgottenAcquire;
+    /** The longest lease of the acquires that were forgotten, or 0 if there was none. */
+    private int forgottenLeaseSeconds;
+
     private boolean hasSkipped;
     private boolean serverSendsKeepAlives;
     private @Nullable Runnable onAccepted;
@@ -92,7 +95,9 @@ final class Session03 extends Session {
 
     @Override
     void forget(PendingRequest pending) {
-        hasForgottenAcquire |= pending instanceof PendingAcquire;
+        if (pending instanceof PendingAcquire acquire) {
+            forgottenLeaseSeconds = Math.max(forgottenLeaseSeconds, acquire.request.leaseSeconds());
+        }
         inFlight.remove(pending);
     }
 
@@ -191,7 +196,9 @@ final class Session03 extends Session {
     private void granted(Granted granted) {
         PendingAcquire acquire = takeAcquire(granted.owner(), granted.key(), granted);
         if (acquire == null) {
-            events.unwantedGrant(new ReleaseRequest(KeySet.of(granted.key()), granted.fencingToken()));
+            events.unwantedGrant(
+                    new ReleaseRequest(KeySet.of(granted.key()), granted.fencingToken()),
+                    Duration.ofSeconds(forgottenLeaseSeconds > 0 ? forgottenLeaseSeconds : WireLimits.MAX_SECONDS));
         } else {
             deliver(acquire, granted.fencingToken());
         }
@@ -275,6 +282,6 @@ final class Session03 extends Session {
 
     @Override
     boolean mayGetGrant() {
-        return hasForgottenAcquire || inFlight.hasAcquires();
+        return forgottenLeaseSeconds > 0 || inFlight.hasAcquires();
     }
 }

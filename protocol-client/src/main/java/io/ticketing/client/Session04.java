@@ -7,6 +7,7 @@ import io.ticketing.wire.v04.ReplyEncoder;
 import io.ticketing.wire.v04.RequestEncoder;
 import io.ticketing.wire.v04.WireLimits;
 import io.ticketing.wire.v04.reply.Answer;
+import io.ticketing.wire.v04.reply.Indeterminate;
 import io.ticketing.wire.v04.reply.LeaderChanged;
 import io.ticketing.wire.v04.reply.Moved;
 import io.ticketing.wire.v04.request.Acquire;
@@ -186,7 +187,14 @@ final class Session04 extends Session {
     private void served(PendingRequest pending, Answer answer) {
         nodeSwitch.stay();
         recordServed();
-        Answers04.completion(pending, answer, this).run();
+        if (answer instanceof Indeterminate
+                && options.retry()
+                && pending instanceof PendingRelease release
+                && !release.future.isDone()) {
+            events.undecided(release, new Refusal(Refusal.Reason.NO_LEADER, Problem.of("lost.leadership")));
+        } else {
+            Answers04.completion(pending, answer, this).run();
+        }
     }
 
     @Override

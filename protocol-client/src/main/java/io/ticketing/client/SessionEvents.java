@@ -1,6 +1,7 @@
 package io.ticketing.client;
 
 import io.ticketing.protocol.WireVersion;
+import java.time.Duration;
 import java.util.List;
 
 /** The callbacks through which a connection reports to its client. They run on the client's event loop. */
@@ -17,8 +18,15 @@ interface SessionEvents {
     /** Called when the node did not execute the request and named the leader instead. */
     void moved(PendingRequest pending, SessionEnd.Redirected redirected);
 
-    /** Called for a grant that no caller receives. Without this release, its keys stay held until the lease ends. */
-    default void unwantedGrant(ReleaseRequest release) {}
+    /** Called when the node does not know whether it has executed the release. */
+    default void undecided(PendingRelease release, Refusal refusal) {}
+
+    /**
+     * Called for a grant that no caller receives. Without this release, its keys stay held until the lease ends.
+     *
+     * @param lease the longest lease that the grant can have
+     */
+    default void unwantedGrant(ReleaseRequest release, Duration lease) {}
 
     /** Called when the node announces a new leader. The session stays open. */
     void leaderChanged(NodeName leader);

@@ -1,6 +1,7 @@
 package io.ticketing.client;
 
 import static io.ticketing.client.ClientFixture.acquire;
+import static io.ticketing.client.ClientFixture.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +11,7 @@ import io.ticketing.wire.v03.Handshake;
 import io.ticketing.wire.v03.reply.ErrorReply;
 import io.ticketing.wire.v03.reply.Granted;
 import io.ticketing.wire.v03.reply.NotCurrent;
+import io.ticketing.wire.v03.reply.Released;
 import io.ticketing.wire.v03.request.Release;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RejectedClientTest {
     private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Key K = Key.of("k");
     private static final Key PROBE = Key.of("ticketing:keep-alive");
 
     @AutoClose
@@ -61,7 +64,7 @@ class RejectedClientTest {
     }
 
     @Test
-    void callsFailAtOnceUntilTheServerAcceptsALaterAttempt() {
+    void acquiresFailAtOnceUntilTheServerAcceptsALaterAttempt() {
         NettyTicketingClient client = rejectedClient();
         fixture.states.clear();
         fixture.advanceTime(PAUSE.minusMillis(10));
@@ -79,6 +82,81 @@ class RejectedClientTest {
 
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(7));
         assertThat(fixture.states).singleElement().isInstanceOf(ConnectionState.Connected.class);
+    }
+
+    private void rejectFor(int seconds) {
+        for (int i = 0; i < 10 * seconds; i++) {
+            fixture.advanceTime(Duration.ofMillis(100));
+            if (server.peer().isOpen()) {
+                server.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
+            }
+        }
+    }
+
+    private void assertNextAttemptReleases(long fencingToken) {
+        fixture.advanceTime(Duration.ofSeconds(1));
+        server.peer().reply(new NotCurrent(-1, PROBE));
+        assertThat(server.peer().requests()).containsExactly(new Release(-1, PROBE), new Release(fencingToken, K));
+        server.peer().reply(new Released(fencingToken, K));
+    }
+
+    @Test
+    void aReleaseWaitsForTheServerToAcceptTheClient() {
+        var release = rejectedClient().release(release("k", 7));
+        rejectFor(3);
+        assertNextAttemptReleases(7);
+
+        assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
+    }
+
+    @Test
+    void aReleaseThatMeetsTheRejectionIsRepeatedEvenByAClosingClient() {
+        NettyTicketingClient client = fixture.open(ClientOptions.to(address));
+        var release = client.release(release("k", 7));
+        client.close();
+        rejectFor(1);
+        assertNextAttemptReleases(7);
+
+        assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
+    }
+
+    @Test
+    void aReleaseThatIsNeverAcceptedNamesTheTokenAndTheAttemptsSlowDownAgain() {
+        var release = rejectedClient().release(release("k", 7));
+        rejectFor(4);
+        assertThat(release).isNotDone();
+        rejectFor(2);
+        assertThat(((ReleaseOutcome.Refused) release.resultNow()).refusal().reason())
+                .isEqualTo(Refusal.Reason.AUTH_FAILED);
+        int attempts = server.connections();
+        assertThat(attempts).isBetween(6, 7);
+        rejectFor(10);
+
+        assertThat(server.connections()).isEqualTo(attempts + 2);
+    }
+
+    @Test
+    void withoutRetriesAReleaseIsRefusedAtOnce() {
+        NettyTicketingClient client = fixture.open(ClientOptions.to(address).withoutRetry());
+        rejectFor(1);
+        var release = client.release(release("k", 7));
+        fixture.runDueTasks();
+
+        assertThat(release.resultNow()).isInstanceOf(ReleaseOutcome.Refused.class);
+    }
+
+    @Test
+    void theReleaseOfALateGrantWaitsAsLongAsItsLease() {
+        var overdue = fixture.open(ClientOptions.to(address)).acquire(acquire("k", 0, 1));
+        fixture.advanceTime(Duration.ofSeconds(1));
+        server.peer().reply(new NotCurrent(-1, PROBE));
+        fixture.advanceTime(PAUSE);
+        assertThat(overdue).isDone();
+        server.peer().reply(new Granted(7, 1, K));
+        server.peer().close();
+        rejectFor(25);
+
+        assertNextAttemptReleases(7);
     }
 
     @Test

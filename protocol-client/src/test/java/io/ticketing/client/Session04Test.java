@@ -149,6 +149,31 @@ class Session04Test {
     }
 
     @Test
+    void anIndeterminateReleaseIsRepeated() {
+        accept();
+        var release = client.release(release("k", 7));
+        fixture.runDueTasks();
+        reply(new Indeterminate(1));
+        fixture.advanceTime(Duration.ofMillis(50));
+        assertThat(requests()).containsExactly(new Release(1, 7, K), new Release(2, 7, K));
+        reply(new Released(2));
+
+        assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
+    }
+
+    @Test
+    void aReleaseOutlastsARejection() {
+        var release = client.release(release("k", 7));
+        fixture.runDueTasks();
+        server.peer().send(new byte[] {0});
+        fixture.advanceTime(Duration.ofSeconds(1));
+        accept();
+        reply(new Released(1));
+
+        assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
+    }
+
+    @Test
     void errorRepliesBecomeOutcomesAndLeaveTheConnectionOpen() {
         accept();
         var acquire = client.acquire(acquire("k", 5, 1));
