@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Acquisition {
     private static final Logger LOG = LoggerFactory.getLogger(Locks.class);
-    private static final Set<Refusal.Reason> OUTAGES =
+    static final Set<Refusal.Reason> OUTAGES =
             EnumSet.of(Refusal.Reason.NO_CONNECTION, Refusal.Reason.NOT_ACTIVE, Refusal.Reason.NO_LEADER);
     private static final long MAX_REQUEST_NANOS = WireLimits.MAX_WAIT_SECONDS * SECOND_NANOS;
     /**
@@ -101,7 +101,7 @@ final class Acquisition {
     }
 
     void refuseAsClosed() {
-        result.completeExceptionally(failure(SharedClient.CLOSED));
+        result.completeExceptionally(failure(key, SharedClient.CLOSED));
     }
 
     /** Ends the wait because the caller has given up, and releases the lock if it has just been granted. */
@@ -174,7 +174,9 @@ final class Acquisition {
 
     private void refuseAsUnavailable() {
         result.completeExceptionally(failure(
-                LockException.Reason.REFUSED, "The service was unavailable when the wait ended. Try again later."));
+                key,
+                LockException.Reason.REFUSED,
+                "The service was unavailable when the wait ended. Try again later."));
     }
 
     private LockRequest.Terms termsFor(long leftNanos) {
@@ -242,7 +244,7 @@ final class Acquisition {
         } else if (outcome instanceof AcquireOutcome.TimedOut) {
             result.complete(Optional.empty());
         } else {
-            result.completeExceptionally(failure(outcome));
+            result.completeExceptionally(failure(key, outcome));
         }
     }
 
@@ -280,26 +282,31 @@ final class Acquisition {
             askIfFree(true);
         } else {
             result.completeExceptionally(failure(
+                    key,
                     LockException.Reason.REFUSED,
                     "The grants arrived too late to use with a lease of " + leaseSeconds
                             + " s. Ask for a longer lease."));
         }
     }
 
-    private LockException failure(AcquireOutcome outcome) {
+    static LockException failure(Key key, AcquireOutcome outcome) {
         return switch (outcome.type()) {
-            case BUSY -> failure(LockException.Reason.BUSY, "The key's queue or the server is full. Try again later.");
+            case BUSY ->
+                failure(key, LockException.Reason.BUSY, "The key's queue or the server is full. Try again later.");
             case UNKNOWN ->
                 failure(
+                        key,
                         LockException.Reason.UNKNOWN,
                         ((AcquireOutcome.Unknown) outcome).what() + " The key may stay held until the lease ends.");
             case MOVED ->
                 failure(
+                        key,
                         LockException.Reason.REFUSED,
                         "The leader is " + ((AcquireOutcome.Moved) outcome).leader()
                                 + ", but no given address has led to it. Connect with the addresses of all nodes.");
             case REFUSED ->
                 failure(
+                        key,
                         LockException.Reason.REFUSED,
                         ((AcquireOutcome.Refused) outcome).refusal().sentence());
             case GRANTED, TIMED_OUT -> throw new IllegalArgumentException(outcome + " is not a failure.");
@@ -308,12 +315,13 @@ final class Acquisition {
 
     LockException timedOut() {
         return failure(
+                key,
                 LockException.Reason.TIMED_OUT,
                 "The wait of " + TimeUnit.NANOSECONDS.toMillis(waitNanos)
                         + " ms ended. Wait longer, or try again later.");
     }
 
-    private LockException failure(LockException.Reason reason, String why) {
+    static LockException failure(Key key, LockException.Reason reason, String why) {
         return new LockException(reason, "The lock " + key + " was not acquired. " + why);
     }
 }

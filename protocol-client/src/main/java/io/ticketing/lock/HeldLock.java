@@ -1,15 +1,19 @@
 package io.ticketing.lock;
 
 import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A granted lock, which lasts until it is released or lost. Any thread may use and close it. Callbacks run at most
@@ -21,10 +25,8 @@ import org.slf4j.LoggerFactory;
  * released after its {@link Locks} instance was closed.
  */
 public final class HeldLock implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(HeldLock.class);
-
     /** Completes when the release request has been passed to the client. */
-    final CompletableFuture<@Nullable Void> releaseBegun = new CompletableFuture<>();
+    final CompletableFuture<@Nullable Void> releaseBegun;
 
     private final LockConnection connection;
     private final Scheduler scheduler;
@@ -33,19 +35,34 @@ public final class HeldLock implements AutoCloseable {
     private final Duration lease;
     private final LeaseEstimate estimate;
     private final long monotonicEndNanos;
+    private final long latestEndNanos;
+    private final AtomicBoolean isReleaseDue = new AtomicBoolean(true);
     /** Completes when the holder starts to release the lock. */
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
 
     private final CompletableFuture<@Nullable Void> lost = new CompletableFuture<>();
 
     HeldLock(LockConnection connection, Key key, long fencingToken, Duration lease, LeaseEstimate estimate) {
+        this(connection, key, fencingToken, lease, estimate, new CompletableFuture<>());
+    }
+
+    private HeldLock(
+            LockConnection connection,
+            Key key,
+            long fencingToken,
+            Duration lease,
+            LeaseEstimate estimate,
+            CompletableFuture<@Nullable Void> releaseBegun) {
+        this.releaseBegun = releaseBegun;
         this.connection = connection;
         this.scheduler = connection.scheduler;
         this.key = key;
         this.fencingToken = fencingToken;
         this.lease = lease;
         this.estimate = estimate;
-        this.monotonicEndNanos = scheduler.nanoTime() + estimate.remaining().toNanos();
+        long now = scheduler.nanoTime();
+        this.monotonicEndNanos = now + estimate.remaining().toNanos();
+        this.latestEndNanos = now + lease.toNanos();
     }
 
     /** Returns the key that was requested. */
@@ -123,10 +140,110 @@ public final class HeldLock implements AutoCloseable {
         return !closed.isDone() && monotonicNanosLeft() > 0;
     }
 
+    /** Returns about when the lease ends on the server. Unlike {@link #remainingLease}, this errs on the late side. */
+    Instant latestEnd() {
+        return Instant.ofEpochMilli(scheduler.currentTimeMillis())
+                .plusNanos(latestEndNanos - scheduler.nanoTime())
+                .truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    boolean isPastLatestEnd() {
+        return scheduler.nanoTime() - latestEndNanos >= 0;
+    }
+
+    ReleaseRequest releaseRequest() {
+        return new ReleaseRequest(KeySet.of(key), fencingToken);
+    }
+
+    /**
+     * Exchanges this lock for a new grant of the same key, with a new lease and a higher fencing token. It queues an
+     * acquire, and releases this lock once that acquire is in the key's queue. The server then hands the key over
+     * without freeing it, so a client that only tries the key cannot get it.
+     *
+     * <pre>{@code
+     * HeldLock lock = locks.acquire("leader", wait, lease);
+     * try {
+     *     while (doStep(lock.fencingToken())) {
+     *         lock = lock.reacquire(lease);
+     *     }
+     * } finally {
+     *     lock.close();
+     * }
+     * }</pre>
+     *
+     * <p><b>This is not a renewal: another client can hold the key in between.</b> Clients that already wait for the
+     * key get it first. The key also becomes free if the connection breaks just as the server hands it over. So call
+     * this method only between two steps of the work, while no thread uses this lock, and let the next step read its
+     * data again. The callbacks of this lock do not move to the new one. Do not call it on {@link TicketingLock#held()},
+     * because {@code unlock} would not release the new lock.
+     *
+     * <p>The call blocks for three round trips, and ignores interruption. If another client has the key or the service
+     * is unavailable, it waits for five seconds, and beyond that only for an overdue reply. After a success, this lock
+     * has ended, and closing it does nothing. After a failure, {@link #isHeld()} tells whether you still hold this
+     * lock. Close it in either case, because its release may not have arrived.
+     *
+     * <p>A call that asks for less than the remaining lease counts as a release: it works even during and after
+     * {@link Locks#close()}, and closing does not wait for the new lock. That lets you keep a key locked for a while
+     * after your program has exited. Any other call is refused once closing has begun.
+     *
+     * @param lease the new lease, which starts at the handover; {@link Locks} describes its range and its rounding
+     * @return the new lock
+     * @throws LockException with {@code LOST} if this lock had already ended, with {@code TIMED_OUT} if another waiter
+     *     got the key and still has it, or with another reason if the acquire fails. If the server refuses to queue the
+     *     acquire, for example with {@code BUSY}, this lock is still held
+     * @throws IllegalArgumentException if the lease is out of range
+     * @throws IllegalStateException if this lock was closed, or an earlier call has given it up
+     */
+    public HeldLock reacquire(Duration lease) {
+        int leaseSeconds =
+                LockRequest.secondsRoundedUp(Acquisition.checkedLease(lease).toNanos());
+        if (closed.isDone()) {
+            throw new IllegalStateException(
+                    "The lock " + this + " has been given up. Use Locks.acquire for a new one.");
+        }
+        if (monotonicNanosLeft() == 0) {
+            throw lostException();
+        }
+        try {
+            return Reacquisition.start(connection, this, leaseSeconds).join();
+        } catch (CompletionException failed) {
+            throw LockException.from(failed);
+        }
+    }
+
+    /** Creates the lock that replaces this one. Whoever waits for the release of this lock also waits for that one. */
+    HeldLock successor(long nextToken, Duration nextLease, LeaseEstimate nextEstimate) {
+        return new HeldLock(connection, key, nextToken, nextLease, nextEstimate, releaseBegun);
+    }
+
+    /** Records that a {@link Reacquisition} has sent the release. Until that is confirmed, closing sends it again. */
+    void stopHolding() {
+        closed.complete(null);
+    }
+
+    void endAsReplaced() {
+        isReleaseDue.set(false);
+        stopHolding();
+        connection.holders.remove(this);
+    }
+
+    void endAsReleased() {
+        endAsReplaced();
+        releaseBegun.complete(null);
+    }
+
+    LockException endAsLost() {
+        endAsReleased();
+        lost.complete(null);
+        return lostException();
+    }
+
     /**
      * Releases the lock and waits for the server's answer, even on an interrupted thread. A second call does nothing.
-     * If the server cannot be reached within the timeouts of the client's options, a warning is logged, and the key
-     * becomes free when the lease ends.
+     *
+     * <p>If the service is unavailable or rejects the client, the call returns after the timeouts of the client's
+     * options, and logs a warning with the key and the end of its lease. Unless retries are off, the library then
+     * repeats the release in the background, until the lease has ended or {@link Locks} is closed.
      *
      * @throws LockException with {@code LOST} if the lock had already ended. Nothing is thrown if the lease only seemed
      *     to end because the wall clock jumped and the server confirms the release, because then nobody else has held
@@ -163,24 +280,28 @@ public final class HeldLock implements AutoCloseable {
      * later on the server.
      */
     private CompletableFuture<Ending> release() {
-        if (!closed.complete(null)) {
+        if (!isReleaseDue.getAndSet(false)) {
             return CompletableFuture.completedFuture(new Ending(false, Optional.empty()));
         }
-        boolean hasExpired = monotonicNanosLeft() == 0;
-        boolean mayHaveExpired = hasExpired || nanosLeft() == 0;
+        // A lock that a failed reacquire has given up in time cannot be lost afterwards.
+        boolean wasInUse = closed.complete(null);
+        boolean hasExpired = wasInUse && monotonicNanosLeft() == 0;
+        boolean mayHaveExpired = hasExpired || (wasInUse && nanosLeft() == 0);
         if (hasExpired) {
             lost.complete(null);
         }
-        CompletableFuture<ReleaseOutcome> release = connection.release(key, fencingToken);
+        CompletableFuture<ReleaseOutcome> release = connection.releases.send(this);
         releaseBegun.complete(null);
         connection.holders.remove(this);
         return release.thenApply(outcome -> {
-            Ending ending =
+            boolean wasLost =
                     switch (outcome.type()) {
-                        case RELEASED -> new Ending(hasExpired, Optional.empty());
-                        case NOT_CURRENT, OTHER_KEY_SET -> new Ending(true, Optional.empty());
-                        case MOVED, REFUSED, UNKNOWN -> new Ending(mayHaveExpired, Optional.of(outcome));
+                        case RELEASED -> hasExpired;
+                        case NOT_CURRENT, OTHER_KEY_SET -> wasInUse;
+                        case MOVED, REFUSED, UNKNOWN -> mayHaveExpired;
                     };
+            Ending ending =
+                    new Ending(wasLost, Releases.isConfirmed(outcome) ? Optional.empty() : Optional.of(outcome));
             if (ending.wasLost()) {
                 lost.complete(null);
             }
@@ -196,10 +317,7 @@ public final class HeldLock implements AutoCloseable {
     }
 
     private void warnOfUnconfirmed(ReleaseOutcome outcome) {
-        LOG.warn(
-                "The release of {} is not confirmed. The key is free at the latest when the lease ends. Outcome: {}",
-                this,
-                outcome);
+        connection.releases.warnOfUnconfirmed(this, outcome);
     }
 
     private LockException lostException() {

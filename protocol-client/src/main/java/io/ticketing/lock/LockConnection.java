@@ -5,10 +5,7 @@ import static io.ticketing.lock.LockRequest.SECOND_NANOS;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.OwnerSource;
-import io.ticketing.client.ReleaseOutcome;
-import io.ticketing.client.ReleaseRequest;
 import io.ticketing.net.BriefPolling;
-import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -39,9 +36,10 @@ final class LockConnection {
     final Scheduler scheduler;
     final LeaseClock clock;
     final BackgroundLog log;
+    final SharedClient client;
+    final Releases releases;
+    final PauseWatch pauses;
 
-    private final SharedClient client;
-    private final PauseWatch pauses;
     private final OutageLog outages;
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
     private final Set<Acquisition> waiting = ConcurrentHashMap.newKeySet();
@@ -49,7 +47,7 @@ final class LockConnection {
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CompletableFuture<@Nullable Void> graceOver = new CompletableFuture<>();
 
-    LockConnection(SharedClient client, int maxInFlight, Scheduler scheduler) {
+    LockConnection(SharedClient client, int maxInFlight, boolean mayRetry, Scheduler scheduler) {
         this.client = client;
         this.slots = new RequestSlots(maxInFlight);
         this.scheduler = scheduler;
@@ -57,6 +55,7 @@ final class LockConnection {
         this.clock = pauses.clock;
         this.log = new BackgroundLog(scheduler);
         this.outages = new OutageLog(scheduler, log);
+        this.releases = new Releases(client, mayRetry, scheduler, log);
     }
 
     /**
@@ -66,15 +65,17 @@ final class LockConnection {
     boolean admit(Acquisition acquisition) {
         waiting.add(acquisition);
         var unused = acquisition.result.whenComplete((held, failure) -> waiting.remove(acquisition));
-        return !isClosing.get();
+        return !isClosing();
+    }
+
+    boolean isClosing() {
+        return isClosing.get();
     }
 
     /** Sends an acquire request. The caller must have taken a slot, which is freed when the request has ended. */
     LockRequest send(LockRequest.Terms terms, CompletableFuture<AcquireOutcome> receiver) {
         LockRequest request = new LockRequest(terms, pauses, outages::noteResend, receiver);
-        AcquireRequest acquire =
-                new AcquireRequest(KeySet.of(terms.key()), terms.waitSeconds(), terms.leaseSeconds(), owners.next());
-        client.acquire(acquire, request, (outcome, bug) -> {
+        client.acquire(withNewOwner(terms), request, (outcome, bug) -> {
             request.end(outcome, bug);
             abandoned.remove(request);
             slots.free(terms.key(), terms.waits());
@@ -83,16 +84,16 @@ final class LockConnection {
         return request;
     }
 
+    AcquireRequest withNewOwner(LockRequest.Terms terms) {
+        return new AcquireRequest(KeySet.of(terms.key()), terms.waitSeconds(), terms.leaseSeconds(), owners.next());
+    }
+
     boolean isConnected() {
         return client.isConnected();
     }
 
     boolean isServiceAvailable() {
         return isConnected() && !outages.isOngoing();
-    }
-
-    CompletableFuture<ReleaseOutcome> release(Key key, long fencingToken) {
-        return client.release(new ReleaseRequest(KeySet.of(key), fencingToken));
     }
 
     private void sampleSoon() {
@@ -112,7 +113,7 @@ final class LockConnection {
     /**
      * Refuses all waiting callers and returns a future for the remaining work. The future first waits, for at most the
      * grace period, until their requests are answered and other threads have released their locks. It then waits until
-     * the releases in flight have ended.
+     * the releases in flight, and the last attempts of the unconfirmed ones, have ended.
      */
     CompletableFuture<Void> drain(long graceNanos) {
         if (isClosing.compareAndSet(false, true)) {
@@ -124,7 +125,7 @@ final class LockConnection {
             awaited.add(atMost(graceNanos, endOfWork()));
             var unused = allOf(awaited).thenRun(() -> graceOver.complete(null));
         }
-        return graceOver.thenCompose(over -> allOf(client.releases()));
+        return graceOver.thenRun(releases::makeLastAttempts).thenCompose(over -> client.endOfReleases());
     }
 
     private CompletableFuture<Void> endOfWork() {
@@ -146,7 +147,8 @@ final class LockConnection {
         drain(graceNanos).join();
         client.retire();
         // A grant that arrived just before the client began to close is released over a new connection.
-        allOf(client.releases()).join();
+        client.endOfReleases().join();
+        releases.logUnconfirmed();
     }
 
     private static CompletableFuture<Void> allOf(List<CompletableFuture<?>> futures) {

@@ -2,7 +2,8 @@ package io.ticketing.lock;
 
 /**
  * Thrown when a lock was not granted or was lost. {@link #reason()} shows whether a retry is safe, and the message
- * names the key and says what to do next.
+ * names the key and says what to do next. After {@link HeldLock#reacquire}, the reason is about the new grant, and the
+ * caller may still hold the old one.
  */
 public final class LockException extends RuntimeException {
     private static final long serialVersionUID = 1L;

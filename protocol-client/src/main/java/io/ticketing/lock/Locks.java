@@ -2,7 +2,6 @@ package io.ticketing.lock;
 
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
-import io.ticketing.client.TicketingClient;
 import io.ticketing.net.Route;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
@@ -37,7 +36,8 @@ import java.util.function.Function;
  * <p>A wait continues while the service is unreachable or has no leader, and the outage is logged. If the service is
  * still unavailable when the wait ends, but after two seconds at the earliest, a {@link LockException} is thrown. It is
  * thrown at once if the server is full or rejects the client, for example because the client token is wrong. A
- * rejected client tries again every five seconds, so later calls can succeed.
+ * rejected client tries again every five seconds, so later calls can succeed. A
+ * {@linkplain HeldLock#close() release} outlasts both an outage and a rejection.
  *
  * <p>A grant that is not {@linkplain LeaseEstimate#isUsable() usable}, for example after a long pause of this program,
  * never reaches the caller. The library releases it and requests the lock again.
@@ -90,11 +90,11 @@ public final class Locks implements AutoCloseable {
         return connectWith(options, adjusted -> NettyTicketingClient.open(adjusted, route, tokenFile));
     }
 
-    private static Locks connectWith(ClientOptions options, Function<ClientOptions, TicketingClient> open) {
-        SharedClient client = new SharedClient(
-                open.apply(options.withOnConnection(new ConnectionListenerThread(options.onConnection()))),
-                () -> open.apply(options.withOnConnection(ignored -> {})));
-        return new Locks(new LockConnection(client, options.maxInFlight(), new SystemScheduler()));
+    private static Locks connectWith(ClientOptions options, Function<ClientOptions, NettyTicketingClient> open) {
+        NettyTicketingClient client =
+                open.apply(options.withOnConnection(new ConnectionListenerThread(options.onConnection())));
+        SharedClient shared = new SharedClient(client, client::openAnother);
+        return new Locks(new LockConnection(shared, options.maxInFlight(), options.retry(), new SystemScheduler()));
     }
 
     /**
@@ -202,7 +202,8 @@ public final class Locks implements AutoCloseable {
      * the locks of other threads have been released or their leases have ended. Within that period it also waits up to
      * two seconds for the answers to the acquires in flight, and releases their grants. Whatever the grace period is,
      * it then finishes the releases in flight, withdraws the remaining acquires, and releases any grant that was on its
-     * way. If no lock is held or requested, it returns at once.
+     * way. Releases that have failed so far get a last attempt, and each that stays unconfirmed is logged. If no lock
+     * is held or requested, it returns at once.
      *
      * <p>It does not wait for a lock that the calling thread acquired, even if that thread has passed the lock to a
      * worker. Wait for such a worker first, or acquire its lock with {@link #acquireAsync}, whose locks belong to no

@@ -4,8 +4,6 @@ import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.Refusal;
-import io.ticketing.client.ReleaseOutcome;
-import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.client.WireTap;
 import io.ticketing.problem.Problem;
@@ -16,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +52,13 @@ final class SharedClient {
         var unused = outcome.whenComplete(receiver).whenComplete((answer, bug) -> end(ended));
     }
 
-    CompletableFuture<ReleaseOutcome> release(ReleaseRequest request) {
+    /**
+     * Runs work that ends a grant, such as a release. The client that the work gets stays open until the work's future
+     * completes, and so long the work counts as a release in flight.
+     */
+    <T> CompletableFuture<T> release(Function<TicketingClient, CompletableFuture<T>> work) {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-        return beginRelease(request, ended).whenComplete((answer, bug) -> end(ended));
+        return work.apply(beginRelease(ended)).whenComplete((answer, bug) -> end(ended));
     }
 
     private synchronized @Nullable TicketingClient beginAcquire(CompletableFuture<?> ended) {
@@ -66,14 +69,12 @@ final class SharedClient {
         return client;
     }
 
-    /** Passes the release on while it holds the monitor, so that the client gets it before it is closed. */
-    private synchronized CompletableFuture<ReleaseOutcome> beginRelease(
-            ReleaseRequest request, CompletableFuture<?> ended) {
+    private synchronized TicketingClient beginRelease(CompletableFuture<?> ended) {
         if (isRetired && lateClient == null) {
             lateClient = reopen.get();
         }
         releases.add(ended);
-        return (lateClient == null ? client : lateClient).release(request);
+        return lateClient == null ? client : lateClient;
     }
 
     @SuppressWarnings("UndefinedEquals") // Both sets compare by identity.
@@ -108,16 +109,20 @@ final class SharedClient {
         return !acquires.isEmpty();
     }
 
-    /** Returns a future for each release in flight. */
-    synchronized List<CompletableFuture<?>> releases() {
-        return new ArrayList<>(releases);
+    /** Returns a future that completes when the releases that are in flight now have ended. */
+    synchronized CompletableFuture<Void> endOfReleases() {
+        return CompletableFuture.allOf(releases.toArray(new CompletableFuture<?>[0]));
     }
 
-    /** Closes the client, and blocks until it has withdrawn its acquires and released the grants that still came. */
+    /**
+     * Closes the client when its releases have ended, and blocks until it has withdrawn its acquires and released the
+     * grants that still came.
+     */
     void retire() {
         synchronized (this) {
             isRetired = true;
         }
+        endOfReleases().join();
         client.close();
     }
 

@@ -19,7 +19,7 @@ class ClosingTest {
     private final FakeClient client = new FakeClient();
     private final FakeClient lateClient = new FakeClient();
     private final LockConnection connection =
-            new LockConnection(new SharedClient(client, () -> lateClient), 1_024, time);
+            new LockConnection(new SharedClient(client, () -> lateClient), 1_024, true, time);
     private final Locks locks = new Locks(connection);
 
     private Future<?> beginToClose() {

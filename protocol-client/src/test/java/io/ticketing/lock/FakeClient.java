@@ -41,7 +41,7 @@ final class FakeClient implements TicketingClient {
      * A release after closing gets a new fake client.
      */
     LockConnection lockConnection(Scheduler scheduler) {
-        return new LockConnection(new SharedClient(this, FakeClient::new), 1_024, scheduler);
+        return new LockConnection(new SharedClient(this, FakeClient::new), 1_024, true, scheduler);
     }
 
     @Override

@@ -20,7 +20,8 @@ class ManyCallersTest {
 
     private final ManualScheduler time = new ManualScheduler();
     private final FakeClient client = new FakeClient();
-    private final Locks locks = new Locks(new LockConnection(new SharedClient(client, FakeClient::new), LIMIT, time));
+    private final Locks locks =
+            new Locks(new LockConnection(new SharedClient(client, FakeClient::new), LIMIT, true, time));
 
     private List<CompletableFuture<HeldLock>> waiters(String key, int count) {
         return IntStream.range(0, count)

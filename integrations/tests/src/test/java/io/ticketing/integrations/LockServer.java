@@ -35,12 +35,16 @@ final class LockServer implements AutoCloseable {
     private final List<Locks> clients = new ArrayList<>();
 
     LockServer() {
+        this(LockLimits.DEFAULT, ClientToken.NONE);
+    }
+
+    LockServer(LockLimits limits, ClientToken token) {
         HostPort free = new HostPort("127.0.0.1", 0);
         ServerConfig config = new ServerConfig(
                 List.of(new Listener(WireVersion.V0_3, free), new Listener(WireVersion.V0_4, free)),
                 Optional.empty(),
-                LockLimits.DEFAULT,
-                ClientToken.NONE);
+                limits,
+                token);
         server = ((StartOutcome.Started) TicketingServer.start(config)).server();
     }
 
@@ -70,6 +74,14 @@ final class LockServer implements AutoCloseable {
                 .map(view -> view.holder())
                 .orElseThrow()
                 .fencingToken();
+    }
+
+    /** Returns the full length of the current holder's lease. */
+    Duration leaseOf(String key) {
+        return Duration.ofNanos(read(it -> it.loop().state().view(Key.of(key)))
+                .map(view -> view.holder())
+                .orElseThrow()
+                .leaseNanos());
     }
 
     void forceRelease(String key) {

@@ -16,9 +16,14 @@ import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
 import io.ticketing.lock.TicketingLock;
+import io.ticketing.net.Route;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.config.LockLimits;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +38,7 @@ import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -153,6 +159,50 @@ class LocksOnServerTest {
         locks.close();
         assertThat(server.keyCount()).isOne();
         held.close();
+        assertThat(server.keyCount()).isZero();
+    }
+
+    @Test
+    void aReleaseAfterClosingNeedsNoTokenFile(@TempDir Path folder) throws Exception {
+        String token = "made-up-token-0123456789";
+        Path file = Files.writeString(folder.resolve("token"), token);
+        try (LockServer guarded = new LockServer(LockLimits.DEFAULT, ClientToken.of(token))) {
+            HeldLock held;
+            try (Locks locks = Locks.connect(ClientOptions.to(guarded.address(WireVersion.V0_4)), Route.DIRECT, file)) {
+                held = locks.acquire("k", LONG, LONG);
+            }
+            Files.delete(file);
+            Thread.currentThread().interrupt();
+            held.close();
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(guarded.keyCount()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aHolderThatReacquiresKeepsItsKeyFromThoseWhoOnlyTry(WireVersion wire) throws Exception {
+        Locks standby = server.connect(wire);
+        HeldLock lock = server.connect(wire).acquire("k", LONG, LONG);
+        AtomicBoolean isOver = new AtomicBoolean();
+        FutureTask<Boolean> tookOver = new FutureTask<>(() -> {
+            while (!isOver.get()) {
+                if (standby.tryAcquire("k", LONG).isPresent()) {
+                    return true;
+                }
+            }
+            return false;
+        });
+        Thread.startVirtualThread(tookOver);
+        long first = lock.fencingToken();
+        for (int step = 0; step < 50; step++) {
+            lock = lock.reacquire(LONG);
+        }
+        isOver.set(true);
+
+        assertThat(tookOver.get()).isFalse();
+        assertThat(server.tokenOf("k")).isEqualTo(lock.fencingToken()).isEqualTo(first + 50);
+        lock.close();
         assertThat(server.keyCount()).isZero();
     }
 

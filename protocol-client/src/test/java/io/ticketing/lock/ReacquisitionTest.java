@@ -1,0 +1,210 @@
+package io.ticketing.lock;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.client.ScriptedClient;
+import io.ticketing.protocol.Key;
+import io.ticketing.wire.KeepAliveProbe;
+import io.ticketing.wire.v03.reply.Busy;
+import io.ticketing.wire.v03.reply.Granted;
+import io.ticketing.wire.v03.reply.NotCurrent;
+import io.ticketing.wire.v03.reply.Released;
+import io.ticketing.wire.v03.reply.TimedOut;
+import io.ticketing.wire.v03.request.Acquire;
+import io.ticketing.wire.v03.request.Release;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Runs the exchange of a grant through the real client, against a server that the test controls. */
+class ReacquisitionTest {
+    private static final Key K = Key.of("k");
+    private static final Release PROBE = new Release(KeepAliveProbe.TOKEN, KeepAliveProbe.KEY);
+    private static final NotCurrent PROBED = new NotCurrent(KeepAliveProbe.TOKEN, KeepAliveProbe.KEY);
+    private static final Release RELEASE = new Release(7, K);
+    private static final Duration RECONNECT = ofMillis(100);
+
+    @AutoClose
+    private final ScriptedClient server = new ScriptedClient();
+
+    private final ManualScheduler time = new ManualScheduler();
+    private final LockConnection connection =
+            new LockConnection(new SharedClient(server.client, FakeClient::new), 1_024, true, time);
+    private final HeldLock old = firstLock();
+
+    private HeldLock firstLock() {
+        var lock = new Locks(connection).acquireAsync("k", ofSeconds(1), ofMinutes(1));
+        server.reply(new Granted(7, acquire().owner(), K));
+        time.advanceTime(Duration.ZERO);
+        return lock.resultNow();
+    }
+
+    private Acquire acquire() {
+        return (Acquire) server.requests().stream()
+                .filter(Acquire.class::isInstance)
+                .toList()
+                .getLast();
+    }
+
+    private CompletableFuture<HeldLock> reacquire(int leaseSeconds) {
+        var next = Reacquisition.start(connection, old, leaseSeconds);
+        assertThat(server.requests()).endsWith(acquire(), PROBE);
+        return next;
+    }
+
+    private void handOver() {
+        server.reply(PROBED);
+        assertThat(server.requests()).endsWith(acquire(), PROBE, RELEASE);
+        server.reply(new Released(7, K), new Granted(8, acquire().owner(), K));
+    }
+
+    private static void assertFails(CompletableFuture<?> next, LockException.Reason reason) {
+        assertThat(next.exceptionNow()).hasFieldOrPropertyWithValue("reason", reason);
+    }
+
+    @Test
+    void theReleaseFollowsOnlyWhenTheAcquireIsQueuedAndEndsTheOldLock() {
+        var next = reacquire(30);
+        assertThat(acquire().leaseSeconds()).isEqualTo(30);
+        assertThat(old.isHeld()).isTrue();
+        handOver();
+
+        assertThat(next.resultNow().fencingToken()).isEqualTo(8);
+        assertThat(next.resultNow().remainingLease()).hasSeconds(30);
+        assertThat(old.isHeld()).isFalse();
+        var _ = old.closeAsync();
+        assertThat(server.requests()).containsOnlyOnce(RELEASE);
+    }
+
+    @Test
+    void aFullQueueLeavesTheOldLockHeld() {
+        var next = reacquire(30);
+        server.reply(new Busy(acquire().owner(), K), PROBED);
+
+        assertFails(next, LockException.Reason.BUSY);
+        assertThat(server.requests()).doesNotContain(RELEASE);
+        assertThat(old.isHeld()).isTrue();
+    }
+
+    @Test
+    void aReleaseIsNotResentBeforeTheAcquireIsQueuedAgain() {
+        var next = reacquire(30);
+        server.reply(PROBED);
+        server.disconnect();
+        server.advanceTime(RECONNECT);
+        assertThat(server.requests()).containsExactly(acquire(), PROBE);
+        handOver();
+
+        assertThat(next.resultNow().fencingToken()).isEqualTo(8);
+    }
+
+    @Test
+    void aKeyThatTheServerTookBackWithTheConnectionIsAcquiredAgain() {
+        var next = reacquire(30);
+        server.reply(PROBED);
+        server.disconnect();
+        server.advanceTime(RECONNECT);
+        server.reply(new Granted(9, acquire().owner(), K), PROBED);
+
+        assertThat(next.resultNow().fencingToken()).isEqualTo(9);
+    }
+
+    @Test
+    void aReleaseInDoubtEndsTheHoldAndIsStillDueAtClosing() {
+        var next = reacquire(30);
+        server.reply(PROBED);
+        server.disconnect();
+        server.advanceTime(RECONNECT);
+        server.reply(new Busy(acquire().owner(), K), PROBED);
+        assertFails(next, LockException.Reason.UNKNOWN);
+        assertThat(old.isHeld()).isFalse();
+        assertThat(server.requests()).doesNotContain(RELEASE);
+
+        var closing = old.closeAsync();
+        assertThat(server.requests()).endsWith(RELEASE);
+        server.reply(new NotCurrent(7, K));
+        time.advanceTime(Duration.ZERO);
+        assertThat(closing).isCompleted();
+    }
+
+    @Test
+    void anOutageBeforeTheReleaseLeavesTheOldLockHeld() {
+        var next = reacquire(30);
+        server.stopListening();
+        server.disconnect();
+        server.advanceTime(ofSeconds(5));
+
+        assertFails(next, LockException.Reason.UNKNOWN);
+        assertThat(old.isHeld()).isTrue();
+    }
+
+    @Test
+    void noReleaseIsSentNearTheEndOfTheWait() {
+        var next = reacquire(30);
+        time.advanceTime(ofSeconds(3));
+        server.reply(PROBED);
+        server.reply(new TimedOut(acquire().owner(), K));
+
+        assertFails(next, LockException.Reason.REFUSED);
+        assertThat(server.requests()).doesNotContain(RELEASE);
+        assertThat(old.isHeld()).isTrue();
+    }
+
+    @Test
+    void anEarlierWaiterThatKeepsTheKeyIsATimeout() {
+        var next = reacquire(30);
+        server.reply(PROBED);
+        server.reply(new Released(7, K), new TimedOut(acquire().owner(), K));
+
+        assertFails(next, LockException.Reason.TIMED_OUT);
+        assertThat(old.isHeld()).isFalse();
+    }
+
+    @Test
+    void aKeyThatWasFreeShowsThatTheOldLockWasLost() {
+        var next = reacquire(30);
+        server.reply(new Granted(9, acquire().owner(), K), PROBED);
+
+        assertFails(next, LockException.Reason.LOST);
+        assertThat(server.requests()).endsWith(new Release(9, K));
+    }
+
+    @Test
+    void aKeyWithAnotherHolderShowsThatTheOldLockWasLost() {
+        var next = reacquire(30);
+        server.reply(PROBED);
+        server.reply(new NotCurrent(7, K), new TimedOut(acquire().owner(), K));
+
+        assertFails(next, LockException.Reason.LOST);
+    }
+
+    @Test
+    void closingWaitsForAShorteningButNotForItsLock() {
+        var closing = connection.drain(ofMinutes(1).toNanos());
+        var next = reacquire(30);
+        assertThat(closing).isNotDone();
+        handOver();
+
+        assertThat(closing).isDone();
+        assertThat(next.resultNow().isHeld()).isTrue();
+        assertThat(server.requests()).endsWith(RELEASE);
+    }
+
+    @Test
+    void closingWaitsForALongerLeaseAndRefusesTheNext() {
+        var next = reacquire(60);
+        var closing = connection.drain(ofMinutes(1).toNanos());
+        handOver();
+        assertFails(Reacquisition.start(connection, next.resultNow(), 60), LockException.Reason.REFUSED);
+        assertThat(closing).isNotDone();
+
+        var _ = next.resultNow().closeAsync();
+        assertThat(server.requests()).endsWith(new Release(8, K));
+        server.reply(new Released(8, K));
+        assertThat(closing).isDone();
+    }
+}
