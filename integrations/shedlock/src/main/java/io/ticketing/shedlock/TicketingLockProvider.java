@@ -5,7 +5,11 @@ import io.ticketing.lock.LockException;
 import io.ticketing.lock.LockNames;
 import io.ticketing.lock.Locks;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -14,15 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A ShedLock provider that keeps its locks in Ticketing. {@code lockAtMostFor} is the lease. {@code lockAtLeastFor}
- * delays the release; if the program exits during that delay, the key stays held until the lease ends. A task gets its
- * fencing token from {@link TaskLease#current()}. This class is thread-safe.
+ * A ShedLock provider that keeps its locks in Ticketing. {@code lockAtMostFor} is the lease. A task gets its fencing
+ * token from {@link TaskLease#current()}. This class is thread-safe.
+ *
+ * <p>If a task ends within {@code lockAtLeastFor}, its lock is {@linkplain HeldLock#reacquire exchanged} for one whose
+ * lease is the rest of that time, rounded up to whole seconds. That lease ends by itself, even if the program exits. If
+ * the exchange fails, a warning is logged, and the old lock is released after that time if the program still runs.
  *
  * <p>The service cannot extend a lease. {@code LockExtender} therefore throws {@link UnsupportedOperationException},
  * and this class does not implement {@code ExtensibleLockProvider}, which {@code KeepAliveLockProvider} needs.
  */
 public final class TicketingLockProvider implements LockProvider {
     private static final Logger LOG = LoggerFactory.getLogger(TicketingLockProvider.class);
+    /** A new lease is rounded up to this unit, so it cannot save less. */
+    private static final Duration LEASE_UNIT = Duration.ofSeconds(1);
 
     private final Locks locks;
     private final String keyPrefix;
@@ -51,9 +60,10 @@ public final class TicketingLockProvider implements LockProvider {
                 .map(held -> new TaskLock(task, held));
     }
 
-    private static final class TaskLock extends AbstractSimpleLock {
+    private final class TaskLock extends AbstractSimpleLock {
         private final HeldLock held;
         private final TaskLease lease;
+        private final long grantNanos = System.nanoTime();
 
         TaskLock(LockConfiguration task, HeldLock held) {
             super(task);
@@ -72,23 +82,80 @@ public final class TicketingLockProvider implements LockProvider {
         @Override
         protected void doUnlock() {
             lease.end();
-            Duration spare = held.lease().minus(lockConfiguration.getLockAtLeastFor());
-            if (held.remainingLease().compareTo(spare) <= 0) {
-                release();
-            } else if (!spare.isZero()) {
-                held.onLeaseEnding(spare, this::release);
+            keepForTheRest(held, held.lease().minus(lockConfiguration.getLockAtLeastFor()));
+        }
+
+        /** Returns what is left of {@code lockAtLeastFor}, by a clock that nobody can set forward. */
+        private Duration rest() {
+            Duration rest = lockConfiguration.getLockAtLeastFor().minusNanos(System.nanoTime() - grantNanos);
+            return rest.isNegative() ? Duration.ZERO : rest;
+        }
+
+        /** Ends the lock with {@code lockAtLeastFor}, which its lease outlasts by {@code excess}. */
+        private void keepForTheRest(HeldLock lock, Duration excess) {
+            Duration rest = rest();
+            if (rest.isZero()) {
+                release(lock);
+            } else if (excess.compareTo(LEASE_UNIT) > 0) {
+                shorten(lock, rest, excess);
             }
+        }
+
+        private void shorten(HeldLock lock, Duration rest, Duration excess) {
+            Instant leaseEnd = Instant.now().plus(rest).plus(excess).truncatedTo(ChronoUnit.SECONDS);
+            try {
+                var unused = lock.reacquire(rest);
+            } catch (LockException failed) {
+                recover(lock, failed, leaseEnd);
+            }
+        }
+
+        private void recover(HeldLock lock, LockException failed, Instant leaseEnd) {
+            if (failed.reason() == LockException.Reason.LOST) {
+                warn(String.valueOf(failed.getMessage()));
+                return;
+            }
+            if (!lock.isHeld()) {
+                queueAgain(lock.key());
+            }
+            if (failed.reason() == LockException.Reason.TIMED_OUT) {
+                warn("Another client waited for " + lock.key() + ", and got it within lockAtLeastFor.");
+            } else {
+                releaseAfterTheRest(lock);
+                warn("The lease of " + lock + " was not shortened to lockAtLeastFor. If this program exits within that"
+                        + " time, the key may stay locked until about " + leaseEnd + ". " + failed.getMessage());
+            }
+        }
+
+        private void releaseAfterTheRest(HeldLock lock) {
+            CompletableFuture.delayedExecutor(rest().toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(() -> {
+                        var unused = lock.closeAsync();
+                    });
+        }
+
+        /** Takes the key back as soon as it is free, so that no other instance runs the task too early. */
+        private void queueAgain(String key) {
+            Duration rest = rest();
+            if (!rest.isZero()) {
+                var unused = locks.acquireAsync(key, rest, rest)
+                        .thenAccept(next -> keepForTheRest(next, next.lease().minus(rest())));
+            }
+        }
+
+        private void warn(String what) {
+            LOG.warn("Task {}: {}", lockConfiguration.getName(), what);
         }
 
         /**
          * Releases the lock, and only logs a lost lock. ShedLock unlocks in a finally block, where an exception would
          * hide the task's own result.
          */
-        private void release() {
+        private void release(HeldLock lock) {
             try {
-                held.close();
+                lock.close();
             } catch (LockException lost) {
-                LOG.warn("Task {}: {}", lockConfiguration.getName(), lost.getMessage());
+                warn(String.valueOf(lost.getMessage()));
             }
         }
     }

@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.config.LockLimits;
 import io.ticketing.shedlock.TaskLease;
 import io.ticketing.shedlock.TicketingLockProvider;
 import java.time.Duration;
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ShedLockTest {
@@ -65,6 +70,87 @@ class ShedLockTest {
         run(here, task("brief", ofMillis(200)), () -> {});
         assertThat(locks.tryAcquire("jobs:brief", LONG, LONG)).isPresent();
         assertThat(there.lock(task("kept", Duration.ZERO))).isEmpty();
+    }
+
+    private void assertKeptForAMinute(String key) {
+        // The lease is rounded up, and is shorter only if a busy machine has taken whole seconds over the task.
+        assertThat(server.leaseOf(key)).isBetween(ofSeconds(50), ofSeconds(60));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anApplicationThatStopsLeavesItsKeyLockedOnlyForLockAtLeastFor(WireVersion wire) {
+        Locks stopping = server.connect(wire);
+        LockProvider provider = new TicketingLockProvider(stopping, "jobs:");
+        CompletableFuture.runAsync(
+                        () -> run(provider, task("report", ofMinutes(1)), Thread.currentThread()::interrupt),
+                        Thread::startVirtualThread)
+                .join();
+        stopping.close(LONG);
+
+        assertKeptForAMinute("jobs:report");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTaskThatEndsAfterClosingStillShortensItsLease(WireVersion wire) {
+        Locks stopping = server.connect(wire);
+        run(new TicketingLockProvider(stopping, "jobs:"), task("report", ofMinutes(1)), stopping::close);
+
+        assertKeptForAMinute("jobs:report");
+    }
+
+    @Test
+    void theNewLeaseNeverEndsBeforeLockAtLeastFor() {
+        Duration atLeast = ofMillis(60_900);
+        long start = System.nanoTime();
+        run(here, task("report", atLeast), () -> {});
+        Duration rest = atLeast.minusNanos(System.nanoTime() - start);
+
+        assertThat(server.leaseOf("jobs:report")).isBetween(rest, ofSeconds(61));
+    }
+
+    @Test
+    void theKeyComesBackFromAnEarlierWaiter() {
+        run(here, task("report", ofMinutes(1)), () -> {
+            var _ = server.connect(WireVersion.V0_4)
+                    .acquireAsync("jobs:report", LONG, LONG)
+                    .thenAccept(HeldLock::close);
+            server.awaitWaiter();
+        });
+
+        assertKeptForAMinute("jobs:report");
+    }
+
+    @Test
+    @Tag("slow")
+    void theKeyComesBackFromAnEarlierWaiterThatKeepsItLong() {
+        List<CompletableFuture<HeldLock>> waiter = new ArrayList<>();
+        run(here, task("report", ofMinutes(2)), () -> {
+            waiter.add(server.connect(WireVersion.V0_4).acquireAsync("jobs:report", LONG, LONG));
+            server.awaitWaiter();
+        });
+        server.awaitWaiter();
+        waiter.getFirst().join().close();
+
+        assertThat(server.leaseOf("jobs:report")).isBetween(ofMinutes(1), ofMinutes(2));
+    }
+
+    @Test
+    void aFullQueueKeepsTheOldLockUntilLockAtLeastForIsOver() {
+        try (LockServer full = new LockServer(new LockLimits(1, 1, 10, 10, 10), ClientToken.NONE)) {
+            LockProvider provider = new TicketingLockProvider(full.connect(WireVersion.V0_3), "jobs:");
+            Locks other = full.connect(WireVersion.V0_3);
+            assertThat(other.tryAcquire("crowded", LONG)).isPresent();
+            var _ = other.acquireAsync("crowded", LONG, LONG);
+            full.awaitWaiter();
+
+            run(provider, task("kept", ofMinutes(1)), () -> {});
+            run(provider, task("brief", ofMillis(300)), () -> {});
+
+            await().until(() -> other.tryAcquire("jobs:brief", LONG).isPresent());
+            assertThat(full.leaseOf("jobs:kept")).isEqualTo(LONG);
+        }
     }
 
     @Test
