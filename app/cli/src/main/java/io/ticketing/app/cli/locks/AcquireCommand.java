@@ -4,6 +4,7 @@ import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.CommandMistakes;
 import io.ticketing.app.cli.base.DeferredShutdown;
 import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.OutcomePrinter;
 import io.ticketing.app.cli.base.arguments.DurationArgument;
 import io.ticketing.app.cli.base.arguments.UnsignedArgument;
 import io.ticketing.app.cli.base.connection.ServerOption;
@@ -130,18 +131,21 @@ public final class AcquireCommand extends BaseCommand {
         String cause = toldToEnd.isDone()
                 ? "A signal arrived while the token of " + key + " was being printed."
                 : "The token of " + key + " could not be printed. Check where standard output goes.";
-        String result = wait.release(key, grant) instanceof ReleaseOutcome.Released
-                ? " The lock is released."
-                : " The release of token " + Long.toUnsignedString(grant.fencingToken())
-                        + " is not confirmed. The key is free when the lease ends.";
-        return fail(ExitCode.USAGE, cause + result);
+        String result = wait.stillLocked(key, grant.fencingToken(), wait.release(key, grant))
+                .orElse("The lock is released.");
+        return fail(ExitCode.USAGE, cause + " " + result);
     }
 
     /** Releases the key. It prints nothing on success, because standard output belongs to the user's command. */
     private ExitCode release(LockWait wait, AcquireOutcome.Granted grant) {
         ReleaseOutcome outcome = wait.release(key, grant);
-        return outcome instanceof ReleaseOutcome.Released
-                ? ExitCode.OK
-                : outcomes(json).report(key, outcome);
+        if (outcome instanceof ReleaseOutcome.Released) {
+            return ExitCode.OK;
+        }
+        OutcomePrinter.PrintableOutcome failure = OutcomePrinter.ending(key.toString(), outcome);
+        String message = wait.stillLocked(key, grant.fencingToken(), outcome)
+                .map(words -> failure.message() + " " + words)
+                .orElse(failure.message());
+        return outcomes(json).failed(failure.code(), key, failure.outcome(), message);
     }
 }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
 
 /** Writes a command's requests to the audit file that the console also uses. */
 final class CommandAudit {
@@ -59,14 +60,26 @@ final class CommandAudit {
     }
 
     /**
-     * Sends a release and records the request and its outcome. If the audit file cannot be written, it only prints a
+     * Records a release, sends it, and records its outcome. If the audit file cannot be written, it only prints a
      * warning.
      */
     ReleaseOutcome release(TicketingClient client, Key key, long fencingToken) {
+        return recordRelease(key, fencingToken, () -> client.release(new ReleaseRequest(KeySet.of(key), fencingToken)));
+    }
+
+    /**
+     * Releases a grant that this process has acquired. The release is sent before it is recorded, so that neither a
+     * hanging disk nor a blocked warning keeps the key locked.
+     */
+    ReleaseOutcome releaseOwn(TicketingClient client, Key key, long fencingToken) {
+        CompletableFuture<ReleaseOutcome> sent = client.release(new ReleaseRequest(KeySet.of(key), fencingToken));
+        return recordRelease(key, fencingToken, () -> sent);
+    }
+
+    private ReleaseOutcome recordRelease(Key key, long fencingToken, Supplier<CompletableFuture<ReleaseOutcome>> sent) {
         begin(RequestEntry.release(++lastId, Kind.RELEASE, key, fencingToken, "", 0), KeySet.of(key))
                 .ifPresent(this::warn);
-        ReleaseOutcome outcome =
-                client.release(new ReleaseRequest(KeySet.of(key), fencingToken)).join();
+        ReleaseOutcome outcome = sent.get().join();
         recordOutcome(RequestStatuses.release(outcome));
         return outcome;
     }

@@ -31,6 +31,7 @@ final class GuardedProgram {
     private final LeaseEstimate lease;
     private final int leaseSeconds;
     private boolean hasWarned;
+    private CompletableFuture<?> messages = CompletableFuture.completedFuture(true);
 
     /**
      * Prepares the program without starting it.
@@ -58,6 +59,7 @@ final class GuardedProgram {
     ExitCode run(long token, Runnable onStart, Supplier<ExitCode> release) throws InterruptedException {
         ExitCode ran = shutdownRequested.isDone() ? ExitCode.OK : runUntilExit(token, onStart);
         ExitCode after = release.get();
+        messages.join();
         if (shutdownRequested.isDone() && after == ExitCode.OK) {
             err.line("ticketing: Stopped by a signal. No process of " + command.getFirst()
                     + " is running, and the lock is released.");
@@ -81,16 +83,23 @@ final class GuardedProgram {
             awaitAll(tree);
             return outcome(tree.program().exitValue());
         } catch (IOException unknown) {
-            err.line("ticketing: Cannot run " + command.getFirst() + ": " + unknown.getMessage());
+            say("Cannot run " + command.getFirst() + ": " + unknown.getMessage());
             return ExitCode.USAGE;
         }
+    }
+
+    /** Prints in order on another thread, because a full pipe or a stopped terminal must not delay the release. */
+    private void say(String words) {
+        messages = messages.thenRunAsync(
+                () -> err.line("ticketing: " + words),
+                Thread.ofPlatform().daemon().name("ticketing-message")::start);
     }
 
     /** The lease is polled because a timer would stop while the machine is suspended. */
     private void warnIfLeaseHasEnded() {
         if (!hasWarned && lease.remaining().isZero()) {
             hasWarned = true;
-            err.line("ticketing: The lease of " + leaseSeconds + " s has ended while " + command.getFirst()
+            say("The lease of " + leaseSeconds + " s has ended while " + command.getFirst()
                     + " is still running. Another client may hold the lock now.");
         }
     }
@@ -112,7 +121,7 @@ final class GuardedProgram {
         for (List<ProcessHandle> left = left(tree); !left.isEmpty(); left = left(tree)) {
             warnIfLeaseHasEnded();
             if (ticks++ == TICKS_PER_SECOND) {
-                err.line("ticketing: The lock is kept until all processes that " + command.getFirst()
+                say("The lock is kept until all processes that " + command.getFirst()
                         + " started have exited. Waiting for process "
                         + left.getFirst().pid() + ".");
             }
@@ -131,7 +140,7 @@ final class GuardedProgram {
         if (code == 0) {
             return ExitCode.OK;
         }
-        err.line("ticketing: " + command.getFirst() + " exited with code " + code + ".");
+        say(command.getFirst() + " exited with code " + code + ".");
         return ExitCode.COMMAND_FAILED;
     }
 }

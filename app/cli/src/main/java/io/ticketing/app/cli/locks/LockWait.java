@@ -2,6 +2,7 @@ package io.ticketing.app.cli.locks;
 
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.RequestStatuses;
 import io.ticketing.client.AcquireOutcome;
@@ -14,6 +15,7 @@ import io.ticketing.lock.LeaseEstimate;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +52,8 @@ final class LockWait implements AutoCloseable {
     /** The release of the grant that only this process knows of. */
     private Optional<ReleaseRequest> owedRelease = Optional.empty();
 
+    private volatile Instant leaseEnd = Instant.EPOCH;
+
     LockWait(TicketingClient client, CommandAudit audit, Printer err, CompletableFuture<?> shutdownRequested) {
         this.client = client;
         this.audit = audit;
@@ -84,9 +88,29 @@ final class LockWait implements AutoCloseable {
     }
 
     ReleaseOutcome release(Key key, AcquireOutcome.Granted grant) {
-        ReleaseOutcome outcome = audit.release(client, key, grant.fencingToken());
+        ReleaseOutcome outcome = audit.releaseOwn(client, key, grant.fencingToken());
         owedRelease = Optional.empty();
         return outcome;
+    }
+
+    /**
+     * Says until when the key may stay locked after this outcome of the latest grant's release, and how to free it. The
+     * result is empty if the grant no longer exists.
+     */
+    Optional<String> stillLocked(Key key, long fencingToken, ReleaseOutcome outcome) {
+        boolean isGone =
+                switch (outcome) {
+                    case ReleaseOutcome.Released _, ReleaseOutcome.NotCurrent _, ReleaseOutcome.OtherKeySet _ -> true;
+                    case ReleaseOutcome.Unknown unknown ->
+                        unknown.problem().code().equals("lost.release");
+                    case ReleaseOutcome.Moved _, ReleaseOutcome.Refused _ -> false;
+                };
+        return isGone
+                ? Optional.empty()
+                : Optional.of("The release is not confirmed, so " + key + " may stay locked until about "
+                        + Formats.zonedDateTime(leaseEnd)
+                        + ". To free it earlier, use ticketing release with the token "
+                        + Long.toUnsignedString(fencingToken) + ".");
     }
 
     /**
@@ -95,8 +119,12 @@ final class LockWait implements AutoCloseable {
      */
     @Override
     public void close() {
-        owedRelease.ifPresent(request -> client.release(request).join());
+        Optional<String> warning = owedRelease.flatMap(request -> stillLocked(
+                request.keys().first(),
+                request.fencingToken(),
+                client.release(request).join()));
         client.close();
+        warning.ifPresent(words -> err.line("ticketing: " + words));
     }
 
     /**
@@ -117,6 +145,7 @@ final class LockWait implements AutoCloseable {
         AcquireOutcome outcome = reply.join();
         if (outcome instanceof AcquireOutcome.Granted granted) {
             owedRelease = Optional.of(new ReleaseRequest(request.keys(), granted.fencingToken()));
+            leaseEnd = Instant.now().plusSeconds(request.leaseSeconds());
         }
         audit.recordOutcome(RequestStatuses.acquire(outcome));
         if (!(outcome instanceof AcquireOutcome.Granted grant)) {
@@ -131,10 +160,11 @@ final class LockWait implements AutoCloseable {
             return Optional.of(releaseAtSignal(key, grant));
         }
         if (!lease.isUsable()) {
+            String result =
+                    stillLocked(key, grant.fencingToken(), release(key, grant)).orElse("It is released unused.");
             err.line("ticketing: The grant of " + key
                     + " may have used up most of its lease before it arrived, because this"
-                    + " process was paused or the reply was slow. It is released unused.");
-            var _ = release(key, grant);
+                    + " process was paused or the reply was slow. " + result);
             return Optional.empty();
         }
         return Optional.of(new Held(grant, lease));
@@ -142,12 +172,16 @@ final class LockWait implements AutoCloseable {
 
     /** Closes the client while the exit is still deferred, so that a grant at the last moment is released. */
     private void withdraw(AcquireRequest request, CompletableFuture<AcquireOutcome> reply) {
-        var _ = reply.thenAccept(outcome -> {
-            if (outcome instanceof AcquireOutcome.Granted(long fencingToken)) {
-                var _ = client.release(new ReleaseRequest(request.keys(), fencingToken));
+        CompletableFuture<Optional<String>> warning = reply.thenCompose(outcome -> {
+            if (!(outcome instanceof AcquireOutcome.Granted(long token))) {
+                return CompletableFuture.completedFuture(Optional.empty());
             }
+            leaseEnd = Instant.now().plusSeconds(request.leaseSeconds());
+            return client.release(new ReleaseRequest(request.keys(), token))
+                    .thenApply(released -> stillLocked(request.keys().first(), token, released));
         });
         client.close();
+        warning.getNow(Optional.empty()).ifPresent(words -> err.line("ticketing: " + words));
     }
 
     private void awaitReplyOrSignal(CompletableFuture<AcquireOutcome> reply) {
@@ -164,12 +198,9 @@ final class LockWait implements AutoCloseable {
      * script would go on to release the lock.
      */
     private ShutdownRequested releaseAtSignal(Key key, AcquireOutcome.Granted grant) {
-        boolean isReleased = release(key, grant) instanceof ReleaseOutcome.Released;
-        return new ShutdownRequested(
-                interrupted()
-                        + (isReleased
-                                ? " The grant that still arrived is released."
-                                : " A grant still arrived, and its release is not confirmed. The key is free when the lease ends."));
+        return new ShutdownRequested(interrupted() + " "
+                + stillLocked(key, grant.fencingToken(), release(key, grant))
+                        .orElse("The grant that still arrived is released."));
     }
 
     /**
