@@ -10,6 +10,7 @@ import io.ticketing.app.console.pages.recordings.RecordingsViewModel;
 import io.ticketing.app.console.pages.start.StartServices;
 import io.ticketing.app.console.shell.ConsoleServices;
 import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.console.shell.LeaveConfirmation;
 import io.ticketing.app.console.shell.WindowMode;
 import io.ticketing.app.console.status.LinkFormatter;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
@@ -64,6 +65,7 @@ public final class LiveConsole implements AutoCloseable {
     private final ConnectViewModel servers;
     private final Drills drills;
     private final IntentRunner runner;
+    private final Consumer<Intent> intentsOfWindow;
     private final NodeRecall recall;
     private @Nullable Parts parts;
 
@@ -105,11 +107,12 @@ public final class LiveConsole implements AutoCloseable {
                 nanoTime,
                 AuditTrail.ofThisProcess(shared.audit(), this::showProblemLater),
                 guard);
+        intentsOfWindow = new LeaveConfirmation(store::state, () -> parts().stage(), this::run);
         servers = new ConnectViewModel(
                 shared.settings(),
                 shared.tokens(),
                 secrets.tokens(),
-                this::run,
+                intentsOfWindow,
                 new ConnectionDoctor(guard, secrets.identity(), environment.checkTimeout(), tunnelPrompts),
                 shared.slowWork(),
                 FxBridge::later,
@@ -157,7 +160,7 @@ public final class LiveConsole implements AutoCloseable {
                 servers,
                 names,
                 environment.documents(),
-                this::run,
+                intentsOfWindow,
                 WindowClocks.live(nanoTime),
                 shared.worker(),
                 FxBridge::later,

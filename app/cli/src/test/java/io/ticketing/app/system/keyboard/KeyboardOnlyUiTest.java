@@ -78,18 +78,18 @@ class KeyboardOnlyUiTest extends ConsoleTestBase {
         assertThat(onFx(() -> ((TextField) console.scene.getFocusOwner()).getText()))
                 .isEmpty();
         tabTo("#keys-acquire");
-        robot.type(KeyCode.SPACE).write("1042");
+        robot.push(KeyCode.CONTROL, KeyCode.ENTER).write("1042");
         awaitText("#key-suggestions", "stock:sku-1042");
         robot.type(KeyCode.DOWN, KeyCode.ENTER);
         awaitText(".acquire-form", "nobody is waiting. You would be 1st.");
         robot.type(KeyCode.TAB).write("200").type(KeyCode.TAB).write("200").type(KeyCode.ENTER);
         awaitText("#own-requests", "You are 1st in the queue of stock:sku-1042.");
 
-        robot.type(KeyCode.C);
+        robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.W);
         awaitText("#own-requests", "cancelled");
         awaitText(".details-view", "Nobody is waiting.");
 
-        robot.type(KeyCode.A, KeyCode.ENTER);
+        robot.push(KeyCode.CONTROL, KeyCode.N).type(KeyCode.ENTER);
         awaitText("#own-requests", "You are 1st in the queue of stock:sku-1042.");
         awaitText("#own-key", "You are 1st in the queue of this key.");
         CompletableFuture<AcquireOutcome> second = acquire(client, 802);
@@ -100,7 +100,7 @@ class KeyboardOnlyUiTest extends ConsoleTestBase {
         robot.push(KeyCode.CONTROL, KeyCode.DIGIT1);
         awaitText("#own-requests", "You hold stock:sku-1042, and 2 are waiting.");
         tabTo("#own-requests .own-action");
-        robot.type(KeyCode.SPACE);
+        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
         long secondToken = tokenOf(second);
         awaitText("#own-requests", "You no longer hold");
 
@@ -109,7 +109,7 @@ class KeyboardOnlyUiTest extends ConsoleTestBase {
         robot.type(KeyCode.F);
         tabTo("#force-release");
         assertThat(third).isNotDone();
-        robot.type(KeyCode.SPACE);
+        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
         awaitText(".holder-facts", Formats.unsigned(tokenOf(third)));
         closeConsole();
     }

@@ -74,7 +74,7 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
         robot.interact(() -> console.window.show(KEY));
         UiRobot.settle();
-        robot.type(KeyCode.A);
+        robot.push(KeyCode.CONTROL, KeyCode.N);
         awaitText(".acquire-form", "You would be 1st.");
         robot.type(KeyCode.TAB).write("200").type(KeyCode.TAB).write("200").type(KeyCode.ENTER);
         awaitText(".queue", "you (");

@@ -12,6 +12,8 @@ public final class Buttons {
     public static Button of(String id, String text, Runnable action) {
         Button button = new Button(text);
         button.setId(id);
+        // The text may name a key. An underscore in it would vanish, and make the next letter press the button.
+        button.setMnemonicParsing(false);
         button.setMinWidth(Region.USE_PREF_SIZE);
         button.setOnAction(_ -> action.run());
         return button;

@@ -53,6 +53,12 @@ public final class ConsoleDialog {
         pane.setContent(column);
     }
 
+    /** Shows content for which the dialog never changes its size. The width is in pixels at the default text size. */
+    public void setSteadyContent(double width, SteadyContent content) {
+        Ems.prefWidth(content, width);
+        pane.setContent(content);
+    }
+
     private static VBox column(Node... parts) {
         return Panes.column("dialog-content", 0, parts);
     }

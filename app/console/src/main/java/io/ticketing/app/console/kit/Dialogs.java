@@ -35,7 +35,9 @@ public final class Dialogs {
         double wanted = Math.min(pane.prefWidth(-1), pane.maxWidth(-1));
         double width = Math.min(wanted, screen.getWidth() - WINDOW_FRAME);
         double height = Math.min(pane.prefHeight(width), screen.getHeight() - WINDOW_FRAME);
-        if (width < wanted || height < pane.prefHeight(width)) {
+        if (pane.getContent() instanceof SteadyContent) {
+            pane.setPrefSize(width, height);
+        } else if (width < wanted || height < pane.prefHeight(width)) {
             letScroll(pane);
             pane.setPrefSize(width, height);
         }

@@ -26,6 +26,10 @@ public final class Ems {
         }
     }
 
+    public static void minHeight(Region region, double pixels) {
+        style(region, "-fx-min-height", pixels);
+    }
+
     public static void prefHeight(Region region, double pixels) {
         style(region, "-fx-pref-height", pixels);
     }

@@ -1,6 +1,8 @@
 package io.ticketing.app.console.kit;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -13,11 +15,34 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 /**
- * Lets Enter and Down move the focus from a filter field into the table, list or tree that it filters. Fields from
+ * Moves the focus into a view's filter field, and from there into the table, list or tree that it filters. Fields from
  * {@link Inputs#filter} already have this behaviour. Use this class only on the JavaFX thread.
  */
 public final class FilterKeys {
+    private static final String FILTER = "view-filter";
+
     private FilterKeys() {}
+
+    /** Lets {@link #focusFilterIn} find the field. */
+    public static void markAsFilter(TextField field) {
+        field.getStyleClass().add(FILTER);
+    }
+
+    /** Focuses the topmost filter that the view shows, and selects its text. Returns false if there is none. */
+    public static boolean focusFilterIn(Node view) {
+        // A view that has just been opened has no skins and no layout yet.
+        view.getScene().getRoot().applyCss();
+        view.getScene().getRoot().layout();
+        Optional<TextField> filter = view.lookupAll("." + FILTER).stream()
+                .filter(field -> isShown(field) && !field.isDisabled())
+                .min(Comparator.comparingDouble(field -> field.localToScene(0, 0).getY()))
+                .map(TextField.class::cast);
+        filter.ifPresent(field -> {
+            field.requestFocus();
+            field.selectAll();
+        });
+        return filter.isPresent();
+    }
 
     /**
      * Makes Enter and Down focus the list that is nearest to the field in the scene graph, and select its first row

@@ -39,6 +39,7 @@ public final class Inputs {
         filter.setLeft(Icons.of(MaterialDesignM.MAGNIFY, "filter-icon"));
         HBox.setHgrow(filter, Priority.ALWAYS);
         Ems.minWidth(filter, 90);
+        FilterKeys.markAsFilter(filter);
         FilterKeys.leadIntoList(filter);
         return filter;
     }

@@ -24,6 +24,7 @@ public final class Segments {
         for (E value : chosen.get().getDeclaringClass().getEnumConstants()) {
             ToggleButton segment = new ToggleButton();
             segment.setId(id + "-" + value.name().toLowerCase(Locale.ROOT));
+            segment.setMnemonicParsing(false);
             Retranslation.bind(segment.textProperty(), () -> words.apply(value));
             // ControlsFX groups the segments only once they are shown, but the value may change before that.
             segment.setToggleGroup(segments.getToggleGroup());

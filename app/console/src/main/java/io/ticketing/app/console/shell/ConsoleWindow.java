@@ -276,6 +276,7 @@ public final class ConsoleWindow extends BorderPane {
         footer.tick(state, nowNanos);
         announce(nowNanos);
         views.tick(nowNanos);
+        actions.refresh();
         ownRequests.tick(nowNanos);
         navigation.acquireForm().tick();
         topBar.tick(state, overview.situation(), nowNanos);

@@ -2,6 +2,9 @@ package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Icons;
+import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.TypingGuard;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.shell.palette.PaletteCommand;
 import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysViewModel;
@@ -237,16 +240,16 @@ final class KeyActions {
     /** Returns the actions as commands for the palette. */
     List<PaletteCommand> commands() {
         return List.of(
-                command("action.acquire", "A", acquireDisabledReason, this::acquire),
-                command("action.cancel", "C", cancelDisabledReason, this::cancelWait),
-                command("action.release", "R", releaseDisabledReason, this::release),
-                command("action.force", "F", forceDisabledReason, this::forceRelease),
+                command("action.acquire", Shortcut.ACQUIRE, acquireDisabledReason, this::acquire).guarded(),
+                command("action.cancel", Shortcut.CANCEL_WAIT, cancelDisabledReason, this::cancelWait).guarded(),
+                command("action.release", Shortcut.RELEASE, releaseDisabledReason, this::release).guarded(),
+                command("action.force", Shortcut.FORCE_RELEASE, forceDisabledReason, this::forceRelease),
                 new PaletteCommand(
                         dialogs.clientActionTitle(), "", clientDisabledReason.get(), this::forceReleaseSelectedClient));
     }
 
-    private PaletteCommand command(String name, String shortcut, ReadOnlyStringWrapper off, Runnable action) {
-        return new PaletteCommand(texts.text(name), shortcut, off.get(), action);
+    private PaletteCommand command(String name, Shortcut shortcut, ReadOnlyStringWrapper off, Runnable action) {
+        return new PaletteCommand(texts.text(name), shortcut.text(), off.get(), action);
     }
 
     /** Returns the force-release button for a multiple selection. */
@@ -269,7 +272,10 @@ final class KeyActions {
     Node acquireButton(String id) {
         Button button = new Button(texts.text("action.acquire"), Icons.of(MaterialDesignL.LOCK_PLUS_OUTLINE));
         button.setId(id);
-        button.setTooltip(new Tooltip(texts.text("shortcuts.acquire")));
+        Tooltip hint = new Tooltip();
+        Retranslation.bind(hint.textProperty(), () -> texts.text("action.acquire.hint", Shortcut.ACQUIRE.text()));
+        button.setTooltip(hint);
+        TypingGuard.protect(button);
         button.setOnAction(_ -> openAcquireForm.accept(Optional.of(button)));
         return withReason(button, acquireDisabledReason);
     }

@@ -152,7 +152,6 @@ final class KeysPage implements View {
         eventsPane.tick(nowNanos);
         details.tick(nowNanos);
         ownKey.tick(nowNanos);
-        actions.refresh();
     }
 
     /**

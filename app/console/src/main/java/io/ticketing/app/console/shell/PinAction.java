@@ -1,5 +1,6 @@
 package io.ticketing.app.console.shell;
 
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.shell.palette.PaletteCommand;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -40,7 +41,7 @@ final class PinAction {
     }
 
     PaletteCommand command() {
-        return new PaletteCommand(title(), "P", selected().isEmpty() ? texts.text("off.none") : "", this::toggle);
+        return new PaletteCommand(title(), Shortcut.PIN.text(), selected().isEmpty() ? texts.text("off.none") : "", this::toggle);
     }
 
     private String title() {

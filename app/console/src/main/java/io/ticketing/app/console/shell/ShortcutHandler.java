@@ -1,5 +1,6 @@
 package io.ticketing.app.console.shell;
 
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.pages.recordings.ReplayBar;
 import io.ticketing.app.console.shell.palette.CommandPalette;
 import io.ticketing.app.operations.settings.Settings.DisplaySettings;
@@ -10,9 +11,11 @@ import javafx.scene.Scene;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.stage.PopupWindow;
+import javafx.stage.Window;
 
 /**
- * Handles the {@link Shortcuts} and the single-letter commands. Use it only on the JavaFX thread.
+ * Handles each {@link Shortcut} of the window. Use it only on the JavaFX thread.
  *
  * @param palette the command palette, which has the keyboard to itself while it is open
  * @param replay the playback controls, if the window shows a recording
@@ -45,25 +48,22 @@ record ShortcutHandler(
      * Meta held down.
      */
     private static boolean isFreeLetter(KeyEvent event) {
-        return !(event.getTarget() instanceof TextInputControl
-                || event.isControlDown()
-                || event.isAltDown()
-                || event.isMetaDown());
+        return !(event.getTarget() instanceof TextInputControl) && Shortcut.isPlain(event);
     }
 
     private boolean shortcut(KeyEvent event) {
-        return appearanceShortcut(event) || dialogShortcut(event) || viewShortcut(event);
+        return appearanceShortcut(event) || dialogShortcut(event) || viewShortcut(event) || lockShortcut(event);
     }
 
     private boolean appearanceShortcut(KeyEvent event) {
         Appearance appearance = dialogs.appearance();
-        if (Shortcuts.THEME.match(event)) {
+        if (Shortcut.THEME.matches(event)) {
             appearance.switchTheme();
-        } else if (Shortcuts.isLarger(event)) {
+        } else if (Shortcut.LARGER.matches(event)) {
             appearance.step(1);
-        } else if (Shortcuts.isSmaller(event)) {
+        } else if (Shortcut.SMALLER.matches(event)) {
             appearance.step(-1);
-        } else if (Shortcuts.DEFAULT_SIZE.match(event)) {
+        } else if (Shortcut.DEFAULT_SIZE.matches(event)) {
             appearance.resize(DisplaySettings.DEFAULT_PERCENT);
         } else {
             return false;
@@ -72,12 +72,39 @@ record ShortcutHandler(
     }
 
     private boolean dialogShortcut(KeyEvent event) {
-        if (Shortcuts.isHelp(event)) {
+        if (Shortcut.HELP.matches(event)) {
             dialogs.openShortcuts();
-        } else if (Shortcuts.EXPORT.match(event)) {
+        } else if (Shortcut.EXPORT.matches(event)) {
             dialogs.openExport();
-        } else if (Shortcuts.PALETTE.match(event)) {
+        } else if (Shortcut.PALETTE.matches(event)) {
+            closePopups();
             palette.open();
+        } else if (Shortcut.FIND.matches(event)) {
+            closePopups();
+            if (!navigation.views().focusFilter()) {
+                palette.open();
+            }
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** An open menu or form would get the text that is meant for the search, and the Enter after it. */
+    private static void closePopups() {
+        List.copyOf(Window.getWindows()).stream()
+                .filter(window -> window instanceof PopupWindow popup && popup.isAutoHide())
+                .forEach(Window::hide);
+    }
+
+    private boolean lockShortcut(KeyEvent event) {
+        boolean showsSelection = navigation.views().isOpen(Views.KEYS);
+        if (Shortcut.ACQUIRE.matches(event)) {
+            keysPage.actions().acquire();
+        } else if (showsSelection && Shortcut.CANCEL_WAIT.matches(event)) {
+            keysPage.actions().cancelWait();
+        } else if (showsSelection && Shortcut.RELEASE.matches(event)) {
+            keysPage.actions().release();
         } else {
             return false;
         }
@@ -88,7 +115,7 @@ record ShortcutHandler(
         Views views = navigation.views();
         List<ViewEntry> entries = views.inNavigationBar();
         for (int i = 0; i < entries.size(); i++) {
-            if (Shortcuts.isView(i, event)) {
+            if (Shortcut.ofView(i).match(event)) {
                 views.open(entries.get(i));
                 return true;
             }
@@ -97,8 +124,8 @@ record ShortcutHandler(
     }
 
     /**
-     * Handles a single-letter command. Letters act on the selected key while the Keys view is open. Space does so only
-     * while the table has the focus, because it also presses buttons.
+     * Handles a single-letter command, none of which may change a lock. Letters act on the selected key while the Keys
+     * view is open. Space does so only while the table has the focus, because it also presses buttons.
      */
     private boolean letter(KeyEvent event) {
         if ("?".equals(event.getText())) {
@@ -107,27 +134,26 @@ record ShortcutHandler(
         }
         if (event.getCode() == KeyCode.SLASH || "/".equals(event.getText())) {
             navigation.views().open(Views.KEYS);
-            keysPage.keys().focusFilter();
+            navigation.views().focusFilter();
             return true;
         }
         boolean acts = event.getCode() == KeyCode.SPACE
                 ? keysPage.keys().isTableFocused()
                 : navigation.views().isOpen(Views.KEYS);
-        return acts && tableLetter(event.getCode());
+        return acts && tableLetter(event);
     }
 
-    private boolean tableLetter(KeyCode code) {
-        switch (code) {
-            case A -> keysPage.actions().acquire();
-            case C -> keysPage.actions().cancelWait();
-            case R -> keysPage.actions().release();
-            case F -> keysPage.actions().forceRelease();
-            case P -> keysPage.pin().toggle();
-            case T -> navigation.showTimelineOfSelectedKey();
-            case SPACE -> replay.ifPresentOrElse(ReplayBar::playOrPause, keysPage::pauseEvents);
-            default -> {
-                return false;
-            }
+    private boolean tableLetter(KeyEvent event) {
+        if (Shortcut.FORCE_RELEASE.matches(event)) {
+            keysPage.actions().forceRelease();
+        } else if (Shortcut.PIN.matches(event)) {
+            keysPage.pin().toggle();
+        } else if (Shortcut.TIMELINE.matches(event)) {
+            navigation.showTimelineOfSelectedKey();
+        } else if (Shortcut.PAUSE.matches(event)) {
+            replay.ifPresentOrElse(ReplayBar::playOrPause, keysPage::pauseEvents);
+        } else {
+            return false;
         }
         return true;
     }

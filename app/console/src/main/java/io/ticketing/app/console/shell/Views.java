@@ -1,8 +1,11 @@
 package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.FilterKeys;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.kit.keyboard.KeyNames;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.operations.output.export.Exportable;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +55,7 @@ final class Views {
         return withId(id)
                 .map(inNavigationBar()::indexOf)
                 .filter(index -> index >= 0)
-                .map(Shortcuts::formatViewShortcut)
+                .map(index -> KeyNames.of(Shortcut.ofView(index)))
                 .orElse("");
     }
 
@@ -85,6 +88,11 @@ final class Views {
 
     void open(ViewEntry entry) {
         open.set(Optional.of(entry));
+    }
+
+    /** Puts the focus into the open view's filter, and returns whether that view shows one. */
+    boolean focusFilter() {
+        return open.get().filter(entry -> FilterKeys.focusFilterIn(entry.view())).isPresent();
     }
 
     void openConnect() {

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.shell;
 
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.shell.palette.PaletteCommand;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -37,13 +38,13 @@ final class WindowCommands {
     private Stream<PaletteCommand> commonCommands() {
         Appearance look = dialogs.appearance();
         return Stream.of(
-                command("palette.theme", Shortcuts.format(Shortcuts.THEME), look::switchTheme),
-                command("palette.shortcuts", Shortcuts.format(Shortcuts.HELP), dialogs::openShortcuts),
-                command("palette.export", Shortcuts.format(Shortcuts.EXPORT), dialogs::openExport),
+                command("palette.theme", Shortcut.THEME.text(), look::switchTheme),
+                command("palette.shortcuts", Shortcut.HELP.text(), dialogs::openShortcuts),
+                command("palette.export", Shortcut.EXPORT.text(), dialogs::openExport),
                 command("palette.preferences", "", dialogs::openPreferences),
                 command("palette.thresholds", "", dialogs::openThresholds),
-                command("palette.larger", Shortcuts.format(Shortcuts.LARGER), () -> look.step(1)),
-                command("palette.smaller", Shortcuts.format(Shortcuts.SMALLER), () -> look.step(-1)),
+                command("palette.larger", Shortcut.LARGER.text(), () -> look.step(1)),
+                command("palette.smaller", Shortcut.SMALLER.text(), () -> look.step(-1)),
                 command("palette.support", "", dialogs::openSupport),
                 languageCommand("palette.language.system", Language.SYSTEM),
                 languageCommand("palette.language.english", Language.ENGLISH),

@@ -1,5 +1,6 @@
 package com.sun.glass.ui.offscreen;
 
+import com.sun.glass.ui.CommonDialogs;
 import com.sun.glass.ui.GlassRobot;
 import com.sun.glass.ui.Screen;
 import com.sun.glass.ui.View;
@@ -37,6 +38,20 @@ final class OffscreenApplication extends HeadlessApplication {
     @Override
     public Window createWindow(Window owner, Screen screen, int styleMask) {
         return new HeadlessWindow(windows, owner, screen, frameBuffer, styleMask);
+    }
+
+    /** Answers as a user who cancels. */
+    @Override
+    protected CommonDialogs.FileChooserResult staticCommonDialogs_showFileChooser(
+            Window owner,
+            String folder,
+            String filename,
+            String title,
+            int type,
+            boolean multipleMode,
+            CommonDialogs.ExtensionFilter[] extensionFilters,
+            int defaultFilterIndex) {
+        return new CommonDialogs.FileChooserResult();
     }
 
     @Override

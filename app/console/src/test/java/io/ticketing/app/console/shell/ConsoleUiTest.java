@@ -182,7 +182,7 @@ class ConsoleUiTest extends ConsoleTestBase {
                 .contains("The holder has changed")
                 .contains("13");
         robot.clickOn("#force-release");
-        robot.type(KeyCode.ENTER);
+        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
         UiRobot.settle();
         assertThat(network.releases).isEmpty();
     }
@@ -198,16 +198,6 @@ class ConsoleUiTest extends ConsoleTestBase {
         robot.clickOn("#rail-actions");
 
         await().until(() -> isShown(robot, "not released: 10.0.3.13:4000 holds the key with token 13"));
-    }
-
-    @Test
-    void enterPressedTwiceReleasesNothing() {
-        showKeys();
-        openForceRelease("order:1");
-        robot.type(KeyCode.ENTER).type(KeyCode.ENTER);
-
-        await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
-        assertThat(network.releases).isEmpty();
     }
 
     @Test

@@ -44,6 +44,11 @@ public final class FakeNetwork implements Network {
     public final List<ReleaseRequest> releases = new CopyOnWriteArrayList<>();
     public final List<ObserverSubscription> subscriptions = new CopyOnWriteArrayList<>();
     public volatile AcquireOutcome acquireOutcome = new AcquireOutcome.TimedOut();
+
+    /** While this is false, an acquire waits until its client is closed. */
+    public volatile boolean answersAcquires = true;
+
+    public final List<CompletableFuture<AcquireOutcome>> unanswered = new CopyOnWriteArrayList<>();
     public volatile ReleaseOutcome releaseOutcome = new ReleaseOutcome.Released();
     public final Map<HostPort, ObserverSubscription> asked = new ConcurrentHashMap<>();
     public volatile List<HostPort> clientAddresses = List.of();
@@ -172,6 +177,7 @@ public final class FakeNetwork implements Network {
     @SuppressWarnings("AnnotateFormatMethod") // The last value is not a format argument.
     private final class FakeClient implements TicketingClient {
         private final Target target;
+        private final CompletableFuture<AcquireOutcome> waiting = new CompletableFuture<>();
 
         FakeClient(Target target) {
             this.target = target;
@@ -182,6 +188,10 @@ public final class FakeNetwork implements Network {
             acquires.add(request);
             String key = request.keys().first().text() + "\n";
             tap.sent(bytes("41%04x%04x%016x", request.waitSeconds(), request.leaseSeconds(), request.owner(), key));
+            if (!answersAcquires) {
+                unanswered.add(waiting);
+                return waiting;
+            }
             if (acquireOutcome instanceof AcquireOutcome.Granted(long token)) {
                 tap.received(bytes("41%016x%016x", token, request.owner(), key));
             }
@@ -212,6 +222,8 @@ public final class FakeNetwork implements Network {
         }
 
         @Override
-        public void close() {}
+        public void close() {
+            waiting.complete(new AcquireOutcome.TimedOut());
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.Card;
 import io.ticketing.app.console.kit.Focus;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.pages.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.operations.platform.words.Texts;
 import javafx.scene.control.Button;
@@ -31,7 +32,8 @@ final class PromptPane extends Card {
         this.model = model;
         this.open = new Button(texts.text("passphrase.open"));
         this.forget = new Button(texts.text("saved.remove.confirm"));
-        this.allow = Buttons.of("connect-allow-tunnel", texts.text("prompt.tunnel.allow"), model::confirmTunnel);
+        this.allow = TypingGuard.protect(
+                Buttons.of("connect-allow-tunnel", texts.text("prompt.tunnel.allow"), model::confirmTunnel));
         this.cancel = new Button(texts.text("prompt.cancel"));
         setId("connect-standing");
         getStyleClass().add("standing");

@@ -1,6 +1,5 @@
 package io.ticketing.app.console.pages.connect;
 
-import io.ticketing.app.console.kit.FilterKeys;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
@@ -58,7 +57,6 @@ final class SavedServers extends VBox {
         getStyleClass().add("saved-pane");
         setMinHeight(0);
         search.textProperty().addListener(_ -> refresh());
-        FilterKeys.leadIntoList(search);
         none.setMouseTransparent(true);
         prepareTree(show);
         StackPane list = new StackPane(tree, none);

@@ -2,6 +2,7 @@ package io.ticketing.app.console.pages.connect;
 
 import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.connection.tunnel.LoginNotice;
 import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -90,8 +91,8 @@ public final class TunnelDialogs implements TunnelPrompts {
     private void showQuestion(String question, CompletableFuture<Boolean> answer) {
         ConsoleDialog dialog = dialogFor(answer, false, texts.text("ask.question"));
         dialog.setContent(WIDTH, new LoginText(question), Labels.paragraph(texts.text("ask.question.hint"), "hint"));
-        dialog.addAction("tunnel-accept", texts.text("ask.yes"), () -> answer.complete(true));
-        // The dialog may appear while the user is typing, so Enter must not trust a host key.
+        // The dialog may appear while the user is typing, which must not trust a host key.
+        TypingGuard.protect(dialog.addAction("tunnel-accept", texts.text("ask.yes"), () -> answer.complete(true)));
         Button no = dialog.addCancel("tunnel-decline", texts.text("ask.no"));
         dialog.makeDefault(no);
         dialog.show(no);

@@ -3,6 +3,7 @@ package io.ticketing.app.console.shell.palette;
 import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +70,7 @@ public final class CommandPalette {
         CutColumn cuts = new CutColumn();
         found.setCellFactory(_ -> new PaletteCell(cuts));
         found.addEventHandler(MouseEvent.MOUSE_CLICKED, this::clicked);
+        found.getSelectionModel().selectedItemProperty().subscribe(this::showHint);
         hint.setMaxWidth(Double.MAX_VALUE);
         backdrop.getStyleClass().add("palette-backdrop");
         backdrop.setManaged(false);
@@ -88,7 +90,7 @@ public final class CommandPalette {
         typed.setPromptText(texts.text("prompt"));
         typed.setAccessibleText(texts.text("prompt"));
         found.setAccessibleText(texts.text("results"));
-        hint.setText(texts.text("hint"));
+        showHint();
         typed.clear();
         search();
         focusedBefore = host.getScene().getFocusOwner();
@@ -97,6 +99,15 @@ public final class CommandPalette {
         whileOpen = host.layoutBoundsProperty()
                 .subscribe(bounds -> backdrop.resize(bounds.getWidth(), bounds.getHeight()))
                 .and(host.getScene().focusOwnerProperty().subscribe(this::keepFocus));
+    }
+
+    private void showHint() {
+        hint.setText(isGuarded() ? texts.text("hint.guarded", Shortcut.CONFIRM.text()) : texts.text("hint"));
+    }
+
+    private boolean isGuarded() {
+        PaletteCommand chosen = found.getSelectionModel().getSelectedItem();
+        return chosen != null && chosen.isGuarded();
     }
 
     /** Takes the focus back from a view, where typed letters would change the covered content unseen. */
@@ -143,7 +154,7 @@ public final class CommandPalette {
         if (found.getSelectionModel().isEmpty()) {
             found.getSelectionModel().selectFirst();
         }
-        if (runsWhenFound) {
+        if (runsWhenFound && !isGuarded()) {
             run();
         }
     }
@@ -154,7 +165,9 @@ public final class CommandPalette {
             case UP -> found.getSelectionModel().selectPrevious();
             case ENTER -> {
                 runsWhenFound = found.getItems().isEmpty();
-                run();
+                if (!isGuarded() || Shortcut.CONFIRM.matches(event)) {
+                    run();
+                }
             }
             case ESCAPE -> dismiss();
             case TAB -> {}

@@ -3,6 +3,7 @@ package io.ticketing.app.console.shell.tour;
 import io.ticketing.app.console.kit.Dialogs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Languages;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class TourPane extends HBox {
         title.textProperty().bind(text(this::title));
         Label explanation = new Label();
         explanation.setId("tour-text");
-        explanation.textProperty().bind(text(() -> isOn() ? texts.text("step." + step().id() + ".text") : ""));
+        explanation.textProperty().bind(text(this::explanation));
         Dialogs.wrap(explanation, TEXT_WIDTH);
         // This lets a screen reader announce the new step without the user navigating to it.
         explanation.setAccessibleRole(AccessibleRole.TEXT);
@@ -86,6 +87,16 @@ public final class TourPane extends HBox {
                         Formats.count(at.get() + 1L),
                         Formats.count(steps.size()),
                         texts.text("step." + step().id() + ".title"))
+                : "";
+    }
+
+    private String explanation() {
+        return isOn()
+                ? texts.text(
+                        "step." + step().id() + ".text",
+                        Shortcut.FIND.text(),
+                        Shortcut.PALETTE.text(),
+                        Shortcut.HELP.text())
                 : "";
     }
 

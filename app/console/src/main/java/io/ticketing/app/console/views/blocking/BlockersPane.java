@@ -10,6 +10,7 @@ import io.ticketing.app.console.kit.LiveCell;
 import io.ticketing.app.console.kit.LiveRow;
 import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.pages.names.ContactPane;
@@ -95,6 +96,7 @@ final class BlockersPane extends BorderPane implements View {
         client.setId("blocker-client");
         release.getStyleClass().add("danger-button");
         release.managedProperty().bind(release.visibleProperty());
+        TypingGuard.protect(releaseOwn);
         releaseOwn.managedProperty().bind(releaseOwn.visibleProperty());
         Ems.prefWidth(contact, 400);
         HBox.setHgrow(contact, Priority.ALWAYS);

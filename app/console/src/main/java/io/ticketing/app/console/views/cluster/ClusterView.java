@@ -8,6 +8,7 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.cluster.drills.DrillBanner;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
@@ -111,6 +112,8 @@ public final class ClusterView extends BorderPane implements View {
         this.intents = intents;
         this.lanes = new LanesPane(nodes, now);
         kill.getStyleClass().add("danger-button");
+        TypingGuard.protect(kill);
+        TypingGuard.protect(stop);
         this.banner = drills.map(DrillBanner::new);
         this.newest = newestResult();
         this.nodesPane = new NodesPane(nodes, () -> now.get().nowNanos());

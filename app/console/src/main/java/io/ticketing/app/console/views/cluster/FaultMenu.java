@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.cluster;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.drills.application.ClientLanes;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
@@ -43,6 +44,7 @@ final class FaultMenu extends MenuButton {
         setId(id);
         setText(texts.text("faults"));
         getStyleClass().add("fault-menu");
+        TypingGuard.protect(this);
     }
 
     void showNode(Lab lab, int slot, Set<Fault> active, boolean leads) {

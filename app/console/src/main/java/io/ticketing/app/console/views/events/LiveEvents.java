@@ -4,6 +4,7 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import javafx.animation.Animation;
@@ -12,7 +13,6 @@ import javafx.beans.value.ObservableBooleanValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
-import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
@@ -82,7 +82,7 @@ final class LiveEvents extends StackPane {
         table.addEventFilter(ScrollEvent.SCROLL, _ -> interaction.playFromStart());
         table.addEventFilter(MouseEvent.MOUSE_DRAGGED, _ -> interaction.playFromStart());
         table.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
-            if (event.getCode() == KeyCode.SPACE) {
+            if (Shortcut.PAUSE.matches(event)) {
                 model.pausedProperty().set(!model.pausedProperty().get());
                 event.consume();
             }

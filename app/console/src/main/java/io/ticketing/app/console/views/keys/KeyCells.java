@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LeaseBar;
 import io.ticketing.app.console.kit.LiveCell;
 import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.operations.columns.Column;
 import io.ticketing.app.operations.columns.KeyColumns;
@@ -71,7 +72,7 @@ final class KeyCells {
         int together = row.state().setKeys().size();
         if (row.isPinned) {
             cell.icon(MaterialDesignP.PIN, "pin-icon");
-            cell.hint("pinned", () -> texts.text("pin.hint"));
+            cell.hint("pinned", () -> texts.text("pin.hint", Shortcut.PIN.text()));
         } else if (row.isOurs()) {
             cell.icon(MaterialDesignA.ACCOUNT_CHECK, "ours-icon");
             cell.hint("ours", () -> texts.text("ours"));

@@ -364,11 +364,6 @@ public final class KeysView extends BorderPane {
         table.requestFocus();
     }
 
-    public void focusFilter() {
-        filterField.requestFocus();
-        filterField.selectAll();
-    }
-
     public boolean isTableFocused() {
         return table.isFocused();
     }

@@ -6,6 +6,7 @@ import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.views.events.EventsViewModel;
 import io.ticketing.app.console.views.learn.classroom.ClassroomView;
 import io.ticketing.app.console.views.learn.puzzles.PuzzlePane;
@@ -120,8 +121,7 @@ public final class LearnView extends BorderPane implements View {
         KeyCode code = event.getCode();
         boolean steps = code == KeyCode.SPACE || code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP;
         if (steps
-                && !event.isShortcutDown()
-                && !event.isAltDown()
+                && Shortcut.isPlain(event)
                 && !keepsKeys(getScene().getFocusOwner())
                 && parts.get(mode.get()) instanceof StoryPane story) {
             story.move(code != KeyCode.PAGE_UP && !event.isShiftDown());

@@ -8,6 +8,7 @@ import io.ticketing.app.console.kit.ItemLists;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.ThemeColours;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.pages.names.ContactPane;
 import io.ticketing.app.console.views.overview.answers.ExpectedDialog;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
@@ -74,6 +75,7 @@ final class FindingCard extends Card {
         this.chart = Panes.column("finding-chart", 0, chartTitle, canvas);
         getStyleClass().add("finding-card");
         setMinHeight(USE_PREF_SIZE);
+        TypingGuard.protectWhile(step, () -> this.finding.nextStep() instanceof NextStep.ReleaseOwn);
         acknowledge.setTooltip(new Tooltip(texts.text("answer.hint")));
         FlowPane actions = new FlowPane(step, back, keys, thresholds, expected, acknowledge, clients);
         actions.getStyleClass().add("finding-actions");

@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Clipboards;
 import io.ticketing.app.console.kit.DrawingPane;
 import io.ticketing.app.console.kit.EmptyView;
+import io.ticketing.app.console.kit.FilterKeys;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.MissingLetters;
@@ -13,6 +14,7 @@ import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
@@ -59,6 +61,13 @@ public final class TimelineView extends BorderPane implements View {
     private static final double ZOOM = 1.6;
     private static final double STEP_SHARE = 0.1;
     private static final int ROWS_PER_WHEEL_STEP = 3;
+
+    /** JavaFX reports this distance for one notch of a wheel. */
+    private static final double WHEEL_STEP_PIXELS = 40;
+
+    /** One swipe on a trackpad covers several hundred pixels. */
+    private static final double SWIPE_STEP_PIXELS = 160;
+
     private static final long REFRESH_NANOS = 200_000_000L;
     private static final long SLOW_REFRESH_NANOS = 500_000_000L;
 
@@ -142,6 +151,7 @@ public final class TimelineView extends BorderPane implements View {
         subject.getStyleClass().add("mono");
         Retranslation.bind(subject.promptTextProperty(), () -> texts.text("prompt." + kind.get()), kind);
         subject.accessibleTextProperty().bind(subject.promptTextProperty());
+        FilterKeys.markAsFilter(subject);
         subject.setPrefColumnCount(20);
         subject.setOnAction(_ -> showTyped());
         HBox.setHgrow(subject, Priority.ALWAYS);
@@ -251,12 +261,13 @@ public final class TimelineView extends BorderPane implements View {
 
     /** Zooms, or scrolls the rows if the pointer is over their labels. */
     private void wheelTurned(ScrollEvent event) {
-        int direction = (int) Math.signum(event.getDeltaY());
+        // Only a gesture has a total distance.
+        double steps = event.getDeltaY() / (event.getTotalDeltaY() == 0 ? WHEEL_STEP_PIXELS : SWIPE_STEP_PIXELS);
         double share = renderer.layout().shareAt(event.getX());
         if (share < 0) {
-            scroll(-direction * ROWS_PER_WHEEL_STEP);
-        } else if (direction != 0) {
-            zoom(direction > 0 ? 1 / ZOOM : ZOOM, share);
+            scroll(-steps * ROWS_PER_WHEEL_STEP);
+        } else if (steps != 0 && !event.isInertia()) {
+            zoom(Math.pow(ZOOM, -steps), share);
         }
     }
 
@@ -269,6 +280,9 @@ public final class TimelineView extends BorderPane implements View {
     }
 
     private void keyPressed(KeyEvent event) {
+        if (!Shortcut.isPlain(event)) {
+            return;
+        }
         switch (event.getCode()) {
             case PLUS, ADD, EQUALS -> zoom(1 / ZOOM, 0.5);
             case MINUS, SUBTRACT -> zoom(ZOOM, 0.5);
@@ -307,7 +321,7 @@ public final class TimelineView extends BorderPane implements View {
                 .ifPresent(row -> scroll(row - Math.clamp(row, first, last)));
     }
 
-    private void scroll(int byRows) {
+    private void scroll(double byRows) {
         int hidden = renderer.rowsOutOfSight();
         int shown = Math.max(1, renderer.layout().rowCapacity());
         scrollBar.setMax(hidden);

@@ -36,7 +36,7 @@ class OperatorActionsTest extends ConsoleTestBase {
     }
 
     @Test
-    void aLockOfOursIsReleasedWithRAndCarriesItsToken() throws Exception {
+    void aLockOfOursIsReleasedByItsShortcutAndCarriesItsToken() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(12);
         connect();
         robot.clickOn("#rail-actions")
@@ -48,16 +48,16 @@ class OperatorActionsTest extends ConsoleTestBase {
         select();
         await().until(() -> isShown(robot, "You hold this key, and nobody is waiting."));
 
-        robot.type(KeyCode.R);
+        robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.L);
 
         await().untilAsserted(() -> assertThat(console.network.releases).containsExactly(FORCED));
     }
 
     @Test
-    void aForeignLockIsNotReleasedWithR() throws Exception {
+    void aForeignLockIsNotReleasedByThatShortcut() throws Exception {
         connect();
         select();
-        robot.type(KeyCode.R);
+        robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.L);
         UiRobot.settle();
 
         assertThat(robot.lookup("#own-key").query().isVisible()).isFalse();
@@ -65,10 +65,10 @@ class OperatorActionsTest extends ConsoleTestBase {
     }
 
     @Test
-    void pressingAPutsTheSelectedKeyIntoTheAcquireForm() throws Exception {
+    void controlNPutsTheSelectedKeyIntoTheAcquireForm() throws Exception {
         connect();
         select();
-        robot.type(KeyCode.A);
+        robot.push(KeyCode.CONTROL, KeyCode.N);
 
         await().until(() -> robot.lookup("#acquire-key").tryQuery().isPresent());
         assertThat(robot.lookup("#acquire-key").<TextField>query().getText()).isEqualTo("order:1");
@@ -87,24 +87,14 @@ class OperatorActionsTest extends ConsoleTestBase {
     }
 
     @Test
-    void enterInTheReasonFieldCancels() throws Exception {
-        connect();
-        openForceRelease();
-        robot.clickOn("#force-reason").write("the holder hangs").type(KeyCode.ENTER);
-
-        await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
-        assertThat(console.network.releases).isEmpty();
-    }
-
-    @Test
-    void theRedButtonReleasesFromTheKeyboardOnlyWithTheFocusOnIt() throws Exception {
+    void theRedButtonReleasesFromTheKeyboardWithControlEnter() throws Exception {
         connect();
         openForceRelease();
         onFx(() -> {
             robot.lookup("#force-release").query().requestFocus();
             return null;
         });
-        robot.type(KeyCode.SPACE);
+        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
 
         await().untilAsserted(() -> assertThat(console.network.releases).containsExactly(FORCED));
     }
@@ -127,7 +117,7 @@ class OperatorActionsTest extends ConsoleTestBase {
         console.network.drop("order:1");
 
         await().until(() -> robot.lookup("#force-release").queryButton().isDisabled());
-        robot.clickOn("#force-release").type(KeyCode.ENTER);
+        robot.clickOn("#force-release").push(KeyCode.CONTROL, KeyCode.ENTER);
         UiRobot.settle();
         assertThat(console.network.releases).isEmpty();
     }
@@ -186,7 +176,7 @@ class OperatorActionsTest extends ConsoleTestBase {
 
         await().until(() -> isShown(robot, "Enter the token as a whole number above 0."));
         assertThat(robot.lookup("#release-button").queryButton().isDisabled()).isTrue();
-        robot.type(KeyCode.ENTER);
+        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
         UiRobot.settle();
         assertThat(console.network.releases).isEmpty();
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Theming;
+import io.ticketing.app.console.testing.Keystrokes;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
@@ -258,11 +259,23 @@ class FailoverUiTest {
     }
 
     @Test
+    void typingInjectsNoFaultAndStopsNothing() {
+        connectToLab();
+        showClients(1);
+        for (String id : List.of("#lab-kill-leader", "#lab-stop", "#faults-node-2", "#drill-start")) {
+            robot.interact(robot.lookup(id).query()::requestFocus);
+            robot.interact(() -> Keystrokes.type(" \n\t\n\t "));
+        }
+        assertThat(drills.lab.calls).isEmpty();
+        assertThat(drills.requests).isEmpty();
+    }
+
+    @Test
     void aFaultIsChosenWithTheKeyboard() {
         connectToLab();
         showClients(1);
         robot.interact(robot.lookup("#faults-node-2").query()::requestFocus);
-        robot.type(KeyCode.TAB, KeyCode.SPACE, KeyCode.DOWN, KeyCode.ENTER);
+        robot.type(KeyCode.TAB).push(KeyCode.CONTROL, KeyCode.ENTER).type(KeyCode.DOWN, KeyCode.ENTER);
         assertThat(drills.lab.calls).singleElement().asString().endsWith("-reply 1");
     }
 

@@ -120,7 +120,7 @@ class KeysUiTest extends ConsoleTestBase {
         TextField subject = robot.lookup("#timeline-subject").query();
         assertThat(onFx(() -> subject.getText())).isEqualTo(SETTLE.text());
         goToKey();
-        robot.type(KeyCode.A);
+        robot.push(KeyCode.CONTROL, KeyCode.N);
         TextField key = robot.lookup("#acquire-key").query();
         assertThat(onFx(() -> key.getText())).isEqualTo(SETTLE.text());
 
@@ -136,7 +136,7 @@ class KeysUiTest extends ConsoleTestBase {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
         fill();
         goToKey();
-        robot.type(KeyCode.A);
+        robot.push(KeyCode.CONTROL, KeyCode.N);
         TextField key = robot.lookup("#acquire-key").query();
         await().until(() -> onFx(() -> key.getText()).equals(SETTLE.text()));
 

@@ -6,6 +6,7 @@ import io.ticketing.app.console.kit.FieldValidator;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.Optional;
@@ -30,6 +31,7 @@ final class ReleasePane extends Card {
     ReleasePane(Consumer<Intent.Release> releases) {
         send = Buttons.of("release-button", texts.text("send.release"), () -> typed().intent()
                 .ifPresent(releases));
+        TypingGuard.protect(send);
         grid.getStyleClass().add("form-grid");
         addField("key", key, this::keyProblem);
         addField("token", token, this::tokenProblem);
@@ -41,7 +43,7 @@ final class ReleasePane extends Card {
     private void addField(String name, TextField field, Supplier<Optional<String>> problem) {
         field.setId("release-" + name);
         field.getStyleClass().add("mono");
-        field.setOnAction(_ -> send.fire());
+        TypingGuard.submitFrom(field, send);
         field.textProperty().addListener(_ -> refresh());
         GridPane.setHgrow(field, Priority.ALWAYS);
         grid.addRow(grid.getRowCount(), Labels.forControl(texts.text(name), field), field);

@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.CutColumn;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -34,8 +35,8 @@ final class RequestCard extends Card {
     private final Label lease = new Label();
     private final VBox bytes = Panes.column("request-bytes", 0);
     private final ToggleButton showBytes = new ToggleButton(texts.text("bytes"));
-    private final Button releaseButton = new Button(texts.text("hold.release"));
-    private final Button cancelButton = new Button(texts.text("cancel"));
+    private final Button releaseButton = TypingGuard.protect(new Button(texts.text("hold.release")));
+    private final Button cancelButton = TypingGuard.protect(new Button(texts.text("cancel")));
     private RequestEntry entry;
     private Optional<List<RequestEntry.Frame>> shownFrames = Optional.empty();
 

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.keys.acquire;
 
 import io.ticketing.app.console.kit.MissingLetters;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.views.actions.requests.AcquireForm;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.keys.LiveKeys;
@@ -10,7 +11,6 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import javafx.geometry.Bounds;
@@ -94,22 +94,14 @@ public final class AcquirePopOver {
         popOver.setAnimated(false);
         // The control's own style sheet is white in every theme, and would win over ours.
         popOver.getRoot().getStylesheets().clear();
-        separateKeystrokes(popOver);
+        keepKeystrokes(popOver);
         return popOver;
     }
 
-    private static void separateKeystrokes(PopOver popOver) {
-        // The keystroke that opens the form is typed only afterwards, and its letter would replace the selected key.
-        AtomicBoolean wasKeyPressed = new AtomicBoolean();
-        popOver.addEventFilter(KeyEvent.KEY_PRESSED, _ -> wasKeyPressed.set(true));
-        popOver.addEventFilter(KeyEvent.KEY_TYPED, event -> {
-            if (!wasKeyPressed.get()) {
-                event.consume();
-            }
-        });
-        // A popup passes unused keystrokes on to its window, where the letter R releases a lock.
+    /** A popup passes unused keystrokes on to its window, where some letters are commands. A search closes the form. */
+    private static void keepKeystrokes(PopOver popOver) {
         popOver.addEventHandler(KeyEvent.ANY, event -> {
-            if (event.getCode() != KeyCode.ESCAPE) {
+            if (event.getCode() != KeyCode.ESCAPE && !Shortcut.FIND.matches(event) && !Shortcut.PALETTE.matches(event)) {
                 event.consume();
             }
         });

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.keys.acquire;
 
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.RequestEntry;
 import java.util.Optional;
@@ -17,6 +18,8 @@ final class OwnRequestButton extends Button {
 
     OwnRequestButton(Consumer<RequestEntry> action) {
         getStyleClass().add("own-action");
+        // Dismiss is guarded too, because the button can turn into Release at any moment.
+        TypingGuard.protect(this);
         setOnAction(_ -> Optional.ofNullable(shown).ifPresent(action));
     }
 

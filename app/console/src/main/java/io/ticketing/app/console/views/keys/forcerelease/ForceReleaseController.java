@@ -166,6 +166,7 @@ public final class ForceReleaseController {
     }
 
     private void refuse(String why) {
+        dialog = null;
         ConsoleDialog message = new ConsoleDialog(window.get(), "force-refused", texts.text("title"));
         Label text = Labels.note("force-refusal");
         text.setText(why);
@@ -188,6 +189,9 @@ public final class ForceReleaseController {
     }
 
     private void open(LiveReleaseDialog next) {
+        if (dialog != null) {
+            next.question().continueFrom(dialog.question());
+        }
         dialog = next;
         dialogTarget = state.get().target();
         next.update(state.get());

@@ -64,10 +64,8 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
         this.address = context.keys().liveKeys().addressOf(opened.lock().key(), opened.seen());
         this.holderState = HolderStates.among(Stream::empty).of(opened.seen());
         this.confirmation = new ReleaseConfirmation(List.of(opened.lock()), context, this::release);
-        this.wholeClient = confirmation.addButton("force-client", () -> {
-            confirmation.close();
-            askForClient.run();
-        });
+        this.wholeClient = confirmation.addButton(
+                "force-client", texts.text("client.all", ForceReleaseRequest.MAX_LOCKS), askForClient);
         wholeClient.setVisible(false);
     }
 
@@ -86,7 +84,7 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
 
         sentence.setText(texts.text("sentence", ReleaseConfirmation.nameOf(context.server())));
         render();
-        confirmation.show(TEXT_WIDTH, sentence, facts(), holder, warning);
+        confirmation.show(TEXT_WIDTH, List.of(sentence, facts()), holder, warning);
     }
 
     private Node facts() {
@@ -108,9 +106,9 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
                         new NamedValue(
                                 texts.text("column.token"),
                                 Labels.uncut(Formats.unsigned(opened.seen().fencingToken()), "mono")),
+                        contactRow(),
                         hold,
-                        nextRow,
-                        contactRow());
+                        nextRow);
         return facts;
     }
 
@@ -134,7 +132,6 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
         if (!current.equals(model)) {
             model = current;
             render();
-            confirmation.fit();
         }
     }
 
@@ -168,14 +165,10 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
     }
 
     private void showClient(HolderState state, long locks, boolean areAllSure) {
-        boolean changesSize = state != holderState || wholeClient.isVisible() != (locks > 1);
         holderState = state;
         wholeClient.setText(areAllSure ? texts.text("client.all", locks) : texts.text("client.more"));
         wholeClient.setVisible(locks > 1);
-        if (changesSize) {
-            render();
-            confirmation.fit();
-        }
+        render();
     }
 
     private void render() {

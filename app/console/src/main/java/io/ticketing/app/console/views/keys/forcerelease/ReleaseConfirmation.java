@@ -4,7 +4,9 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.SteadyContent;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
@@ -22,14 +24,15 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /**
  * The part that all force-release dialogs share: the warning, the reason field, the confirmation that production
- * servers require, and the buttons. Cancel is the default button, so Enter releases nothing unless the release button
- * itself has the focus.
+ * servers require, and the buttons. Typing neither releases a lock nor closes the dialog, and no control moves while
+ * the dialog is open.
  */
 final class ReleaseConfirmation {
     private final Texts texts = Texts.forPackageOf(ReleaseConfirmation.class);
@@ -38,7 +41,7 @@ final class ReleaseConfirmation {
     private final Button cancel;
     private final TextField reason = new TextField();
     private final TextField confirmation = new TextField();
-    private final VBox form = new VBox(8);
+    private final VBox form = Panes.column("force-form", 0);
     private final BooleanProperty isPossible = new SimpleBooleanProperty();
     private final List<SeenLock> locks;
     private final boolean production;
@@ -49,6 +52,9 @@ final class ReleaseConfirmation {
     private final Button releaseOwn = Buttons.of(
             "force-release-own", texts.text("own.release"), MaterialDesignL.LOCK_OPEN_OUTLINE, this::releaseOwn);
     private List<SeenLock> own = List.of();
+
+    /** Whether this dialog has closed to ask about more locks, for the same reason. */
+    private boolean isContinued;
 
     /**
      * Creates the dialog.
@@ -72,7 +78,11 @@ final class ReleaseConfirmation {
                         isPossible,
                         confirmation.textProperty()));
         cancel = dialog.addCancel("force-cancel", texts.text("cancel"));
-        dialog.makeDefault(cancel);
+        TypingGuard.protect(release);
+        TypingGuard.protect(releaseOwn);
+        TypingGuard.submitFrom(reason, release);
+        TypingGuard.submitFrom(confirmation, release);
+        TypingGuard.ignoreSpace(cancel);
         buildForm();
     }
 
@@ -82,13 +92,32 @@ final class ReleaseConfirmation {
         return server.name().equals(address) ? address : server.name() + " (" + address + ")";
     }
 
-    /** Adds a button that runs the action and does not close the dialog by itself. */
-    Button addButton(String id, Runnable action) {
-        return dialog.addAside(id, "", action);
+    /**
+     * Adds a button that leads to a dialog about more locks. It keeps its room while it is hidden and when its text gets
+     * shorter, because on some platforms the other buttons would move.
+     */
+    Button addButton(String id, String longestText, Runnable askAgain) {
+        Button button = dialog.addAside(id, longestText, () -> {
+            isContinued = true;
+            close();
+            askAgain.run();
+        });
+        button.managedProperty().unbind();
+        button.widthProperty().subscribe((_, width) -> button.setMinWidth(width.doubleValue()));
+        TypingGuard.ignoreSpace(button);
+        return button;
+    }
+
+    /** Takes over the reason if the earlier dialog has led to this one. */
+    void continueFrom(ReleaseConfirmation earlier) {
+        if (earlier.isContinued) {
+            reason.setText(earlier.reason.getText());
+        }
     }
 
     private void buildForm() {
-        Toolbar ownLine = new Toolbar(ownSentence, releaseOwn);
+        // The button comes first, where a sentence that changes its length cannot move it.
+        HBox ownLine = new HBox(releaseOwn, ownSentence);
         ownLine.getStyleClass().setAll("force-own-line");
         ownLine.visibleProperty().bind(ownSentence.textProperty().isNotEmpty());
         ownLine.managedProperty().bind(ownLine.visibleProperty());
@@ -100,7 +129,7 @@ final class ReleaseConfirmation {
         reason.setId("force-reason");
         reason.setPromptText(texts.text("reason.prompt"));
         form.getChildren()
-                .addAll(ownLine, useWarning, warning, Labels.forControl(texts.text("reason"), reason), reason);
+                .addAll(ownLine, Labels.forControl(texts.text("reason"), reason), reason);
         if (production) {
             String expected = ForceReleaseRequest.confirmationOf(locks);
             Label ask = Labels.paragraph(texts.text(locks.size() == 1 ? "production" : "production.several", expected));
@@ -116,15 +145,23 @@ final class ReleaseConfirmation {
     }
 
     /**
-     * Opens the dialog with the given nodes above the form, without blocking. The width is in pixels at the default
-     * text size.
+     * Opens the dialog without blocking. The width is in pixels at the default text size.
+     *
+     * @param facts the nodes at the top, where only the last may change its height
+     * @param notes the sentences below them, which may come, go and change their length
      */
-    void show(double width, Node... parts) {
-        dialog.setContent(
-                width, Stream.concat(Stream.of(parts), Stream.of(form)).toArray(Node[]::new));
+    void show(double width, List<Node> facts, Node... notes) {
+        dialog.setSteadyContent(
+                width,
+                new SteadyContent(
+                        facts,
+                        Stream.concat(Stream.of(notes), Stream.of(useWarning, warning))
+                                .toList(),
+                        form));
         examine(locks.stream().map(SeenLock::key).toList());
         dialog.onClosed(() -> examine(List.of()));
-        dialog.show(cancel);
+        dialog.show(reason);
+        reason.end();
     }
 
     private void examine(List<Key> keys) {
@@ -138,19 +175,11 @@ final class ReleaseConfirmation {
      * @param aboutUse the warning about markers and leaders, or an empty string
      */
     void advise(List<SeenLock> ownLocks, long waitersOfOwn, boolean areOthersAffected, String aboutUse) {
-        List<Object> before = shape();
         own = ownLocks;
         releaseOwn.setText(texts.text(own.size() == locks.size() ? "own.release" : "own.release.some"));
         ownSentence.setText(own.isEmpty() ? "" : describeOwn(waitersOfOwn));
         warning.setText(areOthersAffected ? texts.text(own.isEmpty() ? "warning" : "warning.others") : "");
         useWarning.setText(aboutUse);
-        if (!shape().equals(before)) {
-            fit();
-        }
-    }
-
-    private List<Object> shape() {
-        return List.of(own.size(), warning.getText(), useWarning.getText());
     }
 
     private String describeOwn(long waiters) {
@@ -165,7 +194,7 @@ final class ReleaseConfirmation {
         if (own.size() == locks.size()) {
             close();
         } else {
-            cancel.requestFocus();
+            reason.requestFocus();
         }
     }
 
@@ -180,11 +209,6 @@ final class ReleaseConfirmation {
         release.setVisible(false);
         cancel.setText(texts.text("close"));
         cancel.requestFocus();
-    }
-
-    /** Resizes the dialog after its texts have changed. */
-    void fit() {
-        dialog.fit();
     }
 
     boolean isShowing() {

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import javafx.collections.FXCollections;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,12 +88,8 @@ final class ReleaseListDialog implements LiveReleaseDialog {
     /** Names the locks that were left out because they only probably belong to the client, with a button that adds them. */
     void offer(List<SeenLock> probable, Runnable askAgain) {
         doubt.setText(texts.text("probable.left", probable.size(), SeenLock.firstKeysOf(probable)));
-        Button button = confirmation.addButton("force-add-probable", () -> {
-            confirmation.close();
-            askAgain.run();
-        });
-        button.setText(texts.text("probable.add", probable.size()));
-        addProbable = Optional.of(button);
+        addProbable = Optional.of(
+                confirmation.addButton("force-add-probable", texts.text("probable.add", probable.size()), askAgain));
     }
 
     private Stream<Integer> rowIndexes() {
@@ -129,7 +127,6 @@ final class ReleaseListDialog implements LiveReleaseDialog {
             doubt.setText("");
         }
         render();
-        confirmation.fit();
     }
 
     @Override
@@ -142,19 +139,20 @@ final class ReleaseListDialog implements LiveReleaseDialog {
         table.getStyleClass().add("keys-table");
         table.setAccessibleText(texts.text("list.table"));
         Ems.prefHeight(table, ROW_HEIGHT * (Math.min(list.rows().size(), MAX_ROWS_IN_SIGHT) + 1.5));
+        Ems.minHeight(table, ROW_HEIGHT * 2.5);
+        VBox.setVgrow(table, Priority.ALWAYS);
         ContactPane contact = new ContactPane(context.lookup());
         ReleaseList.Row first = list.rows().getFirst();
         if (list.clients() == 1) {
             contact.show(first.address(), first.lock().key());
         }
         render();
-        confirmation.show(WIDTH, sentence, holders, activity, contact, table, doubt, warning);
+        confirmation.show(WIDTH, List.of(sentence, contact, table), holders, activity, doubt, warning);
     }
 
     @SuppressWarnings("ReferenceEquality") // The status is large, and is the same object while unchanged.
     @Override
     public void update(ConsoleState state) {
-        boolean wasLive = isLive;
         RequestStatus before = outcome;
         isLive = state.link().isLive();
         if (before == null) {
@@ -170,9 +168,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
                     .filter(entry -> entry.status() != before)
                     .ifPresent(this::takeOutcome);
         }
-        if (wasLive != isLive || before != outcome) {
-            render();
-        }
+        render();
     }
 
     /**
@@ -204,7 +200,6 @@ final class ReleaseListDialog implements LiveReleaseDialog {
     }
 
     private void render() {
-        List<String> before = displayedTexts();
         RequestStatus known = outcome;
         if (known == null) {
             sentence.setText(formatter.question(list, context.server()));
@@ -219,9 +214,6 @@ final class ReleaseListDialog implements LiveReleaseDialog {
             activity.setText("");
         }
         table.render(context.keys().nowNanos());
-        if (!displayedTexts().equals(before)) {
-            confirmation.fit();
-        }
     }
 
     private void showStakes() {
@@ -235,10 +227,6 @@ final class ReleaseListDialog implements LiveReleaseDialog {
                 stakes.waitersOfOwn(),
                 !list.counts().isEmpty() || origin == Origin.TYPED,
                 formatter.useWarnings(stakes));
-    }
-
-    private List<String> displayedTexts() {
-        return List.of(sentence.getText(), holders.getText(), warning.getText());
     }
 
     /** Returns why the release button is disabled, or empty if it is enabled. */

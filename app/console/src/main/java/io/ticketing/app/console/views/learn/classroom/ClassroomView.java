@@ -7,6 +7,7 @@ import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.learn.classroom.ClassState;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -65,7 +66,7 @@ public final class ClassroomView extends BorderPane implements View {
     public ClassroomView(Executor fx, LongSupplier nanoTime, Supplier<List<String>> networkHosts) {
         model = new ClassroomViewModel(fx, nanoTime, networkHosts);
         start = Buttons.of("class-start", texts.text("start"), () -> model.start(LOOPBACK));
-        stop = Buttons.of("class-stop", texts.text("stop"), model::stop);
+        stop = TypingGuard.protect(Buttons.of("class-stop", texts.text("stop"), model::stop));
         Button open = Buttons.of("class-open", texts.text("open"), () -> model.findHosts(this::askToOpen));
         CheckBox shows = new CheckBox(texts.text("show"));
         shows.setId("class-show");
@@ -75,6 +76,7 @@ public final class ClassroomView extends BorderPane implements View {
         getStyleClass().add("class-view");
         setCenter(picture);
         setBottom(new VBox(status, new Toolbar(start, open, stop, copy, shows, Panes.spacer(), release)));
+        TypingGuard.protect(release);
         release.addEventFilter(MouseEvent.MOUSE_PRESSED, ClassroomView::ignoreRepeatedClick);
         EventHandler<WindowEvent> closed = _ -> model.stop();
         sceneProperty().flatMap(Scene::windowProperty).addListener((_, _, window) -> {
@@ -123,11 +125,11 @@ public final class ClassroomView extends BorderPane implements View {
         if (!hosts.isEmpty()) {
             ComboBox<String> host = Inputs.list("class-host", hosts, hosts.getFirst(), address -> address);
             content.getChildren().add(Panes.row(8, Labels.forControl(texts.text("open.host"), host), host));
-            // This is not the default button, so that pressing Enter does not expose the server to the network.
-            dialog.addAction("class-confirm", texts.text("open.confirm"), () -> {
+            // Typing must not expose the server to the network.
+            TypingGuard.protect(dialog.addAction("class-confirm", texts.text("open.confirm"), () -> {
                 dialog.close();
                 model.start(host.getValue());
-            });
+            }));
         }
         dialog.show();
     }

@@ -9,6 +9,7 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.views.learn.stage.SequencePane;
 import io.ticketing.app.console.views.learn.stage.StagePane;
 import io.ticketing.app.learn.puzzles.Game;
@@ -136,8 +137,7 @@ public final class PuzzlePane extends BorderPane implements View {
     }
 
     private void press(KeyEvent event) {
-        boolean isPlain = !event.isControlDown() && !event.isMetaDown() && !event.isAltDown();
-        if (isPlain && !(event.getTarget() instanceof TextInputControl)) {
+        if (Shortcut.isPlain(event) && !(event.getTarget() instanceof TextInputControl)) {
             KeyButton.find(this, event.getCode()).ifPresent(button -> {
                 button.fire();
                 event.consume();

@@ -125,6 +125,7 @@ final class ThresholdsEditor extends VBox {
 
     private Node chip(String written) {
         Button chip = new Button(written, Icons.of(MaterialDesignC.CLOSE));
+        chip.setMnemonicParsing(false);
         chip.setContentDisplay(ContentDisplay.RIGHT);
         chip.getStyleClass().add("threshold");
         chip.setMinWidth(USE_PREF_SIZE);

@@ -105,7 +105,7 @@ class AcquireUiTest extends ConsoleTestBase {
     @Test
     void lettersInTheFormAreNoCommandsAndAnInvalidFieldKeepsTheFocus() {
         connect(Settings.Theme.LIGHT, 1_280, 800);
-        robot.clickOn("order:10").type(KeyCode.A, KeyCode.F, KeyCode.SPACE, KeyCode.T, KeyCode.R, KeyCode.ENTER);
+        robot.clickOn("order:10").push(KeyCode.CONTROL, KeyCode.N).type(KeyCode.F, KeyCode.SPACE, KeyCode.T, KeyCode.R, KeyCode.ENTER);
 
         assertThat(typedKey()).isEqualTo("f tr");
         assertThat(isOpen("#acquire-key .problem-sign")).isTrue();
@@ -119,7 +119,7 @@ class AcquireUiTest extends ConsoleTestBase {
         console.open("overview");
         robot.push(KeyCode.CONTROL, KeyCode.K)
                 .write("Acquire")
-                .type(KeyCode.ENTER)
+                .push(KeyCode.CONTROL, KeyCode.ENTER)
                 .write("job");
 
         assertThat(typedKey()).isEqualTo("job");
@@ -138,7 +138,7 @@ class AcquireUiTest extends ConsoleTestBase {
         assertFits(".acquire-form", "form-" + theme);
         robot.type(KeyCode.BACK_SPACE).write("5").type(KeyCode.ENTER);
         for (String key : List.of("job:1", "job:2", BusyServer.UUID_KEY)) {
-            robot.type(KeyCode.A).write(key).type(KeyCode.ENTER);
+            robot.push(KeyCode.CONTROL, KeyCode.N).write(key).type(KeyCode.ENTER);
         }
         await().until(() -> robot.lookup("#own-more").query().isVisible());
         robot.clickOn("order:10");

@@ -80,14 +80,12 @@ class ReleaseManyUiTest extends ConsoleTestBase {
         awaitText("#force-sentence", "Release 150 locks");
         awaitText("#force-probable", "150 locks that the same client only probably holds (shard:10000, shard:10002,");
         UiRobot.settle();
-        robot.clickOn("#force-add-probable");
+        robot.write("died").clickOn("#force-add-probable");
         awaitText("#force-sentence", "Release 300 locks on prod-eu (10.0.3.1:5225)?");
         awaitText("#force-holder", "The holder is gone");
         assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
 
-        robot.clickOn("#force-reason")
-                .write("died")
-                .clickOn("#force-typed-key")
+        robot.clickOn("#force-typed-key")
                 .write("300")
                 .clickOn("#force-release");
 
@@ -190,6 +188,6 @@ class ReleaseManyUiTest extends ConsoleTestBase {
                 .write(key)
                 .clickOn("#release-token")
                 .write(token)
-                .type(KeyCode.ENTER);
+                .push(KeyCode.CONTROL, KeyCode.ENTER);
     }
 }

@@ -1,4 +1,4 @@
-package io.ticketing.app.console.shell;
+package io.ticketing.app.console.kit.keyboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ShortcutsTest {
+class KeyNamesTest {
     private final Locale before = Locale.getDefault();
 
     @AfterEach
@@ -17,8 +17,12 @@ class ShortcutsTest {
     @Test
     void shortcutsUseTheKeyNamesOfTheLanguage() {
         Locale.setDefault(Locale.ENGLISH);
-        assertThat(Shortcuts.formatViewShortcut(0)).isEqualTo("Ctrl+1");
+        assertThat(KeyNames.of(Shortcut.ofView(0))).isEqualTo("Ctrl+1");
+        assertThat(Shortcut.CONFIRM.text()).isEqualTo("Ctrl+Enter");
+        assertThat(Shortcut.LARGER.text()).isEqualTo("Ctrl++");
+
         Locale.setDefault(Locale.GERMANY);
-        assertThat(Shortcuts.formatViewShortcut(0)).isEqualTo("Strg+1");
+        assertThat(Shortcut.RELEASE.text()).isEqualTo("Strg+Umschalt+L");
+        assertThat(Shortcut.PAUSE.text()).isEqualTo("Leertaste");
     }
 }

@@ -1,0 +1,118 @@
+package io.ticketing.app.console.kit;
+
+import io.ticketing.app.console.kit.keyboard.KeyNames;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
+import java.util.function.BooleanSupplier;
+import javafx.animation.PauseTransition;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.util.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps typing from pressing a button that changes a lock or disturbs a server. The focus can reach any button unseen,
+ * by a click, by Tab or because another control has gone. So such a button takes a click or {@link Shortcut#CONFIRM},
+ * and answers Space and Enter with a hint that says so. Use this class only on the JavaFX thread.
+ */
+public final class TypingGuard {
+    private static final Duration HINT_TIME = Duration.seconds(4);
+    private static final double GAP = 4;
+
+    private final ButtonBase button;
+    private final BooleanSupplier applies;
+    private boolean isArmed;
+    private @Nullable Tooltip hint;
+
+    private TypingGuard(ButtonBase button, Node focused, BooleanSupplier applies) {
+        this.button = button;
+        this.applies = applies;
+        focused.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+        focused.addEventFilter(KeyEvent.KEY_RELEASED, this::released);
+        focused.focusedProperty().subscribe((_, _) -> reset());
+        button.sceneProperty().subscribe((_, _) -> reset());
+    }
+
+    /** Guards the button, and returns it. */
+    public static <B extends ButtonBase> B protect(B button) {
+        Retranslation.bind(button.accessibleRoleDescriptionProperty(), KeyNames::confirmRole);
+        protectWhile(button, () -> true);
+        return button;
+    }
+
+    /** Guards a button whose action changes. While the condition is false, Space and Enter press it too. */
+    public static void protectWhile(ButtonBase button, BooleanSupplier isRisky) {
+        var _ = new TypingGuard(button, button, isRisky);
+    }
+
+    /** Lets {@link Shortcut#CONFIRM} in the field press the guarded button of its form. Enter shows the hint. */
+    public static void submitFrom(TextField field, ButtonBase button) {
+        var _ = new TypingGuard(button, field, () -> true);
+    }
+
+    /** Keeps a space that was meant for a field from pressing a harmless button, such as Cancel. Enter still works. */
+    public static void ignoreSpace(ButtonBase button) {
+        button.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.SPACE) {
+                event.consume();
+            }
+        });
+    }
+
+    private void pressed(KeyEvent event) {
+        isArmed = Shortcut.CONFIRM.matches(event);
+        boolean wouldPress = event.getCode() == KeyCode.ENTER
+                || (event.getCode() == KeyCode.SPACE && button.equals(event.getSource()));
+        if (isArmed) {
+            event.consume();
+        } else if (wouldPress && applies.getAsBoolean()) {
+            event.consume();
+            showHint();
+        }
+    }
+
+    /** Acts only now, because a held key repeats, and would also confirm the dialog that the button opens. */
+    private void released(KeyEvent event) {
+        if (isArmed && event.getCode() == KeyCode.ENTER) {
+            reset();
+            if (button instanceof MenuButton menu) {
+                menu.show();
+            } else {
+                button.fire();
+            }
+        }
+    }
+
+    private void showHint() {
+        Bounds place = button.localToScreen(button.getLayoutBounds());
+        if (place == null || !button.isVisible() || (hint != null && hint.isShowing())) {
+            return;
+        }
+        Tooltip shown = new Tooltip(KeyNames.confirmHint());
+        shown.setId("typing-hint");
+        // Escape belongs to the dialog or the form.
+        shown.setHideOnEscape(false);
+        shown.show(button, place.getMinX(), place.getMaxY() + GAP);
+        // At the lower edge of the screen, the hint has been pushed over the button.
+        if (shown.getAnchorY() < place.getMaxY()) {
+            shown.setAnchorY(place.getMinY() - GAP - shown.getHeight());
+        }
+        PauseTransition reading = new PauseTransition(HINT_TIME);
+        reading.setOnFinished(_ -> shown.hide());
+        reading.play();
+        hint = shown;
+    }
+
+    private void reset() {
+        isArmed = false;
+        if (hint != null) {
+            hint.hide();
+            hint = null;
+        }
+    }
+}

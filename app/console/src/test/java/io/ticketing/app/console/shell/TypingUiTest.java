@@ -1,0 +1,268 @@
+package io.ticketing.app.console.shell;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.waiter;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleTestBase;
+import io.ticketing.app.console.testing.Keystrokes;
+import io.ticketing.app.console.testing.LayoutFaults;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+import javafx.scene.control.Toggle;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests that typing changes no lock, while the console holds one key and waits for another. */
+@Tag("window")
+class TypingUiTest extends ConsoleTestBase {
+    private static final String HELD = "my_lock";
+    private static final String AWAITED = "their_lock";
+
+    /** T and F come last, because they lead out of the Keys view. */
+    private static final String TEXT = " \norder\n warehouse:7, cancel 12\n\t \t\n\t\n \177\n\b\033 \n"
+            + "abcdeghijklmnopqrsuvwxyz 0123456789\nf \n\t \n\t \n\033t \n";
+
+    /** These buttons would reach the typed address, a browser or a port of this machine. None of them sends an intent. */
+    private static final Set<String> LEFT_ALONE = Set.of("connect-test", "incident-save", "class-start");
+
+    private final Set<String> visited = new HashSet<>();
+
+    @BeforeEach
+    void holdOneKeyAndWaitForAnother() {
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
+        console.connectAndAwaitKeys();
+        long now = System.nanoTime();
+        console.network.snapshot(
+                held(HELD, 12, now + 600 * SECOND, List.of(waiter(1, now), waiter(2, now))),
+                held(AWAITED, 13, now + 600 * SECOND));
+        console.network.acquireOutcome = new AcquireOutcome.Granted(12);
+        robot.push(KeyCode.CONTROL, KeyCode.N).write(HELD).type(KeyCode.ENTER);
+        await().until(() -> requests().stream().anyMatch(RequestEntry::isHeld));
+        console.network.answersAcquires = false;
+        robot.push(KeyCode.CONTROL, KeyCode.N).write(AWAITED).type(KeyCode.ENTER);
+        await().until(() -> requests().stream().anyMatch(RequestEntry::isWaiting));
+    }
+
+    private List<RequestEntry> requests() {
+        return onFx(() -> console.window.keys().state().requests());
+    }
+
+    private void select(String key) {
+        robot.interact(() -> console.window.show(Key.of(key)));
+    }
+
+    /** Intents run in order, so any that typing has sent would show before this deliberate release. */
+    private void assertNothingWasSent() {
+        robot.interact(this::closeOtherWindows);
+        select(HELD);
+        assertThat(console.network.releases).isEmpty();
+        robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.L);
+        await().until(() -> !console.network.releases.isEmpty());
+        assertThat(console.network.releases).extracting(ReleaseRequest::fencingToken).containsExactly(12L);
+        assertThat(console.network.acquires).hasSize(2);
+        assertThat(console.network.unanswered).singleElement().matches(reply -> !reply.isDone());
+        assertThat(console.drills.requests).isEmpty();
+    }
+
+    private void closeOtherWindows() {
+        List.copyOf(Window.getWindows()).reversed().stream()
+                .filter(window -> !window.equals(console.stage))
+                .forEach(Window::hide);
+    }
+
+    @Test
+    void typingOnEveryControlOfEveryViewSendsNothing() {
+        robot.interact(() -> console.scene.addEventFilter(ActionEvent.ACTION, event -> {
+            if (event.getTarget() instanceof Node node && LEFT_ALONE.contains(String.valueOf(node.getId()))) {
+                event.consume();
+            }
+        }));
+        console.open("overview");
+        await().until(() -> robot.lookup("#finding-step").tryQuery().isPresent());
+        assertThat(onFx(console.scene::getMnemonics).values()).allMatch(List::isEmpty);
+        console.open("blocking");
+        await().until(() -> onFx(
+                () -> !robot.lookup("#blockers-table").queryTableView().getItems().isEmpty()));
+
+        typeEverywhere("keys", AWAITED);
+        console.viewIds().forEach(view -> typeEverywhere(view, HELD));
+
+        assertThat(String.join("\n", visited))
+                .contains("keys-acquire", "own-key", "own-requests", "finding-step", "blocker-release-own")
+                .contains("request-list", "release-token", "server-menu", "connect-button", "rail-palette");
+        assertNothingWasSent();
+    }
+
+    private void typeEverywhere(String view, String key) {
+        while (onFx(() -> typeOnNextControl(view, key))) {
+            // Each control gets a task of its own, so that the window can take the results of the last one.
+        }
+    }
+
+    private boolean typeOnNextControl(String view, String key) {
+        console.window.show(Key.of(key));
+        console.window.open(view);
+        refresh();
+        if (console.window.lookup("#blockers-table") instanceof TableView<?> blockers) {
+            blockers.getSelectionModel().selectFirst();
+            refresh();
+        }
+        // Toggles come last, because they show other parts of the view.
+        Optional<Node> next = shownNodes()
+                .filter(node -> node.isFocusTraversable() && !node.isDisabled())
+                .sorted(Comparator.comparing(Toggle.class::isInstance))
+                .filter(node -> visited.add(nameOf(node, view, key)))
+                .findFirst();
+        next.ifPresent(this::typeOn);
+        return next.isPresent();
+    }
+
+    private void refresh() {
+        console.window.applyCss();
+        console.window.layout();
+        console.window.tick(System.nanoTime());
+        console.window.applyCss();
+        console.window.layout();
+    }
+
+    private Stream<Node> shownNodes() {
+        return LayoutFaults.visibleNodes(console.window);
+    }
+
+    /** Names a control so that it is recognized when it has been rebuilt. The window's bars count only once. */
+    private static String nameOf(Node node, String view, String key) {
+        List<Node> path = Stream.iterate(node, Objects::nonNull, Node::getParent).toList();
+        return String.join(
+                " ",
+                path.stream().anyMatch(ViewContainer.class::isInstance) ? view + " " + key : "",
+                path.stream().map(Node::getId).filter(Objects::nonNull).toList().toString(),
+                node.getTypeSelector(),
+                node.getId() == null && node instanceof Labeled label
+                        ? String.valueOf(label.getText()).replaceAll("\\d", "")
+                        : "");
+    }
+
+    private void typeOn(Node control) {
+        Map<TextField, String> texts = new HashMap<>();
+        shownNodes().forEach(node -> {
+            if (node instanceof TextField field && !field.textProperty().isBound()) {
+                texts.put(field, field.getText());
+            }
+        });
+        control.requestFocus();
+        if (control instanceof Toggle) {
+            // The whole text would toggle it back, or go on to its neighbours.
+            Keystrokes.type(" order");
+        } else {
+            Keystrokes.type(TEXT);
+        }
+        closeOtherWindows();
+        Keystrokes.type("\033");
+        texts.forEach(TextField::setText);
+    }
+
+    @Test
+    void typingIntoThePaletteOrTheReleaseFormSendsNothing() {
+        for (String command : List.of("release", "cancel wait", "acquire", "disconnect")) {
+            select(command.equals("release") ? HELD : AWAITED);
+            robot.push(KeyCode.CONTROL, KeyCode.K);
+            robot.interact(() -> Keystrokes.type(command + "\n\n \n\033"));
+        }
+        console.open("actions");
+        robot.clickOn("#release-key").interact(() -> Keystrokes.type(HELD + "\t12\n\t \n"));
+
+        assertThat(robot.lookup("#typing-hint").queryAll()).isNotEmpty();
+        assertNothingWasSent();
+    }
+
+    @Test
+    void controlEnterRunsWhatTypingCannot() {
+        select(HELD);
+        robot.push(KeyCode.CONTROL, KeyCode.K).write("release").push(KeyCode.CONTROL, KeyCode.ENTER);
+        await().until(() -> console.network.releases.size() == 1);
+
+        select(AWAITED);
+        robot.interact(() -> robot.lookup("#own-key .own-action").query().requestFocus());
+        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
+        await().until(() -> console.network.unanswered.getFirst().isDone());
+    }
+
+    @Test
+    void leavingTheServerAsksBeforeItCancelsAWait() throws IOException {
+        robot.clickOn("#server-menu").clickOn("#server-disconnect");
+        Screenshots.save("leave-dialog", robot.lookup("#leave-dialog").query());
+        assertThat(console.network.unanswered.getFirst()).isNotDone();
+
+        robot.clickOn("#leave-confirm");
+        await().until(() -> console.network.unanswered.getFirst().isDone());
+    }
+
+    @Test
+    void controlFLeadsToTheFilterOrTheSearchInEveryView() {
+        List<String> fields = new ArrayList<>();
+        for (String view : console.viewIds()) {
+            console.open(view);
+            robot.push(KeyCode.CONTROL, KeyCode.F).interact(() -> Keystrokes.type("warehouse"));
+            TextField field = (TextField) onFx(console.scene::getFocusOwner);
+            assertThat(onFx(() -> field.getText())).as(view).isEqualTo("warehouse");
+            fields.add(view + " " + field.getId());
+            robot.interact(field::clear).type(KeyCode.ESCAPE);
+        }
+        assertThat(fields)
+                .contains("keys key-filter", "patterns patterns-filter", "events event-filter")
+                .contains("timeline timeline-subject", "overview palette-typed");
+    }
+
+    @Test
+    void controlFClosesTheAcquireForm() {
+        robot.push(KeyCode.CONTROL, KeyCode.N).push(KeyCode.CONTROL, KeyCode.F);
+        robot.interact(() -> Keystrokes.type("lock\n"));
+
+        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText()).isEqualTo("lock");
+        assertNothingWasSent();
+    }
+
+    @Test
+    void altGrTypesItsCharacterWithEveryKey() {
+        select(HELD);
+        robot.push(KeyCode.CONTROL, KeyCode.F);
+        List<KeyCode> keys = Stream.concat(
+                        Stream.of(KeyCode.values()).filter(key -> key.isLetterKey() || key.isDigitKey()),
+                        Stream.of(KeyCode.PLUS, KeyCode.EQUALS, KeyCode.MINUS, KeyCode.SLASH))
+                .toList();
+        robot.interact(() -> keys.forEach(key -> Keystrokes.typeWithAltGr(key, "~")));
+
+        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText()).isEqualTo("~".repeat(keys.size()));
+        assertThat(console.keeper.current().comfort().percent()).isEqualTo(100);
+        UiRobot.settle();
+        assertNothingWasSent();
+    }
+}
