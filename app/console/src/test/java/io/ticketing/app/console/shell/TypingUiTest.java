@@ -1,17 +1,16 @@
 package io.ticketing.app.console.shell;
 
 import static io.ticketing.app.console.testing.UiRobot.onFx;
-import static io.ticketing.app.operations.testing.Observed.SECOND;
-import static io.ticketing.app.operations.testing.Observed.held;
-import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.testing.BlockedServer;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Keystrokes;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.client.AcquireOutcome;
@@ -30,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
-import javafx.scene.control.Labeled;
+import javafx.scene.control.Button;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Toggle;
@@ -43,8 +42,8 @@ import org.junit.jupiter.api.Test;
 /** Tests that typing changes no lock, while the console holds one key and waits for another. */
 @Tag("window")
 class TypingUiTest extends ConsoleTestBase {
-    private static final String HELD = "my_lock";
-    private static final String AWAITED = "their_lock";
+    private static final String HELD = BlockedServer.HOT;
+    private static final String AWAITED = "report:daily";
 
     /** T and F come last, because they lead out of the Keys view. */
     private static final String TEXT = " \norder\n warehouse:7, cancel 12\n\t \t\n\t\n \177\n\b\033 \n"
@@ -54,16 +53,16 @@ class TypingUiTest extends ConsoleTestBase {
     private static final Set<String> LEFT_ALONE = Set.of("connect-test", "incident-save", "class-start");
 
     private final Set<String> visited = new HashSet<>();
+    private long token;
 
     @BeforeEach
     void holdOneKeyAndWaitForAnother() {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
         console.connectAndAwaitKeys();
-        long now = System.nanoTime();
-        console.network.snapshot(
-                held(HELD, 12, now + 600 * SECOND, List.of(waiter(1, now), waiter(2, now))),
-                held(AWAITED, 13, now + 600 * SECOND));
-        console.network.acquireOutcome = new AcquireOutcome.Granted(12);
+        BlockedServer.play(console);
+        await().until(() -> onFx(() -> console.window.keys().row(Key.of(HELD)).isPresent()));
+        token = onFx(() -> console.window.keys().row(Key.of(HELD)).orElseThrow().holder().fencingToken());
+        console.network.acquireOutcome = new AcquireOutcome.Granted(token);
         robot.push(KeyCode.CONTROL, KeyCode.N).write(HELD).type(KeyCode.ENTER);
         await().until(() -> requests().stream().anyMatch(RequestEntry::isHeld));
         console.network.answersAcquires = false;
@@ -86,7 +85,7 @@ class TypingUiTest extends ConsoleTestBase {
         assertThat(console.network.releases).isEmpty();
         robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.L);
         await().until(() -> !console.network.releases.isEmpty());
-        assertThat(console.network.releases).extracting(ReleaseRequest::fencingToken).containsExactly(12L);
+        assertThat(console.network.releases).extracting(ReleaseRequest::fencingToken).containsExactly(token);
         assertThat(console.network.acquires).hasSize(2);
         assertThat(console.network.unanswered).singleElement().matches(reply -> !reply.isDone());
         assertThat(console.drills.requests).isEmpty();
@@ -106,8 +105,8 @@ class TypingUiTest extends ConsoleTestBase {
             }
         }));
         console.open("overview");
-        await().until(() -> robot.lookup("#finding-step").tryQuery().isPresent());
-        assertThat(onFx(console.scene::getMnemonics).values()).allMatch(List::isEmpty);
+        await().until(() -> onFx(() -> ShownTexts.of(console.window.getCenter())).stream()
+                .anyMatch(text -> text.contains("You hold " + HELD)));
         console.open("blocking");
         await().until(() -> onFx(
                 () -> !robot.lookup("#blockers-table").queryTableView().getItems().isEmpty()));
@@ -117,7 +116,7 @@ class TypingUiTest extends ConsoleTestBase {
 
         assertThat(String.join("\n", visited))
                 .contains("keys-acquire", "own-key", "own-requests", "finding-step", "blocker-release-own")
-                .contains("request-list", "release-token", "server-menu", "connect-button", "rail-palette");
+                .contains("request-list", "release-token", "server-menu", "connect-address", "class-open", "rail-palette");
         assertNothingWasSent();
     }
 
@@ -128,7 +127,9 @@ class TypingUiTest extends ConsoleTestBase {
     }
 
     private boolean typeOnNextControl(String view, String key) {
-        console.window.show(Key.of(key));
+        if (!Key.of(key).equals(console.window.keys().selectedKeyProperty().get())) {
+            console.window.show(Key.of(key));
+        }
         console.window.open(view);
         refresh();
         if (console.window.lookup("#blockers-table") instanceof TableView<?> blockers) {
@@ -165,7 +166,7 @@ class TypingUiTest extends ConsoleTestBase {
                 path.stream().anyMatch(ViewContainer.class::isInstance) ? view + " " + key : "",
                 path.stream().map(Node::getId).filter(Objects::nonNull).toList().toString(),
                 node.getTypeSelector(),
-                node.getId() == null && node instanceof Labeled label
+                node instanceof Button label
                         ? String.valueOf(label.getText()).replaceAll("\\d", "")
                         : "");
     }
@@ -178,9 +179,11 @@ class TypingUiTest extends ConsoleTestBase {
             }
         });
         control.requestFocus();
-        if (control instanceof Toggle) {
+        if (control instanceof Toggle toggle) {
             // The whole text would toggle it back, or go on to its neighbours.
             Keystrokes.type(" order");
+            // In a lesson, Space steps instead of choosing the part.
+            Optional.ofNullable(toggle.getToggleGroup()).ifPresent(group -> group.selectToggle(toggle));
         } else {
             Keystrokes.type(TEXT);
         }
@@ -197,7 +200,7 @@ class TypingUiTest extends ConsoleTestBase {
             robot.interact(() -> Keystrokes.type(command + "\n\n \n\033"));
         }
         console.open("actions");
-        robot.clickOn("#release-key").interact(() -> Keystrokes.type(HELD + "\t12\n\t \n"));
+        robot.clickOn("#release-key").interact(() -> Keystrokes.type(HELD + "\t" + token + "\n\t \n"));
 
         assertThat(robot.lookup("#typing-hint").queryAll()).isNotEmpty();
         assertNothingWasSent();
@@ -244,9 +247,9 @@ class TypingUiTest extends ConsoleTestBase {
     @Test
     void controlFClosesTheAcquireForm() {
         robot.push(KeyCode.CONTROL, KeyCode.N).push(KeyCode.CONTROL, KeyCode.F);
-        robot.interact(() -> Keystrokes.type("lock\n"));
+        robot.interact(() -> Keystrokes.type("settle\n"));
 
-        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText()).isEqualTo("lock");
+        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText()).isEqualTo("settle");
         assertNothingWasSent();
     }
 
@@ -262,7 +265,8 @@ class TypingUiTest extends ConsoleTestBase {
 
         assertThat(robot.lookup("#key-filter").queryTextInputControl().getText()).isEqualTo("~".repeat(keys.size()));
         assertThat(console.keeper.current().comfort().percent()).isEqualTo(100);
-        UiRobot.settle();
+        assertThat(onFx(() -> Buttons.of("key", "Release my_lock", () -> {}).isMnemonicParsing()))
+                .isFalse();
         assertNothingWasSent();
     }
 }

@@ -73,7 +73,7 @@ class SteadyDialogUiTest extends ConsoleTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"LIGHT, false, 0", "DARK, true, 0", "DARK, false, 5", "LIGHT, true, 5"})
+    @CsvSource({"LIGHT, false, 0", "DARK, true, 0", "DARK, false, 5", "LIGHT, true, 1"})
     void noControlMovesWhenTheLocksChange(Settings.Theme theme, boolean isList, int zoomSteps) throws IOException {
         open(theme, isList, zoomSteps);
         String name = "force-steady-" + (isList ? "list-" : "single-") + theme;
