@@ -35,7 +35,8 @@ public final class FilterKeys {
         view.getScene().getRoot().layout();
         Optional<TextField> filter = view.lookupAll("." + FILTER).stream()
                 .filter(field -> isShown(field) && !field.isDisabled())
-                .min(Comparator.comparingDouble(field -> field.localToScene(0, 0).getY()))
+                .min(Comparator.comparingDouble(
+                        field -> field.localToScene(0, 0).getY()))
                 .map(TextField.class::cast);
         filter.ifPresent(field -> {
             field.requestFocus();

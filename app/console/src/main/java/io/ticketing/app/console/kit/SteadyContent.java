@@ -14,7 +14,7 @@ import javafx.scene.layout.VBox;
  */
 public final class SteadyContent extends Region {
     /** The room for notes that appear later, in pixels at the default text size. */
-    private static final double SPARE_HEIGHT = 44;
+    private static final double SPARE_HEIGHT = 52;
 
     private static final double LEAST_SHARE_OF_FACTS = 0.3;
 

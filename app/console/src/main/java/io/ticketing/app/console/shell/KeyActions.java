@@ -240,9 +240,12 @@ final class KeyActions {
     /** Returns the actions as commands for the palette. */
     List<PaletteCommand> commands() {
         return List.of(
-                command("action.acquire", Shortcut.ACQUIRE, acquireDisabledReason, this::acquire).guarded(),
-                command("action.cancel", Shortcut.CANCEL_WAIT, cancelDisabledReason, this::cancelWait).guarded(),
-                command("action.release", Shortcut.RELEASE, releaseDisabledReason, this::release).guarded(),
+                command("action.acquire", Shortcut.ACQUIRE, acquireDisabledReason, this::acquire)
+                        .guarded(),
+                command("action.cancel", Shortcut.CANCEL_WAIT, cancelDisabledReason, this::cancelWait)
+                        .guarded(),
+                command("action.release", Shortcut.RELEASE, releaseDisabledReason, this::release)
+                        .guarded(),
                 command("action.force", Shortcut.FORCE_RELEASE, forceDisabledReason, this::forceRelease),
                 new PaletteCommand(
                         dialogs.clientActionTitle(), "", clientDisabledReason.get(), this::forceReleaseSelectedClient));

@@ -32,7 +32,9 @@ public final class LeaveConfirmation implements Consumer<Intent> {
     @Override
     public void accept(Intent intent) {
         long waits = closesConnections(intent)
-                ? state.get().requests().stream().filter(RequestEntry::isWaiting).count()
+                ? state.get().requests().stream()
+                        .filter(RequestEntry::isWaiting)
+                        .count()
                 : 0;
         if (waits == 0) {
             intents.accept(intent);

@@ -41,7 +41,8 @@ final class PinAction {
     }
 
     PaletteCommand command() {
-        return new PaletteCommand(title(), Shortcut.PIN.text(), selected().isEmpty() ? texts.text("off.none") : "", this::toggle);
+        return new PaletteCommand(
+                title(), Shortcut.PIN.text(), selected().isEmpty() ? texts.text("off.none") : "", this::toggle);
     }
 
     private String title() {

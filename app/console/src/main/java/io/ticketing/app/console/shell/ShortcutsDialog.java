@@ -72,7 +72,8 @@ final class ShortcutsDialog {
         Texts texts = Texts.forPackageOf(ShortcutsDialog.class);
         VBox section = new VBox(4, Labels.title(texts.text("shortcuts.group." + name)));
         for (Line line : lines) {
-            HBox row = Panes.row(4, Labels.uncut(texts.text("shortcuts." + line.name()), "shortcut-meaning"), Panes.spacer());
+            HBox row = Panes.row(
+                    4, Labels.uncut(texts.text("shortcuts." + line.name()), "shortcut-meaning"), Panes.spacer());
             for (String keys : line.keys()) {
                 row.getChildren().add(Labels.uncut(keys, "shortcut-keys"));
             }

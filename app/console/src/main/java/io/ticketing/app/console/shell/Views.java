@@ -92,7 +92,9 @@ final class Views {
 
     /** Puts the focus into the open view's filter, and returns whether that view shows one. */
     boolean focusFilter() {
-        return open.get().filter(entry -> FilterKeys.focusFilterIn(entry.view())).isPresent();
+        return open.get()
+                .filter(entry -> FilterKeys.focusFilterIn(entry.view()))
+                .isPresent();
     }
 
     void openConnect() {

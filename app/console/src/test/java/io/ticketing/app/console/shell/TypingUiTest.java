@@ -61,7 +61,8 @@ class TypingUiTest extends ConsoleTestBase {
         console.connectAndAwaitKeys();
         BlockedServer.play(console);
         await().until(() -> onFx(() -> console.window.keys().row(Key.of(HELD)).isPresent()));
-        token = onFx(() -> console.window.keys().row(Key.of(HELD)).orElseThrow().holder().fencingToken());
+        token = onFx(() ->
+                console.window.keys().row(Key.of(HELD)).orElseThrow().holder().fencingToken());
         console.network.acquireOutcome = new AcquireOutcome.Granted(token);
         robot.push(KeyCode.CONTROL, KeyCode.N).write(HELD).type(KeyCode.ENTER);
         await().until(() -> requests().stream().anyMatch(RequestEntry::isHeld));
@@ -85,7 +86,9 @@ class TypingUiTest extends ConsoleTestBase {
         assertThat(console.network.releases).isEmpty();
         robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.L);
         await().until(() -> !console.network.releases.isEmpty());
-        assertThat(console.network.releases).extracting(ReleaseRequest::fencingToken).containsExactly(token);
+        assertThat(console.network.releases)
+                .extracting(ReleaseRequest::fencingToken)
+                .containsExactly(token);
         assertThat(console.network.acquires).hasSize(2);
         assertThat(console.network.unanswered).singleElement().matches(reply -> !reply.isDone());
         assertThat(console.drills.requests).isEmpty();
@@ -108,15 +111,21 @@ class TypingUiTest extends ConsoleTestBase {
         await().until(() -> onFx(() -> ShownTexts.of(console.window.getCenter())).stream()
                 .anyMatch(text -> text.contains("You hold " + HELD)));
         console.open("blocking");
-        await().until(() -> onFx(
-                () -> !robot.lookup("#blockers-table").queryTableView().getItems().isEmpty()));
+        await().until(() -> onFx(() ->
+                !robot.lookup("#blockers-table").queryTableView().getItems().isEmpty()));
 
         typeEverywhere("keys", AWAITED);
         console.viewIds().forEach(view -> typeEverywhere(view, HELD));
 
         assertThat(String.join("\n", visited))
                 .contains("keys-acquire", "own-key", "own-requests", "finding-step", "blocker-release-own")
-                .contains("request-list", "release-token", "server-menu", "connect-address", "class-open", "rail-palette");
+                .contains(
+                        "request-list",
+                        "release-token",
+                        "server-menu",
+                        "connect-address",
+                        "class-open",
+                        "rail-palette");
         assertNothingWasSent();
     }
 
@@ -160,15 +169,14 @@ class TypingUiTest extends ConsoleTestBase {
 
     /** Names a control so that it is recognized when it has been rebuilt. The window's bars count only once. */
     private static String nameOf(Node node, String view, String key) {
-        List<Node> path = Stream.iterate(node, Objects::nonNull, Node::getParent).toList();
+        List<Node> path =
+                Stream.iterate(node, Objects::nonNull, Node::getParent).toList();
         return String.join(
                 " ",
                 path.stream().anyMatch(ViewContainer.class::isInstance) ? view + " " + key : "",
                 path.stream().map(Node::getId).filter(Objects::nonNull).toList().toString(),
                 node.getTypeSelector(),
-                node instanceof Button label
-                        ? String.valueOf(label.getText()).replaceAll("\\d", "")
-                        : "");
+                node instanceof Button label ? String.valueOf(label.getText()).replaceAll("\\d", "") : "");
     }
 
     private void typeOn(Node control) {
@@ -249,7 +257,8 @@ class TypingUiTest extends ConsoleTestBase {
         robot.push(KeyCode.CONTROL, KeyCode.N).push(KeyCode.CONTROL, KeyCode.F);
         robot.interact(() -> Keystrokes.type("settle\n"));
 
-        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText()).isEqualTo("settle");
+        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText())
+                .isEqualTo("settle");
         assertNothingWasSent();
     }
 
@@ -263,7 +272,8 @@ class TypingUiTest extends ConsoleTestBase {
                 .toList();
         robot.interact(() -> keys.forEach(key -> Keystrokes.typeWithAltGr(key, "~")));
 
-        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText()).isEqualTo("~".repeat(keys.size()));
+        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText())
+                .isEqualTo("~".repeat(keys.size()));
         assertThat(console.keeper.current().comfort().percent()).isEqualTo(100);
         assertThat(onFx(() -> Buttons.of("key", "Release my_lock", () -> {}).isMnemonicParsing()))
                 .isFalse();

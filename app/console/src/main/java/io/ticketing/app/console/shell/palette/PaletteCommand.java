@@ -10,7 +10,8 @@ package io.ticketing.app.console.shell.palette;
  * @param isGuarded whether the command changes a lock or opens a form that does, so that Enter alone must not run it
  * @param action runs the command on the JavaFX thread
  */
-public record PaletteCommand(String title, String shortcut, String disabledReason, boolean isKey, boolean isGuarded, Runnable action) {
+public record PaletteCommand(
+        String title, String shortcut, String disabledReason, boolean isKey, boolean isGuarded, Runnable action) {
     /** Creates a command that is enabled if the reason is empty. */
     public PaletteCommand(String title, String shortcut, String disabledReason, Runnable action) {
         this(title, shortcut, disabledReason, false, false, action);

@@ -101,7 +101,9 @@ public final class AcquirePopOver {
     /** A popup passes unused keystrokes on to its window, where some letters are commands. A search closes the form. */
     private static void keepKeystrokes(PopOver popOver) {
         popOver.addEventHandler(KeyEvent.ANY, event -> {
-            if (event.getCode() != KeyCode.ESCAPE && !Shortcut.FIND.matches(event) && !Shortcut.PALETTE.matches(event)) {
+            if (event.getCode() != KeyCode.ESCAPE
+                    && !Shortcut.FIND.matches(event)
+                    && !Shortcut.PALETTE.matches(event)) {
                 event.consume();
             }
         });

@@ -128,8 +128,7 @@ final class ReleaseConfirmation {
         }
         reason.setId("force-reason");
         reason.setPromptText(texts.text("reason.prompt"));
-        form.getChildren()
-                .addAll(ownLine, Labels.forControl(texts.text("reason"), reason), reason);
+        form.getChildren().addAll(ownLine, Labels.forControl(texts.text("reason"), reason), reason);
         if (production) {
             String expected = ForceReleaseRequest.confirmationOf(locks);
             Label ask = Labels.paragraph(texts.text(locks.size() == 1 ? "production" : "production.several", expected));

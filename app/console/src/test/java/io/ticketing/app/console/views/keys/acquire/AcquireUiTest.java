@@ -105,7 +105,9 @@ class AcquireUiTest extends ConsoleTestBase {
     @Test
     void lettersInTheFormAreNoCommandsAndAnInvalidFieldKeepsTheFocus() {
         connect(Settings.Theme.LIGHT, 1_280, 800);
-        robot.clickOn("order:10").push(KeyCode.CONTROL, KeyCode.N).type(KeyCode.F, KeyCode.SPACE, KeyCode.T, KeyCode.R, KeyCode.ENTER);
+        robot.clickOn("order:10")
+                .push(KeyCode.CONTROL, KeyCode.N)
+                .type(KeyCode.F, KeyCode.SPACE, KeyCode.T, KeyCode.R, KeyCode.ENTER);
 
         assertThat(typedKey()).isEqualTo("f tr");
         assertThat(isOpen("#acquire-key .problem-sign")).isTrue();

@@ -85,9 +85,7 @@ class ReleaseManyUiTest extends ConsoleTestBase {
         awaitText("#force-holder", "The holder is gone");
         assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
 
-        robot.clickOn("#force-typed-key")
-                .write("300")
-                .clickOn("#force-release");
+        robot.clickOn("#force-typed-key").write("300").clickOn("#force-release");
 
         awaitText("#force-sentence", "300 of 300 locks were released.");
         assertThat(releasedTokens()).hasSize(300).doesNotContain(99L);

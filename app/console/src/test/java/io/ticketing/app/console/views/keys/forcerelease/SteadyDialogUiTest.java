@@ -114,9 +114,11 @@ class SteadyDialogUiTest extends ConsoleTestBase {
         Screenshots.save("force-hint", robot.lookup("#typing-hint").query());
         robot.interact(() -> Keystrokes.type("\t \n\t "));
 
-        assertThat(robot.lookup("#force-reason").queryTextInputControl().getText()).isEqualTo("it hangs");
+        assertThat(robot.lookup("#force-reason").queryTextInputControl().getText())
+                .isEqualTo("it hangs");
         robot.clickOn("#force-reason").push(KeyCode.CONTROL, KeyCode.ENTER);
-        await().untilAsserted(() -> assertThat(onFx(() -> console.window.keys().state().requests()))
+        await().untilAsserted(() -> assertThat(
+                        onFx(() -> console.window.keys().state().requests()))
                 .singleElement()
                 .matches(request -> request.reason().equals("it hangs")));
     }
