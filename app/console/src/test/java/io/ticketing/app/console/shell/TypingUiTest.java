@@ -49,8 +49,9 @@ class TypingUiTest extends ConsoleTestBase {
     private static final String TEXT = " \norder\n warehouse:7, cancel 12\n\t \t\n\t\n \177\n\b\033 \n"
             + "abcdeghijklmnopqrsuvwxyz 0123456789\nf \n\t \n\t \n\033t \n";
 
-    /** These buttons would reach the typed address, a browser or a port of this machine. None of them sends an intent. */
-    private static final Set<String> LEFT_ALONE = Set.of("connect-test", "incident-save", "class-start");
+    /** These buttons would reach a typed address or file, a browser or a port. None of them sends an intent. */
+    private static final Set<String> LEFT_ALONE =
+            Set.of("connect-test", "recordings-record", "incident-save", "class-start");
 
     private final Set<String> visited = new HashSet<>();
     private long token;
