@@ -90,6 +90,7 @@ public final class ServerReport {
         });
         long wallMillis = clocks.wall().millis();
         log.get().ifPresent(node -> ClusterMetrics.addLog(node, wallMillis, out));
+        LogMetrics.addTo(out);
         jvm.scrape().forEach(out::add);
         return new MetricSnapshots(out.all());
     }

@@ -4,8 +4,7 @@ import io.ticketing.app.cli.CommandLines;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.terminal.EscapingWriter;
 import io.ticketing.app.cli.base.terminal.StandardStreams;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
+import io.ticketing.app.operations.platform.log.ProcessOutput;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -32,9 +31,11 @@ public final class Main {
         // Netty looks for a MAC address to put into its channel ids, and logs a warning on a machine that has only
         // loopback. The ids never leave this process, so any address will do.
         System.getProperties().putIfAbsent(MACHINE_ID, "02:00:00:00:00:00");
-        StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
+        ProcessOutput.install();
+        StandardOutput output = new StandardOutput(ProcessOutput.out());
         PrintWriter out = new PrintWriter(new EscapingWriter(output, outputCharset(arguments)), true);
-        PrintWriter err = new PrintWriter(new EscapingWriter(System.err, StandardStreams.errorCharset()), true);
+        PrintWriter err =
+                new PrintWriter(new EscapingWriter(ProcessOutput.err(), StandardStreams.errorCharset()), true);
         Optional<String> problem = UndecodableInput.problem(List.of(arguments));
         if (problem.isPresent()) {
             err.println("ticketing: " + problem.get());

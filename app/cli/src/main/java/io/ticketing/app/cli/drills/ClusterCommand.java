@@ -6,6 +6,7 @@ import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeaderWatch;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.NodeEvents;
+import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class ClusterCommand extends BaseCommand {
     protected ExitCode run() throws InterruptedException {
         Optional<IdentityFingerprint> given = environmentTokens().identity();
         ClusterPlan plan = CertificateOptions.applyTo(option.plan(given), serverFlags());
+        ProcessOutput.neverWait();
         CountDownLatch living = new CountDownLatch(plan.size());
         LocalCluster cluster = option.cluster(plan, new NodePrinter(living));
         try {
@@ -72,8 +74,7 @@ public final class ClusterCommand extends BaseCommand {
         stopping.set(true);
         cluster.close();
         option.cleanUp(cluster.plan());
-        textOut().line("stopped");
-        Runtime.getRuntime().halt(ExitCode.OK.number());
+        ProcessOutput.halt(ExitCode.OK.number(), () -> textOut().line("stopped"));
     }
 
     /** Prints a line when a node starts to serve or exits. */

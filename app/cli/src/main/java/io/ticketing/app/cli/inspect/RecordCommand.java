@@ -8,6 +8,7 @@ import io.ticketing.app.cli.base.connection.LinkProblem;
 import io.ticketing.app.cli.base.connection.ObservedTable;
 import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.app.operations.state.Action;
@@ -73,7 +74,7 @@ public final class RecordCommand extends BaseCommand {
             ExitCode code = recordInto(begun, target);
             if (isStopped) {
                 // A requested stop exits with the command's own code instead of 128 + the signal number.
-                Runtime.getRuntime().halt(code.number());
+                ProcessOutput.halt(code.number());
             }
             return code;
         }

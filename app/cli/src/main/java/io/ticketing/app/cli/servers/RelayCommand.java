@@ -4,6 +4,7 @@ import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.SettingOptions;
 import io.ticketing.app.cli.base.connection.TlsOption;
+import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.RelayConfig;
 import io.ticketing.server.loop.Clocks;
@@ -88,6 +89,7 @@ public final class RelayCommand extends BaseCommand {
                 yield ExitCode.USAGE;
             }
             case RelayConfig.Valid valid -> {
+                ProcessOutput.neverWait();
                 valid.warnings().forEach(warning -> warn(warning.toString()));
                 RouteLists.exposureWarning(routes).ifPresent(this::warn);
                 ServeCommand.logEvents(valid.config().settings());
@@ -134,7 +136,7 @@ public final class RelayCommand extends BaseCommand {
             throws InterruptedException {
         // The hook halts the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
         // The relay has nothing to save, and the operating system closes its connections.
-        Thread hook = new Thread(() -> Runtime.getRuntime().halt(ExitCode.OK.number()), "ticketing-stop");
+        Thread hook = new Thread(() -> ProcessOutput.halt(ExitCode.OK.number()), "ticketing-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             routes.forEach(route -> textOut().line("relaying to " + route.server() + " on " + route.listen()));

@@ -5,6 +5,7 @@ import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.SettingOptions;
 import io.ticketing.app.operations.platform.log.LogSetup;
+import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.check.StartCheck;
@@ -12,6 +13,7 @@ import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.SettingValues;
+import io.ticketing.server.metrics.LogMetrics;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -40,10 +42,14 @@ public final class ServeCommand extends BaseCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ServeCommand.class);
 
     /**
-     * The timeout for closing the server. With a broken Raft log or a hanging disk, closing may never finish. The
+     * The longest time from a request to stop until the exit. With a broken Raft log or a hanging disk, closing may never finish. The
      * service definitions in {@code installer} wait longer than this before they kill the server.
      */
     public static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+
+    /** What remains for closing the server, after the wait for the log and a second for the JVM's own exit. */
+    private static final Duration CLOSE_TIMEOUT =
+            STOP_TIMEOUT.minus(ProcessOutput.EXIT_WAIT).minusSeconds(1);
 
     @Option(
             names = "--config",
@@ -86,6 +92,8 @@ public final class ServeCommand extends BaseCommand {
                 yield ExitCode.USAGE;
             }
             case ConfigOutcome.Valid valid -> {
+                ProcessOutput.neverWait();
+                LogMetrics.readDroppedLinesFrom(ProcessOutput::droppedLines);
                 valid.warnings().forEach(warning -> reportError("warning: " + warning));
                 logEvents(valid.config().settings());
                 yield start(TicketingServer.start(valid.config()));
@@ -154,7 +162,7 @@ public final class ServeCommand extends BaseCommand {
             stop(server, ExitCode.BROKEN, "stopped: " + problem);
         } finally {
             // Stopping can itself run out of memory, and the other threads would then keep the process alive.
-            Runtime.getRuntime().halt(ExitCode.BROKEN.number());
+            ProcessOutput.halt(ExitCode.BROKEN.number());
         }
         return ExitCode.BROKEN;
     }
@@ -179,14 +187,13 @@ public final class ServeCommand extends BaseCommand {
         try {
             Thread closing =
                     Thread.ofPlatform().daemon().name("ticketing-close").start(server::close);
-            if (!closing.join(STOP_TIMEOUT)) {
-                reportError("The server did not shut down within " + STOP_TIMEOUT.toSeconds()
+            if (!closing.join(CLOSE_TIMEOUT)) {
+                reportError("The server did not shut down within " + CLOSE_TIMEOUT.toSeconds()
                         + " s, so it exits without finishing. Check its disk.");
             }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }
-        textOut().line(lastWords);
-        Runtime.getRuntime().halt(code.number());
+        ProcessOutput.halt(code.number(), () -> textOut().line(lastWords));
     }
 }

@@ -6,11 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.filter.ThresholdFilter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
-import ch.qos.logback.core.rolling.RollingFileAppender;
-import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
-import ch.qos.logback.core.util.Duration;
-import ch.qos.logback.core.util.FileSize;
+import ch.qos.logback.core.OutputStreamAppender;
 import io.ticketing.file.UserFolders;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -18,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages the log file of the console and the command line. The file is rotated at one megabyte, and three older files
- * are kept.
+ * are kept. A thread that logs never waits for the disk.
  */
 public final class LogFile {
     /** The name of the log file in the {@link #directory}. Older files have a number appended. */
@@ -26,7 +22,6 @@ public final class LogFile {
 
     private static final String OURS = "io.ticketing";
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} [%thread] %msg%n";
-    private static final int KEPT = 3;
 
     private LogFile() {}
 
@@ -36,8 +31,8 @@ public final class LogFile {
     }
 
     /**
-     * Starts writing this project's log messages of this level and above to the file as well. If the directory is not
-     * writable, the program continues without a log file. A second call has no effect.
+     * Starts writing this project's log messages of this level and above to the file as well. While the directory is not
+     * writable, the lines are dropped. A second call has no effect.
      */
     public static void open(Path folder, Level level) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
@@ -67,22 +62,28 @@ public final class LogFile {
     public static void close() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             Logger ours = context.getLogger(OURS);
-            var open = ours.getAppender(NAME);
-            if (open != null) {
+            if (ours.getAppender(NAME) instanceof OutputStreamAppender<ILoggingEvent> open
+                    && open.getOutputStream() instanceof QueuedOutput queue) {
                 ours.detachAppender(open);
                 open.stop();
+                queue.awaitWritten(ProcessOutput.EXIT_WAIT);
+                ProcessOutput.remove(queue);
             }
         }
     }
 
-    private static RollingFileAppender<ILoggingEvent> appender(LoggerContext context, Path folder) {
-        RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
+    private static OutputStreamAppender<ILoggingEvent> appender(LoggerContext context, Path folder) {
+        PatternLayoutEncoder encoder = encoder(context);
+        QueuedOutput queue = new QueuedOutput(
+                "ticketing-log-file",
+                new RotatingFile(folder, NAME),
+                lines -> LogSetup.droppedNotice(lines, context, encoder));
+        ProcessOutput.add(queue);
+        OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
         appender.setContext(context);
         appender.setName(NAME);
-        appender.setFile(folder.resolve(NAME).toString());
-        appender.setEncoder(encoder(context));
-        appender.setTriggeringPolicy(sizeTrigger(context));
-        appender.setRollingPolicy(numberedRollingPolicy(context, folder, appender));
+        appender.setEncoder(encoder);
+        appender.setOutputStream(queue);
         appender.start();
         return appender;
     }
@@ -93,26 +94,5 @@ public final class LogFile {
         encoder.setPattern(PATTERN);
         encoder.start();
         return encoder;
-    }
-
-    private static SizeBasedTriggeringPolicy<ILoggingEvent> sizeTrigger(LoggerContext context) {
-        SizeBasedTriggeringPolicy<ILoggingEvent> policy = new SizeBasedTriggeringPolicy<>();
-        policy.setContext(context);
-        policy.setMaxFileSize(FileSize.valueOf("1MB"));
-        policy.setCheckIncrement(Duration.buildByMilliseconds(0));
-        policy.start();
-        return policy;
-    }
-
-    private static FixedWindowRollingPolicy numberedRollingPolicy(
-            LoggerContext context, Path folder, RollingFileAppender<ILoggingEvent> appender) {
-        FixedWindowRollingPolicy policy = new FixedWindowRollingPolicy();
-        policy.setContext(context);
-        policy.setParent(appender);
-        policy.setFileNamePattern(folder.resolve(NAME + ".%i").toString());
-        policy.setMinIndex(1);
-        policy.setMaxIndex(KEPT);
-        policy.start();
-        return policy;
     }
 }

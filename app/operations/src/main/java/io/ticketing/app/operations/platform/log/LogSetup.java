@@ -1,9 +1,13 @@
 package io.ticketing.app.operations.platform.log;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import java.nio.charset.StandardCharsets;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +27,26 @@ public final class LogSetup {
             encoder.start();
             appender.setEncoder(encoder);
         }
+    }
+
+    /** Returns the warning that lines were dropped, in the format of the log on standard error. */
+    static byte[] droppedNotice(long lines) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+                && root(context).getAppender(STANDARD_ERROR) instanceof OutputStreamAppender<ILoggingEvent> appender) {
+            return droppedNotice(lines, context, appender.getEncoder());
+        }
+        return (droppedSentence(lines) + System.lineSeparator()).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Encodes the warning without logging it, because it belongs where the lines are missing, at every log level. */
+    static byte[] droppedNotice(long lines, LoggerContext context, Encoder<ILoggingEvent> encoder) {
+        Logger logger = context.getLogger(LogSetup.class);
+        return encoder.encode(new LoggingEvent(Logger.FQCN, logger, Level.WARN, droppedSentence(lines), null, null));
+    }
+
+    private static String droppedSentence(long lines) {
+        return (lines == 1 ? "1 line was" : lines + " lines were")
+                + " dropped here, because the log was not read in time or could not be written.";
     }
 
     private static Logger root(ILoggerFactory factory) {

@@ -1,4 +1,4 @@
-/** Configures the destination and format of this program's log. See {@code docs/service.md}. */
+/** The destination and format of this program's log, for which no thread waits. See {@code docs/service.md}. */
 @NullMarked
 package io.ticketing.app.operations.platform.log;
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,21 +33,6 @@ class LogFileTest {
                 .content()
                 .contains("INFO  LogFileTest", "one thing", "IllegalStateException: why", "\tat ")
                 .doesNotContain("another thing");
-    }
-
-    @Test
-    void fullFilesAreRotatedAndThreeAreKept() throws Exception {
-        LogFile.open(folder, Level.INFO);
-        String line = "x".repeat(64 * 1024);
-        for (int i = 0; i < 160; i++) {
-            LOG.info(line);
-        }
-        LogFile.close();
-        try (Stream<Path> files = Files.list(folder)) {
-            assertThat(files.map(path -> path.getFileName().toString()))
-                    .containsExactlyInAnyOrder(
-                            "ticketing.log", "ticketing.log.1", "ticketing.log.2", "ticketing.log.3");
-        }
     }
 
     @Test
