@@ -44,7 +44,7 @@ keep-locks: on
   # The maximum number of keys in the lock table.
   #keys: 1000000
 
-  # The maximum number of client connections. Further connections are closed.
+  # The number of client connections that may stay. Up to 256 more are served briefly, so that an operator can still get in.
   #connections: 10000
 
   # The maximum number of unanswered requests on one connection.

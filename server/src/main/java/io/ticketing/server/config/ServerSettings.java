@@ -135,7 +135,7 @@ public final class ServerSettings {
     public static final Setting<Integer> CONNECTIONS = limit(
             "connections",
             LockLimits.DEFAULT.connections(),
-            "The maximum number of client connections. Further connections are closed");
+            "The number of client connections that may stay. Up to 256 more are served briefly, so that an operator can still get in");
     public static final Setting<Integer> PIPELINED_PER_CONNECTION = limit(
             "pipelined-per-connection",
             LockLimits.DEFAULT.pipelinedPerConnection(),

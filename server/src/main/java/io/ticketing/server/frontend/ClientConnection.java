@@ -12,6 +12,7 @@ import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionInfo;
+import io.ticketing.server.net.ClientStage;
 import io.ticketing.server.net.Ports;
 import java.util.function.Consumer;
 
@@ -30,6 +31,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final ConnectionInfo info;
     private final ServerWire.Requests requests;
     private final EarlyFlush earlyFlush = new EarlyFlush();
+    private Runnable onRequest = () -> {};
     private boolean complained;
     private boolean ended;
 
@@ -63,6 +65,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         return info.credential();
     }
 
+    ClientStage stage() {
+        return ClientStage.of(frontEnd.loop().state().holdsAny(info.number()), replies.waiting() > 0);
+    }
+
+    /** Sets what runs for each acquire and release. A keep-alive is neither. */
+    void onRequest(Runnable listener) {
+        onRequest = listener;
+    }
+
     /**
      * Submits an acquire. The reply is written through {@link ServerWire#encode}, now or later.
      *
@@ -77,6 +88,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (!frontEnd.loop().connections().isOpen(info.number())) {
             return;
         }
+        onRequest.run();
         Requester requester = new Requester(info.number(), correlation);
         Command.Acquire command =
                 new Command.Acquire(requester, keys, owner, waitNanos, leaseSeconds * NANOS_PER_SECOND, mayReclaim);
@@ -96,6 +108,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
      * @param fencingToken the unsigned token of the grant
      */
     public void release(long correlation, KeySet keys, long fencingToken) {
+        onRequest.run();
         frontEnd.loop().apply(new Command.Release(new Requester(info.number(), correlation), keys, fencingToken));
     }
 
@@ -114,8 +127,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         close(lastReply);
     }
 
-    /** Closes the connection because its token is no longer accepted. Its waiters are dropped and its grants stay. */
-    void revoke() {
+    /** Closes the connection after the replies so far. Its waiters are dropped and its grants stay. */
+    void dismiss() {
         if (!ended) {
             close(_ -> {});
         }

@@ -57,7 +57,7 @@ public final class ConnectionsByToken implements AuthenticatedConnections {
         for (ClientConnection connection : revoked) {
             byName.merge(connection.credential().name(), 1, Integer::sum);
             remove(connection);
-            connection.revoke();
+            connection.dismiss();
         }
         byName.forEach((name, count) ->
                 LOG.warn("a client token of {} was removed while in use; connections closed: {}", name, count));

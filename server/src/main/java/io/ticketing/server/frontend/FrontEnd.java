@@ -4,14 +4,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelInitializer;
-import io.ticketing.observer.proto.ConnectionRefusal;
-import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.ServerTls;
 import java.util.Optional;
 
 /**
- * Initializes each new connection on a client port. It closes the connection if the connection limit is reached, and
- * otherwise starts the handshake. It runs on the lock table's thread.
+ * Initializes each new connection on a client port. It gives the connection a seat, and starts the handshake. It runs
+ * on the lock table's thread.
  */
 @Sharable
 public final class FrontEnd extends ChannelInitializer<Channel> {
@@ -28,10 +26,7 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
 
     @Override
     protected void initChannel(Channel channel) {
-        if (context.counters().openCount() >= context.limits().connections()) {
-            turnAway(channel);
-            return;
-        }
+        ClientSeat seat = new ClientSeat(context, channel);
         context.counters().accepted();
         channel.closeFuture().addListener(_ -> context.counters().closed());
         context.channels().add(channel);
@@ -43,17 +38,6 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
             secure.secure(channel);
             channel.pipeline().addFirst(new TlsRecords());
         });
-        channel.pipeline().addLast(decoder, new HandshakeHandler(context, wire, handshake, decoder));
-    }
-
-    private void turnAway(Channel channel) {
-        context.countRefusal(channel, ConnectionRefusal.CONNECTION_REFUSAL_LIMIT);
-        context.log()
-                .line(
-                        "{}: connection closed because the limit of {} connections is reached; to allow more, raise"
-                                + " limits.connections and \"ulimit -n\"",
-                        Ports.remoteOf(channel),
-                        context.limits().connections());
-        var _ = channel.close();
+        channel.pipeline().addLast(decoder, new HandshakeHandler(context, wire, handshake, decoder, seat));
     }
 }

@@ -8,8 +8,10 @@ import io.ticketing.server.auth.AcceptedTokens;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.FrontEndCounters;
+import io.ticketing.server.net.FileHandles;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
+import io.ticketing.server.net.Seats;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.function.Supplier;
@@ -24,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * @param random the source of handshake nonces
  * @param channels all accepted connections that are still open
  * @param log the log for events that unauthenticated peers can cause
+ * @param seats enforces the connection limit
  */
 public record FrontEndContext(
         AbstractLockLoop loop,
@@ -33,8 +36,31 @@ public record FrontEndContext(
         SecureRandom random,
         FrontEndCounters counters,
         ChannelGroup channels,
-        RateLimitedLog log) {
+        RateLimitedLog log,
+        Seats seats) {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEndContext.class);
+
+    /** Creates a context with as many spare seats as the file descriptors of this process allow. */
+    public FrontEndContext(
+            AbstractLockLoop loop,
+            LockLimits limits,
+            Supplier<AcceptedTokens> tokens,
+            ConnectionsByToken authenticated,
+            SecureRandom random,
+            FrontEndCounters counters,
+            ChannelGroup channels,
+            RateLimitedLog log) {
+        this(
+                loop,
+                limits,
+                tokens,
+                authenticated,
+                random,
+                counters,
+                channels,
+                log,
+                new Seats(limits.connections(), FileHandles.ofThisProcess().spareSeats()));
+    }
 
     /**
      * Closes a connection after an exception. I/O errors such as resets are routine and are not logged. Running out of

@@ -30,14 +30,21 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     private final ServerWire wire;
     private final ServerHandshake handshake;
     private final ChannelHandler decoder;
+    private final ClientSeat seat;
     private @Nullable Future<?> limit;
     private boolean refused;
 
-    HandshakeHandler(FrontEndContext frontEnd, ServerWire wire, ServerHandshake handshake, ChannelHandler decoder) {
+    HandshakeHandler(
+            FrontEndContext frontEnd,
+            ServerWire wire,
+            ServerHandshake handshake,
+            ChannelHandler decoder,
+            ClientSeat seat) {
         this.frontEnd = frontEnd;
         this.wire = wire;
         this.handshake = handshake;
         this.decoder = decoder;
+        this.seat = seat;
     }
 
     @Override
@@ -91,6 +98,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         stopLimit();
         var _ = context.write(written(context, handshake::writeAcceptance), context.voidPromise());
         ClientConnection connection = ClientConnection.open(frontEnd, wire, context.channel(), credential);
+        seat.handshakeCompleted(connection);
         frontEnd.authenticated().add(connection);
         context.channel().closeFuture().addListener(_ -> frontEnd.authenticated()
                 .remove(connection));

@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.net.Ports;
+import io.ticketing.server.net.Seats;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * closes the port.
  */
 public final class MetricsPort implements AutoCloseable {
-    /** The maximum number of open HTTP connections. Further connections are closed immediately. */
+    /** The maximum number of open HTTP connections. A further one displaces the oldest of the host that has most. */
     static final int MAX_CONNECTIONS = 64;
     /** An HTTP connection is closed after this time, whether or not its request has been answered. */
     static final long CONNECTION_TIMEOUT_SECONDS = 10;
@@ -34,6 +35,7 @@ public final class MetricsPort implements AutoCloseable {
     private final ServerReport report;
     private final HttpPages pages;
     private final ChannelGroup connections = ports.connections();
+    private final Seats seats = new Seats(0, MAX_CONNECTIONS);
     private volatile Optional<HostPort> address = Optional.empty();
 
     public MetricsPort(ServerReport report, Clocks clocks) {
@@ -50,15 +52,10 @@ public final class MetricsPort implements AutoCloseable {
     }
 
     private void prepare(Channel channel) {
-        if (connections.size() >= MAX_CONNECTIONS) {
-            var _ = channel.close();
-            return;
-        }
+        Visitor visitor = new Visitor(channel);
+        var _ = seats.take(channel, visitor);
         connections.add(channel);
-        Runnable hangUp = () -> {
-            var _ = channel.close();
-        };
-        var limit = thread.schedule(hangUp, CONNECTION_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        var limit = thread.schedule(visitor::dismiss, CONNECTION_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         channel.closeFuture().addListener(_ -> limit.cancel(false));
         channel.pipeline()
                 .addLast(
@@ -67,6 +64,18 @@ public final class MetricsPort implements AutoCloseable {
                                 .setMaxHeaderSize(MAX_HEADERS_BYTES)),
                         new HttpObjectAggregator(MAX_BODY_BYTES, true),
                         new PageHandler(pages));
+    }
+
+    private record Visitor(Channel channel) implements Seats.Occupant {
+        @Override
+        public Object kind() {
+            return Visitor.class;
+        }
+
+        @Override
+        public void dismiss() {
+            var _ = channel.close();
+        }
     }
 
     /** Returns the bound address, or empty if the port has not been opened. */

@@ -17,7 +17,9 @@ public record FileHandles(long limit, long open) {
      * The file descriptors kept back for the Raft log's files and for the maximum number of connections on all ports
      * other than the client ports.
      */
-    private static final long RESERVE = 384;
+    private static final long RESERVE = 448;
+
+    private static final int MAX_SPARE_SEATS = 256;
 
     public static FileHandles ofThisProcess() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
@@ -27,21 +29,39 @@ public record FileHandles(long limit, long open) {
     }
 
     /**
-     * Returns the limits with the connection limit lowered to the number of spare file descriptors. If very few
-     * descriptors are free, clients get a quarter of the free ones.
+     * Returns the limits with the connection limit lowered to what the file descriptors allow besides the spare seats.
+     * If very few descriptors are free, clients get a quarter of the free ones.
      */
     public LockLimits fit(LockLimits wanted) {
-        int connections = Math.clamp(spare(), 1, wanted.connections());
+        int connections = regularSeatsAmong(forClients(), wanted.connections());
         return new LockLimits(
                 wanted.waitersPerKey(), wanted.waiters(), wanted.keys(), connections, wanted.pipelinedPerConnection());
     }
 
     /** Returns how many of the wanted connections a relay can pass, which needs two file descriptors for each. */
     public int fitRelayed(int wanted) {
-        return Math.clamp(spare() / 2, 1, wanted);
+        return regularSeatsAmong(forClients() / 2, wanted);
     }
 
-    private long spare() {
+    /** Returns how many {@linkplain Seats spare seats} the client ports of a server have beyond their limit. */
+    public int spareSeats() {
+        return spareSeatsAmong(forClients());
+    }
+
+    /** Returns how many {@linkplain Seats spare seats} a relay has beyond its limit. */
+    public int relayedSpareSeats() {
+        return spareSeatsAmong(forClients() / 2);
+    }
+
+    private static int regularSeatsAmong(long connections, int wanted) {
+        return Math.clamp(connections - Seats.maxBeyondLimit(spareSeatsAmong(connections)), 1, wanted);
+    }
+
+    private static int spareSeatsAmong(long connections) {
+        return Math.clamp(connections / 8, 1, MAX_SPARE_SEATS);
+    }
+
+    private long forClients() {
         long free = limit - open;
         return Math.max(free - RESERVE, free / 4);
     }

@@ -19,6 +19,7 @@ import io.ticketing.secret.FinalLineBreak;
 import io.ticketing.server.net.PeerErrorText;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
+import io.ticketing.server.net.Seats;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +36,11 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
 
     private final ObserverHub hub;
     private final ObserverToken token;
-    private final int maxObservers;
+    private final ObserverSeats seats;
     private final Supplier<Welcome.Builder> welcome;
     private final RateLimitedLog log;
     private @Nullable ScheduledFuture<?> helloLimit;
+    private Seats.@Nullable Seat seatBeforeHello;
     private boolean welcomed;
     private boolean ended;
     private boolean hasReadHistory;
@@ -46,12 +48,12 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     ObserverConnection(
             ObserverHub hub,
             ObserverToken token,
-            int maxObservers,
+            ObserverSeats seats,
             Supplier<Welcome.Builder> welcome,
             RateLimitedLog log) {
         this.hub = hub;
         this.token = token;
-        this.maxObservers = maxObservers;
+        this.seats = seats;
         this.welcome = welcome;
         this.log = log;
     }
@@ -59,6 +61,33 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     @Override
     public void channelActive(ChannelHandlerContext context) {
         helloLimit = context.executor().schedule(() -> timeOut(context), HELLO_SECONDS, TimeUnit.SECONDS);
+        seatBeforeHello = seats.beforeHello().take(context.channel(), new Occupant("", () -> displace(context)));
+    }
+
+    private record Occupant(String kind, Runnable dismissal) implements Seats.Occupant {
+        @Override
+        public void dismiss() {
+            dismissal.run();
+        }
+    }
+
+    /** Closes the connection because a newcomer needs its seat. An observer is told that it may come back. */
+    private void displace(ChannelHandlerContext context) {
+        hub.live().leave(context.channel());
+        if (ended) {
+            return;
+        }
+        if (welcomed) {
+            refuse(
+                    context,
+                    RefusalReason.REFUSAL_REASON_TOO_MANY_OBSERVERS,
+                    "More than " + ObserverSeats.REGULAR + " observers are connected, so this one had to make room for"
+                            + " another. Close those that are not needed; the server's log names them.");
+        } else {
+            ended = true;
+            log.line("observer {}: closed: too many connections", Ports.remoteOf(context.channel()));
+            var _ = context.close();
+        }
     }
 
     /**
@@ -124,11 +153,6 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
                     context,
                     RefusalReason.REFUSAL_REASON_TOKEN,
                     Problem.of("token.observer").toString());
-        } else if (hub.live().subscriberCount() >= maxObservers) {
-            refuse(
-                    context,
-                    RefusalReason.REFUSAL_REASON_TOO_MANY_OBSERVERS,
-                    maxObservers + " observers are connected, which is the limit. Close one and try again.");
         } else {
             welcome(context, hello);
         }
@@ -136,14 +160,24 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
 
     private void welcome(ChannelHandlerContext context, Hello hello) {
         welcomed = true;
+        String name = printable(hello.getObserverName());
+        if (seatBeforeHello != null) {
+            seatBeforeHello.vacate();
+        }
+        var _ = seats.welcomed().take(context.channel(), new Occupant(programOf(name), () -> displace(context)));
         hub.live().welcome(context.channel());
-        log.line("observer {}: welcomed: {}", Ports.remoteOf(context.channel()), printable(hello.getObserverName()));
+        log.line("observer {}: welcomed: {}", Ports.remoteOf(context.channel()), name);
         var _ = write(
                 context,
                 ObserverReply.newBuilder()
                         .setWelcome(welcome.get()
                                 .setKeepsHistory(hub.history().isPresent())
                                 .setClock(hub.clock())));
+    }
+
+    /** Returns the name up to its first digit, because a program may number its observers. */
+    private static String programOf(String name) {
+        return name.split("\\d", 2)[0];
     }
 
     /** Shortens the name and removes control characters, because the name is untrusted input that goes into the log. */

@@ -34,10 +34,6 @@ import org.slf4j.LoggerFactory;
  * from one thread.
  */
 public final class ObserverPort implements AutoCloseable {
-    private static final int MAX_OBSERVERS = 32;
-    /** The limit on connections, including those that have not completed the handshake yet. */
-    private static final int MAX_CONNECTIONS = 2 * MAX_OBSERVERS;
-
     private static final long FINAL_STATE_SECONDS = 5;
     private static final long LAST_WRITE_SECONDS = 3;
 
@@ -60,6 +56,7 @@ public final class ObserverPort implements AutoCloseable {
     private volatile Optional<HistoryStore> history = Optional.empty();
     private final ObserverHub hub;
     private final ObserverToken token;
+    private final ObserverSeats seats = new ObserverSeats();
     private final Optional<ServerTls> tls;
     private final RateLimitedLog log;
     private volatile Optional<HostPort> address = Optional.empty();
@@ -125,11 +122,6 @@ public final class ObserverPort implements AutoCloseable {
     }
 
     private void prepare(Channel channel, Supplier<Welcome.Builder> welcome) {
-        if (channels.size() >= MAX_CONNECTIONS) {
-            log.line("observer {}: closed: too many connections", Ports.remoteOf(channel));
-            var _ = channel.close();
-            return;
-        }
         channels.add(channel);
         tls.ifPresent(secure -> secure.secure(channel));
         ObserverFrames.addTo(
@@ -138,7 +130,7 @@ public final class ObserverPort implements AutoCloseable {
                 .addLast(new ObserverConnection(
                         hub,
                         token,
-                        MAX_OBSERVERS,
+                        seats,
                         () -> welcome.get()
                                 .setProtocolVersion(ObserverConnection.PROTOCOL_VERSION)
                                 .setHeartbeatMillis(ObserverHub.HEARTBEAT_MILLIS),

@@ -10,11 +10,14 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.concurrent.Future;
 import io.ticketing.net.TcpDialer;
 import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.net.ClientStage;
 import io.ticketing.server.net.LingeringClose;
 import io.ticketing.server.net.Ports;
+import io.ticketing.server.net.Seats;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.tls.TlsFailure;
 import io.ticketing.tls.TlsSetup;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * A client's connection and the relay's connection to the server for it. Each side is read only while the other side
  * accepts data, and the end of one side's input ends the other side's output. Use it only on the relay's thread.
  */
-final class ConnectionPair {
+final class ConnectionPair implements Seats.Occupant {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** How long a client may keep its connection after the server has closed its side. */
@@ -43,6 +46,7 @@ final class ConnectionPair {
     private final Runnable onClosed;
     private final ClientOutput output;
     private final Conversation conversation;
+    private @Nullable Future<?> dialling;
     private @Nullable Channel server;
     private boolean hasClientEnded;
     private boolean hasServerEnded;
@@ -50,7 +54,7 @@ final class ConnectionPair {
     private boolean isCut;
     private boolean isStopping;
 
-    /** Creates the pair without connecting. It runs {@code onClosed} when the client's connection is closed. */
+    /** Creates the pair without connecting, and takes a seat, which may displace another pair. It runs {@code onClosed} when the client's connection is closed. */
     ConnectionPair(RelayContext context, long id, int route, Channel client, Runnable onClosed) {
         this.context = context;
         this.route = route;
@@ -60,22 +64,60 @@ final class ConnectionPair {
         this.output = new ClientOutput(client, this::readServerIfPossible);
         InetSocketAddress local = (InetSocketAddress) client.localAddress();
         HostPort relay = new HostPort(local.getAddress().getHostAddress(), local.getPort());
+        Seats.Seat seat = context.seats().take(client, this);
         this.conversation = new Conversation(
-                context, id, route, Ports.remoteOf(client), relay, output, new OwnReplies(client.eventLoop(), output));
+                context,
+                id,
+                route,
+                Ports.remoteOf(client),
+                relay,
+                output,
+                new OwnReplies(client.eventLoop(), output),
+                seat::progressed);
+    }
+
+    @Override
+    public ClientStage kind() {
+        return conversation.stage();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return kind() == ClientStage.IDLE;
+    }
+
+    @Override
+    public void dismiss() {
+        HostPort remote = Ports.remoteOf(client);
+        context.log().line("{}: connection closed because the relay's limit on connections is reached", remote);
+        context.reportRefusal(route, remote, ConnectionRefusal.CONNECTION_REFUSAL_LIMIT);
+        if (kind() == ClientStage.HANDSHAKE) {
+            abort();
+        } else {
+            stop();
+        }
+    }
+
+    @Override
+    public void abort() {
+        if (dialling != null) {
+            dialling.cancel(false);
+        }
+        closeBoth();
     }
 
     /** Connects to the server. The client gets no byte before that, not even of a TLS handshake. */
     void connect(TcpDialer dialer, Runnable onUnreachable, Optional<ServerTls> clientSideTls, TlsSetup serverSideTls) {
         client.config().setAutoRead(false).setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         client.pipeline().addLast(new ClientSide());
-        var _ = dialer.dial(
+        dialling = dialer.dial(
                         client.eventLoop(),
                         serverAddress,
                         0,
                         CONNECT_TIMEOUT,
                         new ServerSide(clientSideTls, serverSideTls))
                 .addListener(dialed -> {
-                    if (!dialed.isSuccess()) {
+                    if (!dialed.isSuccess() && !dialed.isCancelled()) {
                         refuse(dialed.cause());
                         onUnreachable.run();
                     }

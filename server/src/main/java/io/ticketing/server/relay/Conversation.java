@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.net.ClientStage;
 import io.ticketing.wire.WireReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +25,15 @@ final class Conversation {
     private final HostPort relay;
     private final ClientOutput output;
     private final OwnReplies ownReplies;
+    private final Runnable onProgress;
     private final HandshakeWatcher handshake = new HandshakeWatcher();
     private final FrameStream requests = new FrameStream();
     private final FrameStream replies = new FrameStream();
     private final List<RelayedReply> unreported = new ArrayList<>();
     private @Nullable Opened opened;
     private boolean isEnded;
+    /** The grants that this connection has not released. Some of them may have ended in other ways. */
+    private long unreleased;
 
     private record Opened(RelayedConnection connection, WireTranslator translator) {}
 
@@ -38,6 +42,7 @@ final class Conversation {
         void forward(ByteBuf in, int from, int to);
     }
 
+    /** Creates a conversation that runs {@code onProgress} at the end of the handshake and for each request. */
     Conversation(
             RelayContext context,
             long id,
@@ -45,7 +50,8 @@ final class Conversation {
             HostPort client,
             HostPort relay,
             ClientOutput output,
-            OwnReplies ownReplies) {
+            OwnReplies ownReplies,
+            Runnable onProgress) {
         this.context = context;
         this.id = id;
         this.route = route;
@@ -53,6 +59,13 @@ final class Conversation {
         this.relay = relay;
         this.output = output;
         this.ownReplies = ownReplies;
+        this.onProgress = onProgress;
+    }
+
+    ClientStage stage() {
+        return opened == null
+                ? ClientStage.HANDSHAKE
+                : ClientStage.of(unreleased > 0, opened.translator().hasUnanswered());
     }
 
     /**
@@ -94,6 +107,7 @@ final class Conversation {
                 forwarder.forward(in, unsent, requests.frameStart());
                 unsent = in.readerIndex();
             } else if (request != null && translator.remember(message, request)) {
+                onProgress.run();
                 context.listener().requested(open.connection(), request);
             }
         }
@@ -168,6 +182,7 @@ final class Conversation {
         if (reply == null) {
             return ReplyGate.PASS;
         }
+        countGrants(reply);
         ReplyGate gate = context.gate();
         if (gate == null) {
             unreported.add(reply);
@@ -175,6 +190,16 @@ final class Conversation {
         }
         context.listener().replied(connection, reply);
         return gate.decide(connection, reply);
+    }
+
+    private void countGrants(RelayedReply reply) {
+        if (reply instanceof RelayedReply.Answer answer) {
+            if (answer.outcome() == RelayedReply.Outcome.GRANTED) {
+                unreleased++;
+            } else if (answer.outcome() == RelayedReply.Outcome.RELEASED && unreleased > 0) {
+                unreleased--;
+            }
+        }
     }
 
     private boolean carryOut(ReplyGate.Verdict verdict, ByteBuf frame) {
@@ -202,6 +227,7 @@ final class Conversation {
             RelayedConnection connection =
                     new RelayedConnection(id, context.nodes().route(route).node(), client, relay, wire);
             opened = new Opened(connection, translatorFor(connection));
+            onProgress.run();
             context.listener().opened(connection, context.nanoTime().getAsLong());
         }
         return opened;

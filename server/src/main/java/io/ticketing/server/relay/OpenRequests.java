@@ -71,6 +71,10 @@ final class OpenRequests<K> {
         return answered;
     }
 
+    boolean isEmpty() {
+        return size == 0;
+    }
+
     void clear() {
         context.budget().giveBack(size);
         size = 0;

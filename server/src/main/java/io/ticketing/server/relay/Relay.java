@@ -3,10 +3,11 @@ package io.ticketing.server.relay;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.ticketing.net.TcpDialer;
-import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.net.FileHandles;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
+import io.ticketing.server.net.Seats;
 import io.ticketing.tls.TlsSetup;
 import java.io.IOException;
 import java.util.HashMap;
@@ -64,8 +65,16 @@ public final class Relay implements AutoCloseable {
         // Clients can connect to the first port while the later ports are still being bound.
         List<RelayRoute> routes = new CopyOnWriteArrayList<>(options.routes());
         RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(Relay.class), nanoTime);
+        Seats seats =
+                new Seats(options.maxConnections(), FileHandles.ofThisProcess().relayedSpareSeats());
         RelayContext context = new RelayContext(
-                nanoTime, new GuardedListener(listener, log), gate, new LeaderRoutes(routes), new RequestBudget(), log);
+                nanoTime,
+                new GuardedListener(listener, log),
+                gate,
+                new LeaderRoutes(routes),
+                new RequestBudget(),
+                seats,
+                log);
         for (int i = 0; i < routes.size(); i++) {
             int route = i;
             HostPort bound = ports.open(
@@ -79,16 +88,6 @@ public final class Relay implements AutoCloseable {
     }
 
     private void accept(Channel client, int route, RelayOptions options, TlsSetup serverSideTls, RelayContext context) {
-        if (pairs.size() >= options.maxConnections()) {
-            context.log()
-                    .line(
-                            "{}: connection closed because the limit of {} connections is reached",
-                            Ports.remoteOf(client),
-                            options.maxConnections());
-            context.reportRefusal(route, Ports.remoteOf(client), ConnectionRefusal.CONNECTION_REFUSAL_LIMIT);
-            var _ = client.close();
-            return;
-        }
         long id = ++lastConnectionId;
         ConnectionPair pair = new ConnectionPair(context, id, route, client, () -> pairs.remove(id));
         pairs.put(id, pair);

@@ -3,6 +3,7 @@ package io.ticketing.server.relay;
 import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.net.RateLimitedLog;
+import io.ticketing.server.net.Seats;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ record RelayContext(
         @Nullable ReplyGate gate,
         LeaderRoutes nodes,
         RequestBudget budget,
+        Seats seats,
         RateLimitedLog log) {
 
     void reportRefusal(int route, HostPort client, ConnectionRefusal reason) {

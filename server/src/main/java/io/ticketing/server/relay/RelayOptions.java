@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param clientSideTls the certificate that the relay presents to clients; the caller closes it
  * @param serverSideTls whether the relay uses TLS to connect to the servers, and which certificates it trusts
- * @param maxConnections the number of client connections above which the relay closes new ones
+ * @param maxConnections the number of client connections that may stay; further ones get spare seats
  */
 public record RelayOptions(
         List<RelayRoute> routes, Optional<ServerTls> clientSideTls, ClientTls serverSideTls, int maxConnections) {

@@ -167,6 +167,11 @@ final class Translator03 implements WireTranslator {
     }
 
     @Override
+    public boolean hasUnanswered() {
+        return !acquires.isEmpty() || !releases.isEmpty();
+    }
+
+    @Override
     public void close() {
         acquires.clear();
         releases.clear();

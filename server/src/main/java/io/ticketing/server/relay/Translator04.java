@@ -124,6 +124,11 @@ final class Translator04 implements WireTranslator {
     }
 
     @Override
+    public boolean hasUnanswered() {
+        return !open.isEmpty();
+    }
+
+    @Override
     public void close() {
         open.clear();
     }

@@ -28,6 +28,8 @@ interface WireTranslator {
     @Nullable
     ByteBuf replacement(Object message);
 
+    boolean hasUnanswered();
+
     /** Forgets the unanswered requests. */
     void close();
 }

@@ -85,14 +85,11 @@ class ConnectionContractTest extends WireContract {
     }
 
     @Test
-    void aConnectionOverTheLimitComesInWhenAnotherLeaves() {
+    void aConnectionOverTheLimitIsServedOnASpareSeat() {
         replaceServer(TestServer.start(new LockLimits(10, 10, 10, 1, 10)));
-        TicketingClient first = client();
-        TicketingClient second = open(options());
-        assertThat(awaitState(second, ConnectionState.Waiting.class).reason()).contains("connection limit");
+        take(client(), "first");
+        TicketingClient second = client();
 
-        first.close();
-        awaitConnected(second);
         take(second, "k");
     }
 

@@ -12,6 +12,7 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.TlsFiles;
+import io.ticketing.server.net.FileHandles;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.relay.Relay;
 import io.ticketing.server.relay.RelayListener;
@@ -29,6 +30,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,14 +144,26 @@ class RefusedConnectionsTest {
     void bothReportTheirLimit() throws Exception {
         try (TestServer server = TestServer.start(ServerFlags.NONE.with(ServerSettings.CONNECTIONS, "1"), Map.of())) {
             HostPort relayed = relayTo(server.address(WireVersion.V0_4), Optional.empty(), 1);
-            try (RawSocket _ = RawSocket.connected04(relayed);
-                    RawSocket _ = RawSocket.open(relayed);
-                    RawSocket direct = server.beforeHandshake()) {
-                direct.expectClose();
+            FileHandles handles = FileHandles.ofThisProcess();
 
-                assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo("127.0.0.1 CONNECTION_REFUSAL_LIMIT");
-                assertThat(refusalsOf(server)).containsExactly("1 127.0.0.1 CONNECTION_REFUSAL_LIMIT");
+            overfill(server.address(WireVersion.V0_4), 1 + handles.spareSeats());
+            assertThat(refusalsOf(server)).containsExactly("1 127.0.0.1 CONNECTION_REFUSAL_LIMIT");
+            server.awaitConnections(0);
+            overfill(relayed, 1 + handles.relayedSpareSeats());
+            assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo("127.0.0.1 CONNECTION_REFUSAL_LIMIT");
+        }
+    }
+
+    /** Opens one connection more than there are seats, which closes the first one on a spare seat. */
+    private static void overfill(HostPort address, int seats) throws IOException {
+        List<RawSocket> open = new ArrayList<>();
+        try {
+            while (open.size() <= seats) {
+                open.add(RawSocket.connected04(address));
             }
+            open.get(1).expectClose();
+        } finally {
+            open.forEach(RawSocket::close);
         }
     }
 

@@ -357,18 +357,6 @@ class RelayTest {
     }
 
     @Test
-    void connectionsAboveTheLimitAreClosed() throws Exception {
-        RelayOptions one = new RelayOptions(to(fakeAddress).routes(), Optional.empty(), new ClientTls.Off(), 1);
-        HostPort address = relay.open(one, seen).getFirst().listen();
-        try (RawSocket first = RawSocket.open(address);
-                RawSocket server = accept();
-                RawSocket second = RawSocket.open(address)) {
-            second.expectClose();
-            shakeHands03(first, server);
-        }
-    }
-
-    @Test
     void stopsReadingWhileTheOtherSideDoesNotRead() throws Exception {
         HostPort address = open(fakeAddress);
         try (SocketChannel client = SocketChannel.open(new InetSocketAddress(address.host(), address.port()));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.net.FileHandles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SilentConnectionsTest {
     private static final int SILENT = 5_000;
     /** Each connection needs two file descriptors, because both its ends are in this process. */
-    private static final int FILES = 2 * SILENT + 500;
+    private static final int FILES = 2 * SILENT + 1_000;
 
     private final List<RawSocket> silent = new ArrayList<>();
     private TestServer server;
@@ -80,7 +81,7 @@ class SilentConnectionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aConnectionOverTheLimitIsClosedAtOnceAndLoggedOnce(WireVersion wire) throws IOException {
+    void aConnectionThatLosesItsSpareSeatIsClosedAtOnceAndLoggedOnce(WireVersion wire) throws IOException {
         try (Worker worker = new Worker(server.client(wire), wire)) {
             for (int i = 0; i < SILENT; i++) {
                 silent.add(server.beforeHandshake(wire));
@@ -88,7 +89,10 @@ class SilentConnectionsTest {
             server.awaitConnections(SILENT + 1);
             log.clear();
             try (RawSocket over = server.beforeHandshake(wire)) {
-                over.expectClose();
+                for (int i = FileHandles.ofThisProcess().spareSeats(); i > 0; i--) {
+                    silent.add(server.beforeHandshake(wire));
+                }
+                over.readToTheEnd();
             }
             worker.acquireAndRelease();
             assertThat(log.lines())

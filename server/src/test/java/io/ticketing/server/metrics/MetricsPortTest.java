@@ -211,24 +211,29 @@ class MetricsPortTest {
     }
 
     @Test
-    @Tag("slow")
-    void beyondTheLimitConnectionsAreClosedAndSlowOnesMakeRoomInTime() throws Exception {
+    void beyondTheLimitTheOldestConnectionMakesRoomForAHealthCheck() throws Exception {
         List<Socket> silent = new ArrayList<>();
         try {
             for (int i = 0; i < MetricsPort.MAX_CONNECTIONS; i++) {
                 silent.add(new Socket(metrics().host(), metrics().port()));
             }
-            try (Socket one = new Socket(metrics().host(), metrics().port())) {
-                one.setSoTimeout(5_000);
-                assertThat(endOf(one.getInputStream())).isTrue();
-            }
-            await().atMost(Duration.ofSeconds(MetricsPort.CONNECTION_TIMEOUT_SECONDS + 20))
-                    .ignoreExceptions()
-                    .until(() -> get("/health/live").statusCode() == 200);
+            assertThat(get("/health/live").statusCode()).isEqualTo(200);
+            silent.getFirst().setSoTimeout(5_000);
+            assertThat(endOf(silent.getFirst().getInputStream())).isTrue();
         } finally {
             for (Socket socket : silent) {
                 socket.close();
             }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aSilentConnectionIsClosedInTime() throws Exception {
+        try (Socket silent = new Socket(metrics().host(), metrics().port())) {
+            silent.setSoTimeout((int) Duration.ofSeconds(MetricsPort.CONNECTION_TIMEOUT_SECONDS + 20)
+                    .toMillis());
+            assertThat(endOf(silent.getInputStream())).isTrue();
         }
     }
 

@@ -9,9 +9,19 @@ class FileHandlesTest {
     @Test
     void clientsGetTheDescriptorsBeyondTheReserveWithAWarning() {
         assertThat(new FileHandles(1_024, 100).fit(LockLimits.DEFAULT).connections())
-                .isEqualTo(540);
+                .isEqualTo(409);
         assertThat(new FileHandles(300, 100).shortageFor(LockLimits.DEFAULT).orElseThrow())
-                .contains("300 open files, so 50 clients", "ulimit -n");
+                .contains("300 open files, so 43 clients", "ulimit -n");
+    }
+
+    @Test
+    void theSpareSeatsFitIntoTheDescriptorsToo() {
+        FileHandles few = new FileHandles(1_024, 100);
+
+        assertThat(few.fit(LockLimits.DEFAULT).connections() + Seats.maxBeyondLimit(few.spareSeats()))
+                .isEqualTo(476);
+        assertThat(few.fitRelayed(10_000) + Seats.maxBeyondLimit(few.relayedSpareSeats()))
+                .isEqualTo(476 / 2);
     }
 
     @Test

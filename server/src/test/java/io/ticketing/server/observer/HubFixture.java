@@ -33,7 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 final class HubFixture implements AutoCloseable {
     static final long SECOND = 1_000_000_000L;
-    static final int MAX_OBSERVERS = 3;
 
     final ManualLoopThread time = new ManualLoopThread();
     final InMemoryLockLoop loop;
@@ -43,6 +42,7 @@ final class HubFixture implements AutoCloseable {
     private final List<ConnectionInfo> clients = new ArrayList<>();
     private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(HubFixture.class), time);
     private final ObserverToken token;
+    private final ObserverSeats seats = new ObserverSeats();
     private final List<Observer> observers = new ArrayList<>();
     private final List<Runnable> underWay = new ArrayList<>();
     private boolean answersWait;
@@ -138,7 +138,7 @@ final class HubFixture implements AutoCloseable {
 
     /** Returns an observer that has connected but has not sent Hello. */
     Observer beforeHandshake() {
-        Observer observer = new Observer(new ObserverConnection(hub, token, MAX_OBSERVERS, Welcome::newBuilder, log));
+        Observer observer = new Observer(new ObserverConnection(hub, token, seats, Welcome::newBuilder, log));
         observers.add(observer);
         return observer;
     }

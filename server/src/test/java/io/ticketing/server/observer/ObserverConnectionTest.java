@@ -17,7 +17,11 @@ import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.testing.Seeds;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -84,16 +88,38 @@ class ObserverConnectionTest {
     }
 
     @Test
-    void oneObserverMoreThanTheLimitIsRefusedUntilAnotherLeaves() {
-        Observer first = fixture.observer();
-        for (int i = 1; i < HubFixture.MAX_OBSERVERS; i++) {
-            fixture.observer();
-        }
-        assertThat(refusalOf(fixture.observer()).getReason())
+    void leakedObserversDisplaceEachOtherButNeitherTheFirstOnesNorAnotherProgram() {
+        List<Observer> leaked = new ArrayList<>();
+        IntStream.range(0, 60).forEach(i -> leaked.add(observerNamed("exporter-" + i)));
+        Observer console = observerNamed("ticketing console");
+        IntStream.range(60, 120).forEach(i -> leaked.add(observerNamed("exporter-" + i)));
+
+        assertThat(console.read()).singleElement().matches(ObserverReply::hasWelcome);
+        assertThat(console.channel.isOpen()).isTrue();
+        assertThat(leaked.subList(0, ObserverSeats.REGULAR)).allMatch(each -> each.channel.isOpen());
+        assertThat(refusalOf(leaked.get(ObserverSeats.REGULAR)).getReason())
                 .isEqualTo(RefusalReason.REFUSAL_REASON_TOO_MANY_OBSERVERS);
+        assertThat(fixture.hub.live().subscriberCount()).isEqualTo(ObserverSeats.REGULAR + ObserverSeats.SPARE);
+    }
 
-        var _ = first.channel.close();
+    private Observer observerNamed(String name) {
+        Observer observer = fixture.beforeHandshake();
+        ObserverRequest.Builder hello = Observer.hello(1, TOKEN).toBuilder();
+        hello.getHelloBuilder().setObserverName(name);
+        observer.send(hello.build());
+        return observer;
+    }
 
+    @Test
+    void peersWithoutHelloDisplaceOnlyEachOther() {
+        List<Observer> observers = Stream.generate(fixture::observer)
+                .limit(ObserverSeats.REGULAR + 1)
+                .toList();
+        List<Observer> silent =
+                Stream.generate(fixture::beforeHandshake).limit(100).toList();
+
+        assertThat(observers).allMatch(each -> each.channel.isOpen());
+        assertThat(silent).filteredOn(each -> each.channel.isOpen()).hasSize(ObserverSeats.BEFORE_HELLO);
         assertThat(fixture.observer().read()).singleElement().matches(ObserverReply::hasWelcome);
     }
 

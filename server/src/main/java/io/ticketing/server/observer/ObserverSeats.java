@@ -1,0 +1,17 @@
+package io.ticketing.server.observer;
+
+import io.ticketing.server.net.Seats;
+
+/**
+ * The limits of an observer port. Peers that have not sent their Hello have seats of their own, so that a peer without
+ * the token cannot displace an observer.
+ */
+record ObserverSeats(Seats beforeHello, Seats welcomed) {
+    static final int REGULAR = 32;
+    static final int SPARE = 16;
+    static final int BEFORE_HELLO = 64;
+
+    ObserverSeats() {
+        this(new Seats(0, BEFORE_HELLO), new Seats(REGULAR, SPARE));
+    }
+}
