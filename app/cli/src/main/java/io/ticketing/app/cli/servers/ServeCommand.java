@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -149,7 +150,7 @@ public final class ServeCommand extends BaseCommand {
 
     private ExitCode serve(TicketingServer server) {
         // The hook halts the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, ExitCode.OK, "stopped"), "ticketing-stop"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "ticketing-stop"));
         if (!server.broken().toCompletableFuture().isDone()) {
             announce(server);
         }
@@ -159,7 +160,7 @@ public final class ServeCommand extends BaseCommand {
         String problem = server.broken().toCompletableFuture().join();
         try {
             reportError(problem);
-            stop(server, ExitCode.BROKEN, "stopped: " + problem);
+            stop(server);
         } finally {
             // Stopping can itself run out of memory, and the other threads would then keep the process alive.
             ProcessOutput.halt(ExitCode.BROKEN.number());
@@ -181,9 +182,10 @@ public final class ServeCommand extends BaseCommand {
 
     /**
      * Closes the server and halts the JVM. The last log line repeats the reason for stopping, because closing may log
-     * many lines after the first report.
+     * many lines after the first report. Closing can itself find the server broken, and a second caller must not halt
+     * the JVM before the first has finished.
      */
-    private void stop(TicketingServer server, ExitCode code, String lastWords) {
+    private synchronized void stop(TicketingServer server) {
         try {
             Thread closing =
                     Thread.ofPlatform().daemon().name("ticketing-close").start(server::close);
@@ -194,6 +196,11 @@ public final class ServeCommand extends BaseCommand {
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }
-        ProcessOutput.halt(code.number(), () -> textOut().line(lastWords));
+        CompletableFuture<String> problem = server.broken().toCompletableFuture();
+        if (problem.isDone()) {
+            ProcessOutput.halt(ExitCode.BROKEN.number(), () -> textOut().line("stopped: " + problem.join()));
+        } else {
+            ProcessOutput.halt(ExitCode.OK.number(), () -> textOut().line("stopped"));
+        }
     }
 }

@@ -85,6 +85,31 @@ class ServeProcessTest {
     }
 
     @Test
+    @Tag("clusters")
+    void aServerThatIsStoppedJustAfterItsDataWasMovedSaysSoAndFails(@TempDir Path folder) throws Exception {
+        HostPort address = TestPorts.next();
+        Path data = folder.resolve("locks");
+        Process process = TicketingProcess.of(
+                        "serve", "--listen=0.3=" + address, "--observer=off", "--data-dir=" + data)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (NettyTicketingClient client = Servers.client(address)) {
+            assertThat(client.acquire(new AcquireRequest(KeySet.of(Key.of("k")), 60, 600, 1))
+                            .join())
+                    .isInstanceOf(AcquireOutcome.Granted.class);
+
+            Files.move(data, folder.resolve("elsewhere"));
+            process.toHandle().destroy();
+
+            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue()).isEqualTo(ExitCode.BROKEN.number());
+            assertThat(process.inputReader().lines()).last().asString().contains("stopped: ", data.toString());
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
     void anUnassignedAddressExitsWithACodeThatSystemdRestarts() throws IOException {
         new RunningCommand("serve", "--listen=0.3=127.0.0.1:0", "--observer=off", "--metrics=192.0.2.1:9464")
                 .assertExitCode(ExitCode.BROKEN.number());
