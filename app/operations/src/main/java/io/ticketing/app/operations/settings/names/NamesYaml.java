@@ -4,6 +4,7 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.InvalidValue;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -23,8 +24,8 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * Reads and writes a name table as YAML. It accepts a list of entries, lists under headings, or entries under the names
- * of their services. Every value is read as text, so 007 is not converted to a number.
+ * Reads and writes a name table as YAML. It accepts a list of entries, lists under headings, entries under the names of
+ * their services, and declarations under their keys. Every value is read as text, so 007 is not converted to a number.
  */
 final class NamesYaml {
     private static final int MAX_DEPTH = 8;
@@ -51,13 +52,18 @@ final class NamesYaml {
      * @param heading the YAML key under which the node appears, or an empty string
      */
     private void visit(Node node, String heading, int depth) {
+        // An alias of a declaration is read again, because it stands under another key.
+        if (node instanceof MappingNode mapping && declaresForItsHeading(mapping)) {
+            addEntry(mapping, heading, heading.contains("*") ? NameField.PATTERN : NameField.PREFIX);
+            return;
+        }
         if (!visited.add(node) || isEmpty(node)) {
             return;
         }
         if (node instanceof SequenceNode list && depth < MAX_DEPTH) {
             list.getValue().forEach(item -> visit(item, "", depth + 1));
         } else if (node instanceof MappingNode mapping && isEntry(mapping, depth)) {
-            addEntry(mapping, heading);
+            addEntry(mapping, heading, NameField.SERVICE);
         } else if (node instanceof MappingNode sections && depth < MAX_DEPTH) {
             visitSections(sections, depth);
         } else {
@@ -73,7 +79,10 @@ final class NamesYaml {
             Node content = section.getValueNode();
             if (content instanceof ScalarNode && (depth > 0 || !isEmpty(content))) {
                 collector.leaveOut(
-                        document.lineOf(section.getKeyNode()), AppProblem.of("names.heading.unknown", keyOf(section)));
+                        document.lineOf(section.getKeyNode()),
+                        NameField.ofHeading(keyOf(section)).isPresent()
+                                ? AppProblem.of("names.heading.outside", keyOf(section))
+                                : AppProblem.of("names.heading.unknown", keyOf(section)));
             } else {
                 visit(content, keyOf(section), depth + 1);
             }
@@ -85,12 +94,30 @@ final class NamesYaml {
      * section heading such as "services" looks like a field name too, but it has mappings below it rather than a value.
      */
     private static boolean isEntry(MappingNode mapping, int depth) {
+        boolean mayHavePattern = depth > 0 || isFlat(mapping);
         return mapping.getValue().stream()
                 .filter(field -> NameField.ofHeading(keyOf(field))
-                        .filter(known -> !known.isOfDeclaration() || (known == NameField.PATTERN && depth > 0))
+                        .filter(known -> !known.isOfDeclaration() || (known == NameField.PATTERN && mayHavePattern))
                         .isPresent())
                 .map(NodeTuple::getValueNode)
                 .anyMatch(value -> isEmpty(value) ? depth > 0 : isValue(value));
+    }
+
+    /**
+     * Returns whether a mapping gives a use or a longest hold but neither keys nor addresses, so that its heading must
+     * be the key. If it describes a service without naming one, the heading is the service instead.
+     */
+    private static boolean declaresForItsHeading(MappingNode mapping) {
+        Set<NameField> fields = EnumSet.noneOf(NameField.class);
+        mapping.getValue().forEach(field -> NameField.ofHeading(keyOf(field)).ifPresent(fields::add));
+        boolean declares = fields.removeAll(EnumSet.of(NameField.USE, NameField.LONGEST_HOLD));
+        boolean hasSubject = Stream.of(NameField.PREFIX, NameField.PATTERN, NameField.ADDRESSES).anyMatch(fields::contains);
+        return declares && !hasSubject && (fields.isEmpty() || fields.contains(NameField.SERVICE)) && isFlat(mapping);
+    }
+
+    /** Returns whether a mapping has no entries below it. */
+    private static boolean isFlat(MappingNode mapping) {
+        return mapping.getValue().stream().map(NodeTuple::getValueNode).allMatch(NamesYaml::isValue);
     }
 
     private static boolean isValue(Node node) {
@@ -110,7 +137,8 @@ final class NamesYaml {
                         && isEmpty(mapping.getValue().getFirst().getValueNode()));
     }
 
-    private void addEntry(MappingNode entry, String heading) {
+    /** Reads an entry. The heading is the value of {@code headed}, unless the entry has that field itself. */
+    private void addEntry(MappingNode entry, String heading, NameField headed) {
         List<NodeTuple> pairs = entry.getValue();
         Headings headings = new Headings(
                 pairs.stream().map(NamesYaml::keyOf).toList(), index -> collector.reads(keyOf(pairs.get(index))));
@@ -133,15 +161,17 @@ final class NamesYaml {
             }
         }
         Map<NameField, String> fields = headings.read(values);
-        if (!headings.fields().contains(NameField.SERVICE)) {
-            fields.put(NameField.SERVICE, heading);
+        if (!headings.fields().contains(headed)) {
+            fields.put(headed, heading);
         }
         collector.add(
                 document.lineOf(entry),
                 headings,
                 fields,
-                field -> document.lineOf(
-                        pairs.get(headings.columnsOf(field).getFirst()).getKeyNode()));
+                field -> document.lineOf(headings.columnsOf(field).stream()
+                        .map(column -> pairs.get(column).getKeyNode())
+                        .findFirst()
+                        .orElse(entry)));
     }
 
     private static String valueOf(NodeTuple field) {

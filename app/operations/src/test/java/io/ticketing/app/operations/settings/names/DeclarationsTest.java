@@ -50,6 +50,13 @@ class DeclarationsTest {
             yaml | - pattern: [a, b]~  longest_hold: 90 | b | 90 s | ab
             yaml | - pattern: *:lock~  use: mutex | 7:lock | mutex | 7:locks
             yaml | - prefix: seen:~  use: cool-down | seen:1 | marker | see
+            yaml | leader:~  use: leader | leader | leader | leaderboard:7
+            yaml | a:~  use: job~"report:*":~  longest-hold: 20 min~  notes: slow | report:7 | 20 min | reports
+            yaml | report:*:export:~  use: job | report:7:export | job | report:7
+            yaml | keys:~  "seen:":~    use: marker | seen:a:b | marker | keys
+            yaml | - cron: {use: job, service: shop, team: Sales} | cron | job | shop
+            yaml | a: &nightly {use: job}~b: *nightly | b | job | ab
+            yaml | pattern: a~use: job | a | job | ab
             """)
     void aDeclarationCoversItsKeysAndNoOthers(String ending, String lines, String key, String expected, String other)
             throws IOException {
@@ -76,6 +83,23 @@ class DeclarationsTest {
     void aDoubtfulRowGetsAWarningAndCostsNoOtherRow(String row, String warning) throws IOException {
         NamesFile.Content content = read("csv", "prefix,pattern,use,longest-hold~,a,job,~" + row);
         assertThat(content.warnings()).singleElement().asString().contains("Line 3", warning);
+        assertThat(declared(content, "a")).isEqualTo("job");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            use: leader | "use" belongs to no entry
+            b:~  use: leeder | is not a use
+            b:~  use: leader~  team: Sales | needs keys
+            b c:~  use: leader | b c
+            "order:<id>":~  use: mutex | is matched literally
+            """)
+    void aMistakeInAMapOfKeysIsNamedAndCostsNoOtherKey(String lines, String warning) throws IOException {
+        NamesFile.Content content = read("yaml", "a:~  use: job~" + lines);
+        assertThat(content.warnings()).singleElement().asString().contains(warning);
         assertThat(declared(content, "a")).isEqualTo("job");
     }
 
