@@ -409,7 +409,7 @@
               <APPDATA>${test.home}/config</APPDATA>
               <LOCALAPPDATA>${test.home}/state</LOCALAPPDATA>
             </environmentVariables>
-            <excludedEnvironmentVariables>WAYLAND_DISPLAY</excludedEnvironmentVariables>
+            <excludedEnvironmentVariables>WAYLAND_DISPLAY,XDG_SESSION_TYPE</excludedEnvironmentVariables>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.left.out}</excludedGroups>

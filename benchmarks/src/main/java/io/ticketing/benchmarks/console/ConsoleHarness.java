@@ -53,7 +53,7 @@ record ConsoleHarness(ConsoleWindow window, String client, String observer) {
             }
         });
         ConsoleSecrets none = new ConsoleSecrets(Tokens.NONE, Optional.empty());
-        if (!ConsoleLauncher.launch(List.of("--settings=" + settings), none)) {
+        if (ConsoleLauncher.launch(List.of("--settings=" + settings), none).isPresent()) {
             throw new IOException("The display cannot be opened. Check DISPLAY, or install xvfb.");
         }
     }

@@ -3,13 +3,14 @@ package io.ticketing.app.console;
 import ch.qos.logback.classic.Level;
 import io.ticketing.app.operations.platform.log.JavaFxLogBridge;
 import io.ticketing.app.operations.platform.log.LogFile;
+import io.ticketing.app.operations.support.doctor.DisplayProblem;
 import io.ticketing.file.UserFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import javafx.application.Application;
 import org.slf4j.LoggerFactory;
 
@@ -29,28 +30,15 @@ public final class ConsoleLauncher {
     }
 
     /**
-     * Returns whether a window can be opened. Windows and macOS always have a display; on Linux and BSD an environment
-     * variable must name one.
-     */
-    public static boolean hasDisplay() {
-        String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-        if (system.startsWith("windows") || system.startsWith("mac")) {
-            return true;
-        }
-        return isSet("DISPLAY") || isSet("WAYLAND_DISPLAY");
-    }
-
-    private static boolean isSet(String variable) {
-        String value = System.getenv(variable);
-        return value != null && !value.isBlank();
-    }
-
-    /**
      * Opens the console with the given {@link ConsoleApp} parameters and blocks until it is closed.
      *
-     * @return false, without blocking, if the display named by the environment cannot be opened
+     * @return the reason, without blocking, if no window can be opened
      */
-    public static boolean launch(List<String> arguments, ConsoleSecrets given) {
+    public static Optional<DisplayProblem> launch(List<String> arguments, ConsoleSecrets given) {
+        return DisplayProblem.ofThisProcess().or(() -> open(arguments, given));
+    }
+
+    private static Optional<DisplayProblem> open(List<String> arguments, ConsoleSecrets given) {
         secrets = given;
         Path home = UserFolders.ofThisProcess().home().orElseGet(ConsoleLauncher::temporaryHome);
         LogFile.directory().ifPresent(folder -> LogFile.open(folder, Level.INFO));
@@ -58,9 +46,9 @@ public final class ConsoleLauncher {
         ToolkitCacheDirectory.configure(home);
         try {
             Application.launch(ConsoleApp.class, arguments.toArray(String[]::new));
-            return true;
-        } catch (UnsupportedOperationException noDisplay) {
-            return false;
+            return Optional.empty();
+        } catch (UnsupportedOperationException refused) {
+            return Optional.of(DisplayProblem.ofRefusal(String.valueOf(refused.getMessage()), System.getenv()));
         }
     }
 

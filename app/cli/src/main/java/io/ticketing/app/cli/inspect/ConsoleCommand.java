@@ -6,7 +6,6 @@ import io.ticketing.app.cli.base.TokenOption;
 import io.ticketing.app.cli.base.TunnelOption;
 import io.ticketing.app.cli.base.connection.ClientAddressList;
 import io.ticketing.app.console.ConsoleLauncher;
-import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.operations.platform.log.LogFile;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.file.PathText;
@@ -125,14 +124,11 @@ public final class ConsoleCommand extends BaseCommand {
                             + " watch\" for a live table in the terminal.");
         }
         LogFile.directory().ifPresent(folder -> LogFile.open(folder, logLevel.level()));
-        ConsoleSecrets secrets = tokens.consoleSecrets();
-        if (!ConsoleLauncher.hasDisplay() || !ConsoleLauncher.launch(arguments, secrets)) {
-            return fail(
-                    ExitCode.USAGE,
-                    "The console cannot open, because there is no display. Use \"ticketing watch\" for a live table"
-                            + " in the terminal.");
-        }
-        return ExitCode.OK;
+        return ConsoleLauncher.launch(arguments, tokens.consoleSecrets())
+                .map(problem -> fail(
+                        ExitCode.USAGE,
+                        problem.sentences() + " For a live table in the terminal, use \"ticketing watch\"."))
+                .orElse(ExitCode.OK);
     }
 
     private List<HostPort> observers() {

@@ -12,12 +12,14 @@ import io.ticketing.app.drills.demo.Story;
 import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.support.doctor.DisplayProblem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -117,17 +119,19 @@ public final class DemoCommand extends BaseCommand {
                 + " recording of a simulated cluster. In the console, play it and open the Overview. Or try:"
                 + " ticketing diagnose "
                 + file);
-        var _ = isShownInConsole(List.of("--recording=" + file));
+        if (!terminal) {
+            showInConsole(List.of("--recording=" + file)).ifPresent(why -> errors().line("ticketing: " + why));
+        }
         return ExitCode.OK;
     }
 
     private ExitCode play() throws InterruptedException {
-        if (isShownInConsole(List.of("--sandbox=load", "--port=" + port, "--story=" + story))) {
-            return ExitCode.OK;
-        }
         if (!terminal) {
-            String missing = ConsoleLauncher.hasToolkit() ? "display" : "JavaFX";
-            errors().line("ticketing: No " + missing + " is available, so the demo is shown in the terminal.");
+            Optional<String> obstacle = showInConsole(List.of("--sandbox=load", "--port=" + port, "--story=" + story));
+            if (obstacle.isEmpty()) {
+                return ExitCode.OK;
+            }
+            errors().line("ticketing: " + obstacle.get() + " The demo is shown in the terminal instead.");
         }
         try (Sandbox sandbox = new DemoSandbox(story, port, errors()::line)) {
             return switch (sandbox.start(true)) {
@@ -138,15 +142,17 @@ public final class DemoCommand extends BaseCommand {
         }
     }
 
-    private boolean isShownInConsole(List<String> whatToShow) {
-        if (terminal || !ConsoleLauncher.hasToolkit() || !ConsoleLauncher.hasDisplay()) {
-            return false;
+    /** Blocks until the console is closed, or returns why it cannot open. */
+    private Optional<String> showInConsole(List<String> whatToShow) {
+        if (!ConsoleLauncher.hasToolkit()) {
+            return Optional.of("No JavaFX is available, so the console cannot open.");
         }
         List<String> arguments = new ArrayList<>(whatToShow);
         if (endAfter.seconds() > 0) {
             arguments.add("--seconds=" + endAfter.seconds());
         }
-        return ConsoleLauncher.launch(arguments, environmentTokens().consoleSecrets());
+        return ConsoleLauncher.launch(arguments, environmentTokens().consoleSecrets())
+                .map(DisplayProblem::sentences);
     }
 
     private ExitCode watch(Target target) throws InterruptedException {

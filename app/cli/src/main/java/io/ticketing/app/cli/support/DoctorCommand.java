@@ -9,17 +9,22 @@ import io.ticketing.app.cli.base.connection.SavedServer;
 import io.ticketing.app.cli.base.connection.SavedServerLookup;
 import io.ticketing.app.cli.base.connection.TlsOption;
 import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.support.doctor.CheckStatus;
+import io.ticketing.app.operations.support.doctor.DisplayProblem;
 import io.ticketing.app.operations.support.doctor.Doctor;
 import io.ticketing.app.operations.support.doctor.DoctorRequest;
 import io.ticketing.app.operations.support.doctor.DoctorResult;
 import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.HostPort;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -33,12 +38,12 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ticketing doctor db7:5225",
             "  ticketing doctor db7:5225,db8:5225,db9:5225 --tls-ca ca.pem",
-            "  ticketing doctor db7:5225 --ssh ops@bastion",
+            "  ticketing doctor --server db7:5225 --ssh ops@bastion",
             "  ticketing doctor '[::1]:5225' --json | jq '.subjects[].steps[] | select(.verdict == \"failed\")'"
         })
 public final class DoctorCommand extends BaseCommand {
     private static final List<String> EXCLUDED_BY_PROFILE =
-            List.of("--observer", "--tls", "--tls-ca", "--tls-insecure");
+            List.of("--server", "--observer", "--tls", "--tls-ca", "--tls-insecure");
 
     @Parameters(
             index = "0",
@@ -48,6 +53,12 @@ public final class DoctorCommand extends BaseCommand {
             description = "The client address of the server, or the addresses of all nodes of a cluster"
                     + " (default: ${DEFAULT-VALUE}).")
     private String typedAddresses = "";
+
+    @Option(
+            names = {"-s", "--server"},
+            paramLabel = "HOST:PORT[,...]",
+            description = "The same addresses as an option, as the other commands take them.")
+    private List<String> typedServers = List.of();
 
     @Option(
             names = {"-o", "--observer"},
@@ -89,12 +100,14 @@ public final class DoctorCommand extends BaseCommand {
         }
         DoctorRequest request = profile == null ? typedRequest() : savedRequest(profile);
         List<DoctorResult> diagnoses = new Doctor(request, InstantSource.system()).examine();
-        new DoctorReport(new Printer(out(), json)).print(diagnoses);
+        Optional<DoctorResult> display = DisplayProblem.ofThisProcess().flatMap(DisplayProblem::asWarning);
+        new DoctorReport(new Printer(out(), json))
+                .print(Stream.concat(diagnoses.stream(), display.stream()).toList());
         return exitCode(diagnoses);
     }
 
     private DoctorRequest savedRequest(String name) {
-        if (spec.commandLine().getParseResult().hasMatchedPositional(0)) {
+        if (hasBareAddress()) {
             throw usageError("Give --profile or an address, not both.");
         }
         EXCLUDED_BY_PROFILE.stream()
@@ -117,25 +130,57 @@ public final class DoctorCommand extends BaseCommand {
                 tunnel.open(target.tunnel()));
     }
 
+    private boolean hasBareAddress() {
+        return spec.commandLine().getParseResult().hasMatchedPositional(0);
+    }
+
     private DoctorRequest typedRequest() {
-        List<String> addresses = AddressText.splitWithHosts(typedAddresses);
+        if (hasBareAddress() && !typedServers.isEmpty()) {
+            throw usageError("Give --server or an address, not both. Separate the nodes of a cluster with commas.");
+        }
+        List<String> addresses =
+                AddressText.splitWithHosts(typedServers.isEmpty() ? typedAddresses : String.join(",", typedServers));
         List<String> observers = typedObservers.isEmpty()
                 ? List.of()
                 : AddressText.splitFor(String.join(",", typedObservers), addresses.size());
         if (!observers.isEmpty() && observers.size() != addresses.size()) {
             throw usageError("Give one --observer address for each client address, or omit --observer.");
         }
+        Optional<DoctorRequest> saved = withSavedSettings(addresses);
         return new DoctorRequest(
                 addresses,
-                observers,
+                observers.isEmpty() ? saved.map(DoctorRequest::observers).orElse(observers) : observers,
                 tokens.clientToken(),
                 tokens.observerToken(),
-                tokens.identity(),
-                tls.tls(),
+                saved.map(DoctorRequest::identity).orElseGet(tokens::identity),
+                saved.map(DoctorRequest::tls).orElseGet(tls::tls),
                 Duration.ofSeconds(timeoutSeconds),
-                Optional.empty(),
-                false,
+                saved.flatMap(DoctorRequest::wire),
+                saved.map(DoctorRequest::readOnly).orElse(false),
                 tunnel.open(tunnel.tunnel()));
+    }
+
+    /**
+     * Applies what the console has saved for these addresses, so that the checks meet what the other commands
+     * meet. Returns empty for an invalid address, which the checks themselves report.
+     */
+    private Optional<DoctorRequest> withSavedSettings(List<String> addresses) {
+        List<HostPort> clients;
+        List<Endpoint> nodes;
+        try {
+            clients = AddressText.clients(String.join(",", addresses));
+            nodes = clients.stream().map(Endpoint::at).toList();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+        Target target = SavedServerLookup.withSavedSettings(
+                new Target("", nodes, Tokens.NONE, tls.tls()).with(tunnel.tunnel()), clients);
+        return Optional.of(DoctorRequest.of(
+                target,
+                tokens.identity(),
+                Duration.ofSeconds(timeoutSeconds),
+                target.safeguards().readOnly(),
+                SharedTunnel.DIRECT));
     }
 
     private static ExitCode exitCode(List<DoctorResult> diagnoses) {

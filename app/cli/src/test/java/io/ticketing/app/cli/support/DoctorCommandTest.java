@@ -4,15 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.cli.CommandLines;
 import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.testing.Shell;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileMarks;
+import io.ticketing.app.operations.settings.Profiles;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.SettingsFile;
+import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.testing.TestPorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -62,6 +73,32 @@ class DoctorCommandTest {
             assertThat(run("keys", "--server", address().replace("127.0.0.1", "localhost"), "--observer", observer()))
                     .isZero();
         }
+    }
+
+    @Test
+    void theServerCanBeNamedAsInTheOtherCommandsButOnlyInOneWay() {
+        assertThat(run("doctor", "--server", address(), "--timeout", "60", "-o", observer()))
+                .isZero();
+        assertThat(out.toString()).startsWith(address());
+        assertThat(run("doctor", "-s", address(), address())).isEqualTo(ExitCode.USAGE.number());
+        assertThat(run("doctor", "-s", address(), "--profile", "prod")).isEqualTo(ExitCode.USAGE.number());
+        assertThat(err.toString()).contains("Give --server or an address", "Give --profile or --server");
+    }
+
+    @Test
+    @Tag("slow")
+    void theSavedObserverPortIsCheckedAndWaylandWithoutXWaylandGetsAWarning(@TempDir Path folder) throws Exception {
+        Target saved = new Target(
+                "prod",
+                server.addresses().getFirst().address(),
+                server.observerAddress().orElseThrow());
+        new SettingsFile(folder.resolve("home/ticketing/console.json"))
+                .save(Settings.DEFAULT.with(
+                        new Profiles(List.of(Profile.of(saved, "", ProfileMarks.NONE, TokenStorage.NONE)))));
+
+        assertThat(new Shell(folder)
+                        .run("DISPLAY= WAYLAND_DISPLAY=wayland-0 ticketing doctor --timeout 60 --server " + address()))
+                .contains(observer(), "this machine", "Install XWayland", "1 with a warning, 0 failed");
     }
 
     @Test

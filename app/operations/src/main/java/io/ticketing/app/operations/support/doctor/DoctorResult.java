@@ -3,9 +3,9 @@ package io.ticketing.app.operations.support.doctor;
 import java.util.List;
 
 /**
- * The results of all checks for one server, or for a cluster as a whole. Instances are immutable.
+ * The results of all checks for one server, for a cluster as a whole, or for this machine. Instances are immutable.
  *
- * @param subject the address as the user wrote it, or "cluster"
+ * @param subject the address as the user wrote it, "cluster" or "this machine"
  */
 public record DoctorResult(String subject, List<CheckResult> steps) {
     /** The name that is shown in place of an address for the checks that concern all nodes. */
