@@ -75,18 +75,13 @@ final class Training {
      * user's settings.
      */
     private void rehearse(Class<?> main, String cache, String... moreOptions) throws IOException, InterruptedException {
-        ProcessBuilder rehearsal = new ProcessBuilder(command(main, cache, moreOptions))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        ProcessBuilder rehearsal = new ProcessBuilder(command(main, cache, moreOptions));
         rehearsal
                 .environment()
                 .keySet()
                 .removeIf(name -> USER_DIRECTORY_VARIABLES.contains(name) || name.startsWith("TICKETING_"));
-        int code = rehearsal.start().waitFor();
-        if (code != 0 || !Files.exists(app.resolve(cache))) {
-            throw new IOException("The training run did not create " + cache + " (exit code " + code
-                    + "), so the program would start slowly.");
-        }
+        // The demo's hints and the JVM's own notes would look like problems of the build.
+        QuietProcess.create(app.resolve(cache), rehearsal);
     }
 
     private void configureLaunchers(Path consoleOptions) throws IOException {
