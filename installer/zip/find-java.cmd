@@ -1,5 +1,6 @@
 @echo off
 rem Sets _java to the home of a Java 25, or explains how to install one. The argument is "window" if JavaFX is needed, or else "commands".
+rem If that Java includes JavaFX, _javafx is the argument that it needs.
 set "_java="
 set "_for=%~1"
 call :try "%~dp0..\runtime"
@@ -38,11 +39,16 @@ if not exist "%~f1\release" exit /b 0
 rem The values in the release file are in quotes.
 set _version="none"
 set _processor="none"
+set _modules="none"
 for /f "usebackq tokens=1,2 delims==" %%a in ("%~f1\release") do (
   if "%%a"=="JAVA_VERSION" set _version=%%b
   if "%%a"=="OS_ARCH" set _processor=%%b
+  if "%%a"=="MODULES" set _modules=%%b
 )
+set _javafx=
+if not %_modules%==%_modules:javafx=% set _javafx="@%~dp0javafx-modules.jvm"
+if exist "%~f1\lib\javafx.properties" set _javafx="@%~dp0javafx-modules.jvm"
 rem JavaFX is not published for Windows on ARM, so a Java for ARM can open a window only if it includes JavaFX.
-if "%_for%"=="window" if %_processor%=="aarch64" if not exist "%~f1\lib\javafx.properties" exit /b 0
+if "%_for%"=="window" if %_processor%=="aarch64" if not defined _javafx exit /b 0
 if "%_version:~1,2%"=="25" set "_java=%~f1"
 exit /b 0

@@ -6,4 +6,4 @@ if not defined _java (
   pause
   exit /b 2
 )
-start "" "%_java%\bin\javaw.exe" "@%~dp0lib\ticketing.jvm" "@%~dp0lib\console.jvm" "-Djava.library.path=%~dp0lib" -cp "%~dp0lib\*" io.ticketing.app.boot.Main console %*
+start "" "%_java%\bin\javaw.exe" "@%~dp0lib\ticketing.jvm" "@%~dp0lib\console.jvm" %_javafx% "-Djava.library.path=%~dp0lib" -cp "%~dp0lib\*" io.ticketing.app.boot.Main console %*

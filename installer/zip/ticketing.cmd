@@ -8,5 +8,5 @@ set _options=
 if "%_for%"=="window" set _options="@%~dp0lib\console.jvm"
 call "%~dp0lib\find-java.cmd" %_for%
 if not defined _java exit /b 2
-"%_java%\bin\java.exe" "@%~dp0lib\ticketing.jvm" %_options% "-Djava.library.path=%~dp0lib" -cp "%~dp0lib\*" io.ticketing.app.boot.Main %*
+"%_java%\bin\java.exe" "@%~dp0lib\ticketing.jvm" %_options% %_javafx% "-Djava.library.path=%~dp0lib" -cp "%~dp0lib\*" io.ticketing.app.boot.Main %*
 exit /b %ERRORLEVEL%

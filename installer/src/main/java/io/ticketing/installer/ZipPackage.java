@@ -74,8 +74,9 @@ final class ZipPackage {
         copy(built.resolve("jars"), lib, name -> !name.matches(PLATFORM_JAVAFX_JAR));
         copy(built.resolve("javafx"), lib, _ -> true);
         new NativeLibraries(lib, platform).extract();
-        Files.copy(checkout.resolve(".mvn/ticketing.jvm"), lib.resolve("ticketing.jvm"));
-        Files.copy(checkout.resolve(".mvn/console.jvm"), lib.resolve("console.jvm"));
+        for (String options : List.of("ticketing.jvm", "console.jvm", "javafx-modules.jvm")) {
+            Files.copy(checkout.resolve(".mvn").resolve(options), lib.resolve(options));
+        }
     }
 
     private static List<String> javaFxModules(Path jars) throws IOException {

@@ -41,8 +41,10 @@ class ZipPackageTest {
             file("installer/target/" + name, "1.2");
         }
         file("LICENSE", "");
+        file("installer/target/share/doc/ticketing/third-party.txt", "");
         file(".mvn/ticketing.jvm", "");
         file(".mvn/console.jvm", "");
+        file(".mvn/javafx-modules.jvm", "");
         try (Stream<Path> templates = Files.list(Path.of("zip"))) {
             for (Path template : templates.toList()) {
                 file("installer/" + template, Files.readString(template));
@@ -56,10 +58,10 @@ class ZipPackageTest {
     void theWindowsArchiveHasItsJavaFxTheManualAndLaunchersWithCrLf() throws Exception {
         Path top = unpacked("windows-arm64", Optional.empty());
         assertThat(top.toFile().list())
-                .containsOnly("ticketing.cmd", "ticketing-console.cmd", "lib", "manual", "LICENSE");
+                .containsOnly("ticketing.cmd", "ticketing-console.cmd", "lib", "manual", "LICENSE", "third-party.txt");
         assertThat(top.resolve("lib").toFile().list())
                 .containsOnly(
-                        "javafx-graphics-25-target.jar", "glass.dll", "ticketing.jvm", "console.jvm", "find-java.cmd");
+                        "javafx-graphics-25-target.jar", "glass.dll", "ticketing.jvm", "console.jvm", "javafx-modules.jvm", "find-java.cmd");
         assertThat(top.resolve("lib/find-java.cmd")).content().contains("\r\n").doesNotContainPattern("[^\r]\n");
     }
 

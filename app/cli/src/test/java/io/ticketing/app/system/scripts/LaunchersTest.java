@@ -94,6 +94,19 @@ class LaunchersTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"ticketing", "zip-launcher", ".mvn/bin/isolated-java"})
+    void onlyAJavaThatIncludesJavaFxGetsTheOptionsForItsModules(String launcher) throws Exception {
+        Path home = jdk("runtime", "25");
+        shell.program("zip-launcher", Files.readString(ROOT.resolve("installer/zip/ticketing")));
+        shell.program("xvfb-run", "shift 5; exec \"$@\"");
+        String command = "JAVA_HOME='" + home + "' ./" + launcher + " console";
+        assertThat(shell.run(command)).endsWith("console\n").doesNotContain("javafx");
+
+        shell.run("echo 'MODULES=\"java.base javafx.base javafx.graphics\"' >>runtime/release");
+        assertThat(shell.run(command)).containsPattern("(?m)^@.*/javafx-modules.jvm$");
+    }
+
+    @ParameterizedTest
     @CsvSource({"ticketing, launcher", "installer/zip/ticketing, launcher", "installer/linux/launcher, bin/launcher"})
     void aLauncherSavesTheVariablesThatItsShellMayDrop(String source, String copy) throws Exception {
         Path home = jdk("lib/runtime", "25");
