@@ -36,6 +36,30 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <!-- ShippedLicencesTest reads this list, because its own class path also has the libraries of the tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shipped-libraries</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>io.ticketing</excludeGroupIds>
+              <outputFile>${project.build.testOutputDirectory}/shipped-libraries.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- ./package uses this profile for every kind of package. It puts the program into target/jars and all other files into target/share. -->
     <profile>
@@ -141,6 +165,7 @@
                     <argument>io.ticketing.installer.WriteThirdParty</argument>
                     <argument>${project.build.directory}/bom.json</argument>
                     <argument>${project.build.directory}/jars</argument>
+                    <argument>${project.basedir}/licences</argument>
                     <argument>${project.build.directory}/share/doc/ticketing</argument>
                   </arguments>
                 </configuration>

@@ -30,7 +30,6 @@
       <groupId>org.openjfx</groupId>
       <artifactId>javafx-controls</artifactId>
     </dependency>
-    <!-- This jar lacks its licence text, so src/main/resources/META-INF supplies it to the packages. -->
     <dependency>
       <groupId>io.nayuki</groupId>
       <artifactId>qrcodegen</artifactId>

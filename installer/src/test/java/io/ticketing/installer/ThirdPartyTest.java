@@ -13,14 +13,21 @@ import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ThirdPartyTest {
+    private static final String MIT = component("a", "{\"license\": {\"id\": \"MIT\"}}");
+
     @TempDir
     private Path directory = Path.of("");
 
     @BeforeEach
     void createDirectories() throws IOException {
         Files.createDirectory(directory.resolve("jars"));
+        Files.writeString(directory.resolve(LicenceTexts.TABLE), "bare = ours.txt font.txt");
+        Files.writeString(directory.resolve("ours.txt"), "Keep this notice.");
+        Files.writeString(directory.resolve("font.txt"), "Do not sell the font.");
     }
 
     private String write(String components) throws IOException {
@@ -28,6 +35,7 @@ class ThirdPartyTest {
         WriteThirdParty.main(new String[] {
             directory.resolve("bom.json").toString(),
             directory.resolve("jars").toString(),
+            directory.toString(),
             directory.resolve("doc").toString()
         });
         return Files.readString(directory.resolve("doc/third-party.txt"));
@@ -80,11 +88,21 @@ class ThirdPartyTest {
     void textsAreWrittenOnceWithTheNamesOfAllJarsThatCarryThem() throws Exception {
         jar("a.jar", "META-INF/LICENSE.txt", "Do as you like.");
         jar("b.jar", "LICENSE", "Do as you like.\n");
-        jar("c.jar", "META-INF/NOTICE", "Made by C.");
-        jar("d.jar", "licences/Licence.class", "no text");
-        assertThat(write(component("a", "{\"license\": {\"id\": \"MIT\"}}")))
+        jar("ticketing-c.jar", "META-INF/NOTICE", "Made by C.");
+        jar("ticketing-d.jar", "licences/Licence.class", "no text");
+        assertThat(write(MIT))
                 .containsOnlyOnce("Do as you like.")
-                .contains("==== a.jar, b.jar\n\nDo as you like.\n", "==== c.jar\n\nMade by C.\n")
+                .contains("==== a.jar, b.jar\n\nDo as you like.\n", "==== ticketing-c.jar\n\nMade by C.\n")
                 .doesNotContain("no text");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"META-INF/parser-LICENSE", "META-INF/license/LICENSE.ssl.txt", "a/icons/license.txt", "NOTICE"})
+    void aFileAboutABundledWorkIsListedButDoesNotReplaceTheLibrarysOwnText(String entry) throws Exception {
+        jar("bare-1.0.jar", entry, "Credit the painter.");
+        assertThat(write(MIT)).contains("Keep this notice.", "Do not sell the font.", "Credit the painter.");
+
+        jar("barely-1.0.jar", entry, "Credit the painter.");
+        assertThatThrownBy(() -> write(MIT)).hasMessageContaining("barely-1.0.jar has no licence text");
     }
 }

@@ -254,6 +254,17 @@ class PackagingTest {
         assertThat(steps(output)).isEqualTo("built program|" + expected + "|exit 0");
     }
 
+    @ParameterizedTest
+    @CsvSource({"image, Linux, ticketing", "msi, MINGW64_NT, ticketing", "dmg, Darwin, ticketing.app/Contents/Resources"})
+    void aPackageThatIsOnlyTheProgramFolderHasTheLicences(String kind, String system, String place) throws Exception {
+        Shell shell = fakeCheckout();
+        shell.program("uname", "echo " + system);
+        shell.run("./package " + kind);
+
+        assertThat(folder.resolve("installer/target/dist/" + place).toFile().list())
+                .contains("LICENSE", "third-party.txt");
+    }
+
     @Test
     void theContainerCopiesTheImageThatThePackageScriptBuilds() throws Exception {
         String source =
@@ -290,13 +301,20 @@ class PackagingTest {
         shell.run(
                 """
                 mkdir -p .mvn/bin docs installer resources manual/target/site
-                cp '%1$s/package' .
+                cp '%1$s/package' '%1$s/LICENSE' .
                 cp '%1$s'/docs/*.md docs
                 cp -R '%1$s/resources/monitoring' resources
                 cp -R '%1$s/installer/linux' installer
                 """
                         .formatted(ROOT));
-        shell.program("mvnw", "mkdir -p installer/target/share/doc/ticketing; echo built program");
+        shell.program(
+                "mvnw",
+                """
+                cd installer && mkdir -p target && cd target
+                mkdir -p share/doc/ticketing dist/ticketing dist/ticketing.app/Contents/Resources
+                touch share/doc/ticketing/third-party.txt
+                echo built program
+                """);
         shell.program("xvfb-run", "shift; exec \"$@\"");
         for (String tool : List.of(
                 ".mvn/bin/find-jdk",
