@@ -19,7 +19,8 @@ final class QuietProcess {
         String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
         int code = process.waitFor();
         if (code != 0 || !Files.exists(file)) {
-            throw new IOException("Creating %s failed with exit code %d and this output:%n%s".formatted(file, code, output));
+            throw new IOException(
+                    "Creating %s failed with exit code %d and this output:%n%s".formatted(file, code, output));
         }
     }
 }

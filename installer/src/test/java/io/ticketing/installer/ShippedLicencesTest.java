@@ -60,8 +60,8 @@ class ShippedLicencesTest {
         assertThat(Files.readAllLines(table))
                 .filteredOn(line -> line.matches("[^#].* = .*"))
                 .map(line -> line.replaceAll(" = .*", "-"))
-                .allMatch(start ->
-                        jars.stream().anyMatch(jar -> jar.getFileName().toString().startsWith(start)));
+                .allMatch(start -> jars.stream()
+                        .anyMatch(jar -> jar.getFileName().toString().startsWith(start)));
         assertThat(table).content().contains(SUPPLIED.toFile().list((_, name) -> name.endsWith(".txt")));
     }
 }

@@ -97,7 +97,8 @@ class ThirdPartyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"META-INF/parser-LICENSE", "META-INF/license/LICENSE.ssl.txt", "a/icons/license.txt", "NOTICE"})
+    @ValueSource(
+            strings = {"META-INF/parser-LICENSE", "META-INF/license/LICENSE.ssl.txt", "a/icons/license.txt", "NOTICE"})
     void aFileAboutABundledWorkIsListedButDoesNotReplaceTheLibrarysOwnText(String entry) throws Exception {
         jar("bare-1.0.jar", entry, "Credit the painter.");
         assertThat(write(MIT)).contains("Keep this notice.", "Do not sell the font.", "Credit the painter.");

@@ -61,7 +61,12 @@ class ZipPackageTest {
                 .containsOnly("ticketing.cmd", "ticketing-console.cmd", "lib", "manual", "LICENSE", "third-party.txt");
         assertThat(top.resolve("lib").toFile().list())
                 .containsOnly(
-                        "javafx-graphics-25-target.jar", "glass.dll", "ticketing.jvm", "console.jvm", "javafx-modules.jvm", "find-java.cmd");
+                        "javafx-graphics-25-target.jar",
+                        "glass.dll",
+                        "ticketing.jvm",
+                        "console.jvm",
+                        "javafx-modules.jvm",
+                        "find-java.cmd");
         assertThat(top.resolve("lib/find-java.cmd")).content().contains("\r\n").doesNotContainPattern("[^\r]\n");
     }
 

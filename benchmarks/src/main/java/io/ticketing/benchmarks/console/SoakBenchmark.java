@@ -35,7 +35,8 @@ final class SoakBenchmark {
         List<ResourceUsage> samples = new ArrayList<>();
         Thread sampler = Thread.ofPlatform().daemon().name("soak").start(() -> sample(seconds, samples));
         boolean shown = ConsoleLauncher.launch(
-                consoleArguments(server, seconds), new ConsoleSecrets(Tokens.NONE, Optional.empty())).isEmpty();
+                        consoleArguments(server, seconds), new ConsoleSecrets(Tokens.NONE, Optional.empty()))
+                .isEmpty();
         sampler.interrupt();
         sampler.join();
         server.destroy();

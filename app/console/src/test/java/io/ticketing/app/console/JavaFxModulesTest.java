@@ -36,7 +36,8 @@ class JavaFxModulesTest {
 
     @BeforeAll
     static void readClasses() throws IOException {
-        Deque<String> unread = new ArrayDeque<>(List.of(ConsoleApp.class.getName().replace('.', '/')));
+        Deque<String> unread =
+                new ArrayDeque<>(List.of(ConsoleApp.class.getName().replace('.', '/')));
         Set<String> seen = new HashSet<>();
         while (!unread.isEmpty()) {
             String name = unread.pop();

@@ -255,7 +255,8 @@ class PackagingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"image, Linux, ticketing", "msi, MINGW64_NT, ticketing", "dmg, Darwin, ticketing.app/Contents/Resources"})
+    @CsvSource({"image, Linux, ticketing", "msi, MINGW64_NT, ticketing", "dmg, Darwin, ticketing.app/Contents/Resources"
+    })
     void aPackageThatIsOnlyTheProgramFolderHasTheLicences(String kind, String system, String place) throws Exception {
         Shell shell = fakeCheckout();
         shell.program("uname", "echo " + system);

@@ -111,7 +111,8 @@ final class NamesYaml {
         Set<NameField> fields = EnumSet.noneOf(NameField.class);
         mapping.getValue().forEach(field -> NameField.ofHeading(keyOf(field)).ifPresent(fields::add));
         boolean declares = fields.removeAll(EnumSet.of(NameField.USE, NameField.LONGEST_HOLD));
-        boolean hasSubject = Stream.of(NameField.PREFIX, NameField.PATTERN, NameField.ADDRESSES).anyMatch(fields::contains);
+        boolean hasSubject = Stream.of(NameField.PREFIX, NameField.PATTERN, NameField.ADDRESSES)
+                .anyMatch(fields::contains);
         return declares && !hasSubject && (fields.isEmpty() || fields.contains(NameField.SERVICE)) && isFlat(mapping);
     }
 
