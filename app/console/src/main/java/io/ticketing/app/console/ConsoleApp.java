@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  * <li>{@code --client=HOST:PORT,...} and {@code --observer=HOST:PORT,...} connect to a server at startup.
+ * <li>{@code --tls=MODE} is the TLS mode for that server, as the settings file spells it.
  * <li>{@code --profile=NAME} opens a saved server.
  * <li>{@code --link=LINK} opens a {@code ticketing://} URL; see {@link ProfileLink}.
  * <li>{@code --recording=FILE} opens a recording.

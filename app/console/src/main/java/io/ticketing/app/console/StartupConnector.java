@@ -11,7 +11,9 @@ import io.ticketing.app.operations.settings.LinkTarget;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.Profiles;
+import io.ticketing.app.operations.settings.TlsText;
 import io.ticketing.problem.Problem;
+import io.ticketing.tls.ClientTls;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -42,14 +44,16 @@ record StartupConnector(
         } else if (asked.containsKey("client")) {
             openAddresses(
                     new ConnectForm(asked.get("client"), asked.getOrDefault("observer", ""), ""),
-                    Tunnel.parse(asked.getOrDefault("tunnel", "")));
+                    Tunnel.parse(asked.getOrDefault("tunnel", "")),
+                    TlsText.parse(asked.get("tls")));
         }
     }
 
-    /** Connects by address. If the parameters give an address for the observer port, it overrides the saved one. */
-    private void openAddresses(ConnectForm typed, Tunnel tunnel) {
+    /** Connects by address. An observer address or a TLS mode in the parameters overrides the saved one. */
+    private void openAddresses(ConnectForm typed, Tunnel tunnel, ClientTls tls) {
         typed.target().map(named -> named.with(tunnel)).ifPresent(named -> {
-            Target target = profiles.resolve(named);
+            Target saved = profiles.resolve(named);
+            Target target = tls instanceof ClientTls.Off ? saved : saved.with(tls);
             servers.connect(typed.observer().isEmpty() ? target : target.observedAs(named), tokens);
         });
     }

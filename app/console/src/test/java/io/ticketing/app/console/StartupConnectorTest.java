@@ -124,6 +124,12 @@ class StartupConnectorTest {
                 .isEqualTo("b:7000");
     }
 
+    @ParameterizedTest
+    @CsvSource({"b:5225", "d:5225"})
+    void aGivenTlsModeAppliesToASavedAndAnUnsavedServer(String client) {
+        assertThat(opened(Map.of("client", client, "tls", "ca:ca.pem")).tls()).isInstanceOf(ClientTls.CaFile.class);
+    }
+
     @Test
     void noTokenIsSentToAServerThatALinkAddsToTheCluster() {
         Target opened = opened(Map.of("link", "ticketing://a:5225,evil:5225"));

@@ -5,16 +5,20 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.TokenOption;
 import io.ticketing.app.cli.base.TunnelOption;
 import io.ticketing.app.cli.base.connection.ClientAddressList;
+import io.ticketing.app.cli.base.connection.TlsOption;
 import io.ticketing.app.console.ConsoleLauncher;
 import io.ticketing.app.operations.platform.log.LogFile;
 import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.TlsText;
 import io.ticketing.file.PathText;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.tls.ClientTls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -73,17 +77,23 @@ public final class ConsoleCommand extends BaseCommand {
     private TokenOption tokens = new TokenOption();
 
     @Mixin
+    private TlsOption tls = new TlsOption();
+
+    @Mixin
     private TunnelOption tunnel = new TunnelOption();
 
     @Override
     protected ExitCode run() {
         Optional<String> tunnelOption = tunnel.anyGiven();
-        if (tunnelOption.isPresent() && (profile != null || opened != null)) {
+        Optional<String> serverOption = tunnelOption.or(() -> Stream.of("--tls", "--tls-ca", "--tls-insecure")
+                .filter(this::isGiven)
+                .findFirst());
+        if (serverOption.isPresent() && (profile != null || opened != null)) {
             return fail(
                     ExitCode.USAGE,
-                    "Use " + tunnelOption.get() + " with --server, not with --profile, a link or a recording.");
+                    "Use " + serverOption.get() + " with --server, not with --profile, a link or a recording.");
         }
-        if (tunnelOption.isPresent() && servers.isEmpty()) {
+        if (serverOption.isPresent() && servers.isEmpty()) {
             servers = List.of(HostPort.DEFAULT);
         }
         List<HostPort> observers = observers();
@@ -113,6 +123,9 @@ public final class ConsoleCommand extends BaseCommand {
         }
         if (tunnelOption.isPresent()) {
             arguments.add("--tunnel=" + tunnel.tunnel().text());
+        }
+        if (!(tls.tls() instanceof ClientTls.Off)) {
+            arguments.add("--tls=" + TlsText.of(tls.tls()));
         }
         if (readOnly) {
             arguments.add("--read-only=true");

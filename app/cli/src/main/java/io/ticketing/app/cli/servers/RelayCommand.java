@@ -50,7 +50,7 @@ public final class RelayCommand extends BaseCommand {
     private List<String> listen = List.of();
 
     @Option(
-            names = "--server",
+            names = {"-s", "--server"},
             required = true,
             paramLabel = ADDRESSES,
             description = "The server, or all nodes of the cluster in the order of their list of peers.")
@@ -64,7 +64,7 @@ public final class RelayCommand extends BaseCommand {
     private List<String> advertise = List.of();
 
     @Option(
-            names = "--observer",
+            names = {"-o", "--observer"},
             paramLabel = ADDRESSES,
             description = "The observer port for each address in --listen (default: its port + 100, on loopback).")
     private List<String> observer = List.of();
