@@ -97,7 +97,9 @@ final class DataRescue {
      * @return a message for the operator: what was lost, whether it was written again, and what to do
      */
     synchronized String finish(String loss) {
-        try (DataDirectory _ = DataDirectory.open(cluster)) {
+        try (DataDirectory _ = openAgain()) {
+            // A loss can be found while the log closes. The log is not needed if all of its entries were applied.
+            prepare(loss);
             String aside = writeOrForbidStart(loss)
                     .map(kept -> " The files that it found there are now in " + kept + ".")
                     .orElse("");
@@ -108,6 +110,15 @@ final class DataRescue {
             return loss + " The server has stopped, and could not write its data again ("
                     + LogOpenErrors.rootMessage(failed) + "). " + LogOpenErrors.adviceAfterDamage(cluster);
         }
+    }
+
+    private DataDirectory openAgain() throws IOException {
+        Path directory = cluster.dataDirectory();
+        if (Files.isSymbolicLink(directory) && Files.notExists(directory)) {
+            // Create no parents, because they may belong to a disk that is no longer mounted.
+            Files.createDirectory(directory.resolveSibling(Files.readSymbolicLink(directory)));
+        }
+        return DataDirectory.open(cluster);
     }
 
     private Optional<Path> writeOrForbidStart(String loss) throws IOException {

@@ -1,11 +1,13 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.NewerFormatException;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -112,9 +114,17 @@ final class LockStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Writes the files with the cluster's members and their addresses. See {@link NodeFiles#writeIfMissing}. */
+    /**
+     * Writes the files with the cluster's members and their addresses, and creates the directory for snapshots. See
+     * {@link NodeFiles#writeIfMissing}.
+     */
     List<Path> writeMissingFiles(NodeFiles files) throws IOException {
         List<Path> written = new ArrayList<>(addresses.writeIfMissing(files.memberAddresses()));
+        // Ask for the state last, because Ratis moves the directory aside while this machine is paused.
+        if (Files.notExists(files.snapshots()) && getLifeCycleState() == LifeCycle.State.RUNNING) {
+            written.add(Files.createDirectory(files.snapshots()));
+            WholeFile.flushDirectory(files.directory());
+        }
         Optional<LogEntryProto> members = store.configuration();
         if (members.isPresent()) {
             written.addAll(new RaftMetadataFiles(files.log()).writeMembersIfMissing(members.get()));

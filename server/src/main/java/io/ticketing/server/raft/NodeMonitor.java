@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a node's periodic jobs, which monitor Ratis, the disk and the other nodes. It has three threads, because a slow
- * disk and a slow peer can each block one thread. A job that throws stops the node. This class is thread-safe.
+ * Runs a node's periodic jobs, which monitor Ratis, the disk and the other nodes. A job that throws stops the node.
+ * This class is thread-safe.
  */
 final class NodeMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMonitor.class);
@@ -32,7 +32,9 @@ final class NodeMonitor implements AutoCloseable {
     private static final long STUCK_MILLIS = 10_000;
     private static final long SILENCE_MILLIS = 3_000;
     private static final long TRANSFER_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final int THREADS = 3;
+
+    /** A slow disk can block three jobs and a slow peer one, and the other jobs must go on meanwhile. */
+    private static final int THREADS = 5;
 
     private final NodeFiles files;
     private final int slot;

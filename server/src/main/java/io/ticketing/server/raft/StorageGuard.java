@@ -6,8 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,11 @@ final class StorageGuard {
     private final NodeFiles files;
     private final Consumer<String> lost;
 
-    /** The truncations of the log that Ratis has queued. Until they are done, the files match no known index. */
-    private final Set<Object> truncations = ConcurrentHashMap.newKeySet();
+    /**
+     * How many truncations of the log Ratis has queued. Until they are done, the files match no known index. One can
+     * begin during a check, but it cannot end then.
+     */
+    private final AtomicInteger truncations = new AtomicInteger();
 
     private volatile Optional<String> loss = Optional.empty();
     private volatile @Nullable FileIdentity directory;
@@ -81,21 +83,18 @@ final class StorageGuard {
     synchronized void snapshotLoaded(SnapshotFile loaded) {
         snapshotTaken(loaded);
         isReplacingSnapshot = false;
-        // Ratis drops its queued writes when it installs a snapshot.
-        truncations.clear();
     }
 
     /** Announces that the entries from this index on will be deleted. Run the result once they are. */
     Runnable truncating(long index) {
-        Object truncation = new Object();
-        truncations.add(truncation);
-        return () -> truncated(truncation, index);
+        truncations.incrementAndGet();
+        return () -> truncated(index);
     }
 
-    private synchronized void truncated(Object truncation, long index) {
+    private synchronized void truncated(long index) {
         flushedIndex = Math.min(flushedIndex, index - 1);
         openSegment = null;
-        truncations.remove(truncation);
+        truncations.decrementAndGet();
     }
 
     /**
@@ -114,7 +113,7 @@ final class StorageGuard {
 
     private synchronized Optional<String> checkFlush(long index) throws IOException {
         if (loss.isEmpty() && !isUnchanged()) {
-            search(index);
+            search(() -> index);
         }
         if (loss.isEmpty()) {
             flushedIndex = index;
@@ -138,7 +137,7 @@ final class StorageGuard {
     synchronized Optional<String> check() {
         try {
             if (loss.isEmpty()) {
-                search(truncations.isEmpty() ? flushedIndex : -1);
+                search(() -> truncations.get() == 0 ? flushedIndex : -1);
             }
         } catch (IOException unknown) {
             LOG.debug("Cannot check the files in {}: {}", dataDirectory, unknown.toString());
@@ -170,7 +169,7 @@ final class StorageGuard {
         return own == null || own.isInPlace();
     }
 
-    private void search(long lastIndex) throws IOException {
+    private void search(LongSupplier lastIndex) throws IOException {
         // Look twice, because a listing can miss a file that Ratis is just renaming.
         if (directory != null && whatIsGone(lastIndex).isPresent()) {
             loss = whatIsGone(lastIndex);
@@ -178,7 +177,7 @@ final class StorageGuard {
         }
     }
 
-    private Optional<String> whatIsGone(long lastIndex) throws IOException {
+    private Optional<String> whatIsGone(LongSupplier lastIndex) throws IOException {
         if (!isDirectoryInPlace()) {
             String fate = Files.notExists(dataDirectory) ? " was deleted or moved" : " was emptied or replaced";
             return Optional.of("The data directory " + dataDirectory + fate + WHILE_RUNNING);
@@ -190,16 +189,16 @@ final class StorageGuard {
         if (missing.isPresent()) {
             return Optional.of("The snapshot " + missing.get() + " was deleted or moved" + WHILE_RUNNING);
         }
-        return lastIndex < 0 ? Optional.empty() : whatIsGoneOfLog(lastIndex);
+        return lastIndex.getAsLong() < 0 ? Optional.empty() : whatIsGoneOfLog(lastIndex);
     }
 
-    private Optional<String> whatIsGoneOfLog(long lastIndex) throws IOException {
+    private Optional<String> whatIsGoneOfLog(LongSupplier lastIndex) throws IOException {
         List<LogSegmentFile> segments = files.logSegments();
         long covered = snapshot.map(SnapshotFile::index).orElse(-1L);
-        // Ask after the listing, because Ratis forgets a segment before it deletes the file.
+        // Ask for both ends after the listing, because Ratis announces a purge or a truncation before it touches files.
         long first = firstIndex.getAsLong();
         long missing = firstMissing(segments, first < 0 ? covered + 1 : first);
-        if (missing <= lastIndex) {
+        if (missing <= lastIndex.getAsLong()) {
             return Optional.of(
                     "The log file with entry " + missing + " was deleted or moved from " + files.log() + WHILE_RUNNING);
         }
@@ -210,7 +209,7 @@ final class StorageGuard {
         FileIdentity known = openSegment;
         if (known == null || !open.equals(Optional.of(known.path()))) {
             openSegment = open.isPresent() ? FileIdentity.of(open.get()) : null;
-        } else if (truncations.isEmpty() && !known.isInPlace() && Files.exists(known.path())) {
+        } else if (truncations.get() == 0 && !known.isInPlace() && Files.exists(known.path())) {
             return Optional.of("The log file " + known.path() + " was replaced" + WHILE_RUNNING);
         }
         closedSegments = segments.stream()

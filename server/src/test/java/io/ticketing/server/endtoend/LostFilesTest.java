@@ -100,6 +100,24 @@ class LostFilesTest {
     }
 
     @Test
+    void theDataIsWrittenAgainWhereALinkLeads() throws IOException {
+        Path target = Files.createDirectory(folder.resolve("target"));
+        Files.createSymbolicLink(data(), target.getFileName());
+        try (TicketingServer server = start();
+                RawSocket client = client(server)) {
+            client.exchange(Frames.acquire(0, 600, 7, "held"), Frames.granted(1, 7, "held"));
+            Files.move(target, folder.resolve("aside"));
+
+            assertThat(lastWords(server)).contains("no lock is lost");
+        }
+        assertThat(data()).isSymbolicLink();
+        try (TicketingServer server = start();
+                RawSocket client = client(server)) {
+            client.exchange(Frames.acquire(0, 600, 8, "held"), Frames.timedOut(8, "held"));
+        }
+    }
+
+    @Test
     void aServerThatCannotWriteItsDataAgainSaysThatTheLocksAreLostAndLeavesTheOtherDataAlone() throws IOException {
         Path other = Files.createDirectory(folder.resolve("other"));
         Files.writeString(other.resolve("node.txt"), "slot 1 of cluster 7\n");
@@ -115,15 +133,15 @@ class LostFilesTest {
 
     @Test
     void smallFilesAreWrittenAgainWithoutAStop() throws IOException {
-        String small = "node.txt|node.lock|raft-meta|raft-meta.conf|term-ceiling|member-addresses|reserve|grant-ages";
+        String small = "node.txt|node.lock|raft-meta|raft-meta.conf|term-ceiling|member-addresses|reserve|grant-ages|sm";
         try (TicketingServer server = start();
                 RawSocket client = client(server)) {
             client.exchange(Frames.acquire(0, 600, 7, "held"), Frames.granted(1, 7, "held"));
-            for (Path file : await().until(() -> files(small), all -> all.size() == 8)) {
+            for (Path file : await().until(() -> files(small), all -> all.size() == 9)) {
                 Files.delete(file);
             }
 
-            await().until(() -> files(small).size() == 8);
+            await().until(() -> files(small).size() == 9);
             client.exchange(Frames.acquire(0, 600, 7, "later"), Frames.granted(2, 7, "later"));
         }
         try (TicketingServer server = start();

@@ -53,6 +53,7 @@ class DataRescueTest {
         assertThat(acknowledges(LAST, 1, List.of())).as("a heartbeat").isFalse();
         assertThat(votes(3, LAST)).isFalse();
 
+        node.stop();
         assertThat(node.rescue()).contains("was deleted or moved", "no lock is lost");
         assertThat(node.lastEntry()).isEqualTo(LAST);
         assertThat(node.membersLabel())
@@ -61,6 +62,17 @@ class DataRescueTest {
         assertThat(acknowledges(LAST, 4, List.of(entry(2, 4)))).isTrue();
         await().untilAsserted(() ->
                 assertThat(node.applied).extracting(RealNode.Applied::index).containsExactly(1L, 2L, 3L, 4L));
+    }
+
+    @Test
+    void aLossThatIsFoundOnlyAfterTheLogHasClosedCostsNothingThatWasApplied() throws IOException {
+        assertThat(acknowledges(LAST, 3, List.of())).isTrue();
+        await().until(() -> node.applied.size() == 3);
+        node.stop();
+        FileUtils.deleteFully(node.config.dataDirectory());
+
+        assertThat(node.rescue()).contains("no lock is lost");
+        assertThat(files.snapshots().resolve("snapshot.2_3")).exists();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.ticketing.server.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
@@ -82,9 +84,9 @@ final class RealNode implements Closeable {
         node = start();
     }
 
-    /** Restarts a node whose files were lost, and returns what it told the operator. */
+    /** Starts a stopped node whose files were lost, and returns what it told the operator. */
     String rescue() throws IOException {
-        stop();
+        assertThat(node.hasLostFiles()).isTrue();
         String outcome = node.rescueData().orElseThrow();
         node = start();
         return outcome;
@@ -152,7 +154,7 @@ final class RealNode implements Closeable {
         return info().getRole().getFollowerInfo().getOutstandingOp();
     }
 
-    private void stop() throws IOException {
+    void stop() throws IOException {
         node.close();
         for (Socket socket : open) {
             socket.close();

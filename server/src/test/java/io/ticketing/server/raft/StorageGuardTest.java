@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,6 +104,38 @@ class StorageGuardTest {
         guard.flushed(20);
 
         assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void aTruncationThatBeginsDuringACheckIsNoLoss() throws IOException {
+        // The guard asks for the first index after it has listed the files. So the first listing misses a segment that
+        // is being renamed, and the second one follows the truncation.
+        Files.move(segment("log_inprogress_20"), segment("aside"));
+        guard.logOpened(this::firstIndexWhileATruncationBegins, 25);
+
+        assertThat(guard.check()).isEmpty();
+    }
+
+    private long firstIndexWhileATruncationBegins() {
+        try {
+            if (Files.exists(segment("aside"))) {
+                var _ = guard.truncating(23);
+                Files.move(segment("aside"), segment("log_20-22"));
+            }
+            return 0;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    @Test
+    void aTruncationThatOverlapsTheLoadingOfASnapshotIsNoLoss() throws IOException {
+        guard.replacingSnapshot();
+        var _ = guard.truncating(23);
+        guard.snapshotLoaded(snapshot(22));
+        Files.move(segment("log_inprogress_20"), segment("log_20-22"));
+
+        assertThat(guard.check()).isEmpty();
     }
 
     @Test
