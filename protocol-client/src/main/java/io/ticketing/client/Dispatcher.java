@@ -126,7 +126,7 @@ final class Dispatcher implements SessionEvents {
         Duration patience = Collections.max(List.of(lease, options.releasePatience()));
         PendingRelease release = new PendingRelease(request, WireTap.NONE, grantNanos, patience);
         var unused = release.future.thenAccept(outcome -> {
-            if (!(outcome instanceof ReleaseOutcome.Released || outcome instanceof ReleaseOutcome.NotCurrent)) {
+            if (!outcome.showsGrantHasEnded()) {
                 LOG.warn(
                         "The grant of {} with the token {} came too late for its caller, and its release is not confirmed."
                                 + " The key may stay locked until its lease ends, at about {}. Outcome: {}",

@@ -25,6 +25,19 @@ public sealed interface ReleaseOutcome {
     /** Returns the constant that identifies this record in a switch. */
     Type type();
 
+    /**
+     * Returns whether it is known that no grant of exactly the request's keys has its token. Otherwise the keys may
+     * stay locked until the lease ends, unless the release is repeated.
+     */
+    default boolean showsGrantHasEnded() {
+        return switch (type()) {
+            case RELEASED, NOT_CURRENT, OTHER_KEY_SET -> true;
+            // With this code, it is unknown only whether an earlier attempt or something else has ended the grant.
+            case UNKNOWN -> ((Unknown) this).problem().code().equals("lost.release");
+            case MOVED, REFUSED -> false;
+        };
+    }
+
     /** The lock was released. The key went to its first waiter, or is now free. */
     record Released() implements ReleaseOutcome {
         @Override

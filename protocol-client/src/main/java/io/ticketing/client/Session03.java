@@ -45,6 +45,9 @@ final class Session03 extends Session {
     /** The longest lease of the acquires that were forgotten, or 0 if there was none. */
     private int forgottenLeaseSeconds;
 
+    /** The probes of this session that are not answered yet. */
+    private int openProbes;
+
     private boolean hasSkipped;
     private boolean serverSendsKeepAlives;
     private @Nullable Runnable onAccepted;
@@ -116,6 +119,7 @@ final class Session03 extends Session {
 
     @Override
     void sendProbe() {
+        openProbes++;
         Release probe = new Release(
                 KeepAliveTimer.PROBE.fencingToken(), KeepAliveTimer.PROBE.keys().first());
         writer.write(WireTap.NONE, frame -> RequestEncoder.encode(probe, frame));
@@ -226,6 +230,12 @@ final class Session03 extends Session {
     }
 
     private void notCurrent(NotCurrent notCurrent) {
+        // All probes get the same reply. A caller's probe must not complete early with the reply to an older one.
+        if (openProbes > 0 && notCurrent.fencingToken() == KeepAliveTimer.PROBE.fencingToken()) {
+            openProbes--;
+            var unused = answered(null, notCurrent);
+            return;
+        }
         PendingRelease release = takeRelease(notCurrent.fencingToken(), notCurrent.key(), notCurrent);
         if (release != null) {
             release.notCurrent();

@@ -300,8 +300,7 @@ public final class HeldLock implements AutoCloseable {
                         case NOT_CURRENT, OTHER_KEY_SET -> wasInUse;
                         case MOVED, REFUSED, UNKNOWN -> mayHaveExpired;
                     };
-            Ending ending =
-                    new Ending(wasLost, Releases.isConfirmed(outcome) ? Optional.empty() : Optional.of(outcome));
+            Ending ending = new Ending(wasLost, outcome.showsGrantHasEnded() ? Optional.empty() : Optional.of(outcome));
             if (ending.wasLost()) {
                 lost.complete(null);
             }

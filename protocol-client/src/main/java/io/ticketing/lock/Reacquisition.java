@@ -98,8 +98,9 @@ final class Reacquisition implements WireTap {
         estimate.sent(frame);
         Attempt attempt = new Attempt();
         unanswered = attempt;
-        var unused = client.release(PROBE).thenAccept(outcome -> {
+        var unused = client.release(PROBE, attempt).thenAccept(outcome -> {
             if (outcome instanceof ReleaseOutcome.NotCurrent && attempt.maySend()) {
+                attempt.isQueued = true;
                 lastRelease = client.release(old.releaseRequest(), attempt).thenAccept(this::releaseEnded);
             }
         });
@@ -111,7 +112,7 @@ final class Reacquisition implements WireTap {
     }
 
     private void releaseEnded(ReleaseOutcome outcome) {
-        if (Releases.isConfirmed(outcome)) {
+        if (outcome.showsGrantHasEnded()) {
             isReleased = true;
         }
         if (outcome instanceof ReleaseOutcome.NotCurrent && sentReleases.get() == 1) {
@@ -164,9 +165,13 @@ final class Reacquisition implements WireTap {
         return Acquisition.failure(terms.key(), reason, why);
     }
 
-    /** One sending of the acquire. It is the tap and the condition of the release that follows it. */
+    /**
+     * One sending of the acquire. It is the tap and the condition of the probe and the release that follow it, so that
+     * neither is repeated for an acquire that has been answered or resent.
+     */
     private final class Attempt implements WireTap, SendCondition {
         private final ConnectionState sentOn = client.connection();
+        private boolean isQueued;
 
         @Override
         public boolean maySend() {
@@ -177,8 +182,10 @@ final class Reacquisition implements WireTap {
 
         @Override
         public void sent(byte[] frame) {
-            sentReleases.incrementAndGet();
-            old.stopHolding();
+            if (isQueued) {
+                sentReleases.incrementAndGet();
+                old.stopHolding();
+            }
         }
 
         @Override

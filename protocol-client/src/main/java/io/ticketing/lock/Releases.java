@@ -38,16 +38,6 @@ final class Releases {
         this.log = log;
     }
 
-    /** Returns whether the outcome shows that the grant no longer exists. */
-    static boolean isConfirmed(ReleaseOutcome outcome) {
-        return switch (outcome.type()) {
-            case RELEASED, NOT_CURRENT, OTHER_KEY_SET -> true;
-            // With this code, it is unknown only whether an earlier attempt or something else has ended the grant.
-            case UNKNOWN -> ((ReleaseOutcome.Unknown) outcome).problem().code().equals("lost.release");
-            case MOVED, REFUSED -> false;
-        };
-    }
-
     /** Sends the release, and returns the outcome of this attempt. */
     CompletableFuture<ReleaseOutcome> send(HeldLock lock) {
         return client.release(open -> open.release(lock.releaseRequest()).thenApply(outcome -> {
@@ -58,7 +48,7 @@ final class Releases {
 
     private synchronized void answered(HeldLock lock, ReleaseOutcome outcome) {
         boolean wasRepeated = unconfirmed.remove(lock) != null;
-        if (isConfirmed(outcome)) {
+        if (outcome.showsGrantHasEnded()) {
             if (wasRepeated) {
                 log.write(() -> LOG.info("The release of {} is confirmed now.", lock));
             }

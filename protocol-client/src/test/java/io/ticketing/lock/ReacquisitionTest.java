@@ -10,6 +10,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.wire.KeepAliveProbe;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.Granted;
+import io.ticketing.wire.v03.reply.KeepAlive;
 import io.ticketing.wire.v03.reply.NotCurrent;
 import io.ticketing.wire.v03.reply.Released;
 import io.ticketing.wire.v03.reply.TimedOut;
@@ -87,6 +88,31 @@ class ReacquisitionTest {
 
         assertFails(next, LockException.Reason.BUSY);
         assertThat(server.requests()).doesNotContain(RELEASE);
+        assertThat(old.isHeld()).isTrue();
+    }
+
+    @Test
+    void theReplyToAnOlderProbeDoesNotShowThatTheAcquireIsQueued() {
+        server.reply(new KeepAlive());
+        server.advanceTime(ofSeconds(26));
+        assertThat(server.requests()).containsOnlyOnce(PROBE);
+        var next = reacquire(30);
+        server.reply(PROBED);
+        assertThat(server.requests()).doesNotContain(RELEASE);
+        handOver();
+
+        assertThat(next.resultNow().fencingToken()).isEqualTo(8);
+    }
+
+    @Test
+    void probesDoNotPileUpWhenTheAcquireIsResent() {
+        var _ = reacquire(30);
+        for (int i = 0; i < 2; i++) {
+            server.disconnect();
+            server.advanceTime(ofSeconds(1));
+        }
+
+        assertThat(server.requests()).containsExactly(acquire(), PROBE);
         assertThat(old.isHeld()).isTrue();
     }
 

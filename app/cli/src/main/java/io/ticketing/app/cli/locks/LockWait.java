@@ -98,14 +98,7 @@ final class LockWait implements AutoCloseable {
      * result is empty if the grant no longer exists.
      */
     Optional<String> stillLocked(Key key, long fencingToken, ReleaseOutcome outcome) {
-        boolean isGone =
-                switch (outcome) {
-                    case ReleaseOutcome.Released _, ReleaseOutcome.NotCurrent _, ReleaseOutcome.OtherKeySet _ -> true;
-                    case ReleaseOutcome.Unknown unknown ->
-                        unknown.problem().code().equals("lost.release");
-                    case ReleaseOutcome.Moved _, ReleaseOutcome.Refused _ -> false;
-                };
-        return isGone
+        return outcome.showsGrantHasEnded()
                 ? Optional.empty()
                 : Optional.of("The release is not confirmed, so " + key + " may stay locked until about "
                         + Formats.zonedDateTime(leaseEnd)
