@@ -3,6 +3,7 @@ rem Sets _java to the home of a Java 25, or explains how to install one. The arg
 rem If that Java includes JavaFX, _javafx is the argument that it needs.
 set "_java="
 set "_for=%~1"
+set "_lib=%~dp0"
 call :try "%~dp0..\runtime"
 if defined _java exit /b 0
 set "_home=%JAVA_HOME%\."
@@ -46,8 +47,11 @@ for /f "usebackq tokens=1,2 delims==" %%a in ("%~f1\release") do (
   if "%%a"=="MODULES" set _modules=%%b
 )
 set _javafx=
-if not %_modules%==%_modules:javafx=% set _javafx="@%~dp0javafx-modules.jvm"
-if exist "%~f1\lib\javafx.properties" set _javafx="@%~dp0javafx-modules.jvm"
+rem Only a short piece of the list is compared, because Wine has room for just 260 characters in a condition.
+set "_modules=%_modules:"=% javafx.none"
+set "_modules=%_modules:*javafx.=%"
+if not "%_modules:~0,4%"=="none" set _javafx="@%_lib%javafx-modules.jvm"
+if exist "%~f1\lib\javafx.properties" set _javafx="@%_lib%javafx-modules.jvm"
 rem JavaFX is not published for Windows on ARM, so a Java for ARM can open a window only if it includes JavaFX.
 if "%_for%"=="window" if %_processor%=="aarch64" if not defined _javafx exit /b 0
 if "%_version:~1,2%"=="25" set "_java=%~f1"
