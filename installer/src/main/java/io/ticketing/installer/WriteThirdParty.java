@@ -3,10 +3,10 @@ package io.ticketing.installer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Writes the list of shipped libraries with their licences and licence texts. It fails if a library states no licence
@@ -33,12 +33,12 @@ final class WriteThirdParty {
     private WriteThirdParty() {}
 
     public static void main(String[] arguments) throws IOException {
-        Path bill = Path.of(arguments[0]);
+        JsonNode bill = ThirdParty.read(Path.of(arguments[0]));
         Path directory = Files.createDirectories(Path.of(arguments[3]));
-        List<Library> libraries = ThirdParty.read(bill);
+        List<Library> libraries = ThirdParty.libraries(bill);
         String texts = texts(Path.of(arguments[1]), Path.of(arguments[2]));
         Files.writeString(directory.resolve("third-party.txt"), INTRODUCTION + list(libraries) + texts);
-        Files.copy(bill, directory.resolve("ticketing.cdx.json"), StandardCopyOption.REPLACE_EXISTING);
+        Files.writeString(directory.resolve("ticketing.cdx.json"), bill.toPrettyString());
     }
 
     private static String list(List<Library> libraries) {

@@ -70,6 +70,20 @@ class ThirdPartyTest {
     }
 
     @Test
+    void jLineHasItsRealLicenceInTheListAndInTheBill() throws Exception {
+        String guessed = component("jline", "{\"license\": {\"id\": \"BSD-4-Clause\"}}");
+
+        assertThat(write(guessed.replace("\"g\"", "\"org.jline\""))).contains("BSD-3-Clause");
+        assertThat(directory.resolve("doc/ticketing.cdx.json")).content().contains("BSD-3-Clause");
+        assertThat(write(guessed)).contains("BSD-4-Clause");
+    }
+
+    @Test
+    void aLibraryWithSeveralJarsIsListedOnce() throws Exception {
+        assertThat(write(MIT + "," + MIT)).containsOnlyOnce("g:a ");
+    }
+
+    @Test
     void ourOwnModulesAreNotListed() throws Exception {
         String ours = component("ticketing-app", "").replace("\"g\"", "\"io.ticketing\"");
         assertThat(write(ours + "," + component("other", "{\"license\": {\"id\": \"MIT\"}}")))
