@@ -92,6 +92,7 @@ class DeclarationsTest {
             textBlock =
                     """
             use: leader | "use" belongs to no entry
+            b:~  use: leader~  notes: [] | no nested values
             b:~  use: leeder | is not a use
             b:~  use: leader~  team: Sales | needs keys
             b c:~  use: leader | b c
