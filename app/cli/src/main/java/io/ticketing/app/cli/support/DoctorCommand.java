@@ -100,7 +100,9 @@ public final class DoctorCommand extends BaseCommand {
         }
         DoctorRequest request = profile == null ? typedRequest() : savedRequest(profile);
         List<DoctorResult> diagnoses = new Doctor(request, InstantSource.system()).examine();
-        Optional<DoctorResult> display = DisplayProblem.ofThisProcess().flatMap(DisplayProblem::asWarning);
+        // Scripts take the outcome in the JSON for the state of the servers, so the desktop must not change it.
+        Optional<DoctorResult> display =
+                json ? Optional.empty() : DisplayProblem.ofThisProcess().flatMap(DisplayProblem::asWarning);
         new DoctorReport(new Printer(out(), json))
                 .print(Stream.concat(diagnoses.stream(), display.stream()).toList());
         return exitCode(diagnoses);

@@ -102,6 +102,16 @@ class DoctorCommandTest {
     }
 
     @Test
+    @Tag("slow")
+    void theJsonDescribesOnlyTheServersWhateverTheDesktop(@TempDir Path folder) throws Exception {
+        String command = "ticketing doctor --json --timeout 60 -s " + address() + " -o " + observer();
+
+        assertThat(new Shell(folder).run("DISPLAY= WAYLAND_DISPLAY=wayland-0 " + command))
+                .contains(address())
+                .doesNotContain("this machine", "warned");
+    }
+
+    @Test
     void aFailedStepExitsWithCode6AndPrintsAdvice() {
         assertThat(run("doctor", TestPorts.next().toString())).isEqualTo(ExitCode.NO_CONNECTION.number());
         assertThat(out.toString()).contains("FAIL connection").contains("-> Start the server there");
