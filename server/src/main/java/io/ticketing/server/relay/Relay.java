@@ -109,15 +109,23 @@ public final class Relay implements AutoCloseable {
         }
     }
 
-    /** Passes on the replies that the servers have already sent, for two seconds at most, and closes everything. */
+    /**
+     * Stops accepting clients, and ends each connection after the replies that its server has already sent. It waits
+     * two seconds at most for those replies. Do not call it after {@link #close}.
+     */
+    public void drain() {
+        ports.stopAccepting();
+        thread().execute(() -> List.copyOf(pairs.values()).forEach(ConnectionPair::stop));
+        ports.awaitConnectionsClosed();
+    }
+
+    /** {@linkplain #drain Drains} the connections, and closes everything. */
     @Override
     public void close() {
         if (thread().isShuttingDown()) {
             return;
         }
-        ports.stopAccepting();
-        thread().execute(() -> List.copyOf(pairs.values()).forEach(ConnectionPair::stop));
-        ports.awaitConnectionsClosed();
+        drain();
         ports.close();
     }
 }

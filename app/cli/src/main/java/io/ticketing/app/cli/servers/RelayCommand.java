@@ -18,6 +18,7 @@ import io.ticketing.server.relay.table.RelayObserverPorts;
 import io.ticketing.server.relay.table.RelayTable;
 import io.ticketing.tls.ClientTls;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -39,6 +40,9 @@ import picocli.CommandLine.Option;
             "  ticketing relay --listen 127.0.0.1:6225,6226,6227 --server db1,db2,db3"
         })
 public final class RelayCommand extends BaseCommand {
+    /** Draining has a shorter limit of its own, so this one matters only if the relay's thread hangs. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
+
     private static final String ADDRESSES = "HOST:PORT[,...]";
 
     @Option(
@@ -134,9 +138,7 @@ public final class RelayCommand extends BaseCommand {
 
     private ExitCode runUntilStopped(Relay relay, List<RelayRoute> routes, RelayObserverPorts observers)
             throws InterruptedException {
-        // The hook halts the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
-        // The relay has nothing to save, and the operating system closes its connections.
-        Thread hook = new Thread(() -> ProcessOutput.halt(ExitCode.OK.number()), "ticketing-stop");
+        Thread hook = new Thread(() -> stop(relay), "ticketing-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             routes.forEach(route -> textOut().line("relaying to " + route.server() + " on " + route.listen()));
@@ -146,6 +148,22 @@ public final class RelayCommand extends BaseCommand {
                     ExitCode.BROKEN, "The relay has stopped, probably because it ran out of memory. Start it again.");
         } finally {
             Runtime.getRuntime().removeShutdownHook(hook);
+        }
+    }
+
+    /**
+     * Runs in the shutdown hook. A grant that stayed in the relay would lock its key for the whole lease. The hook halts
+     * the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
+     */
+    private static void stop(Relay relay) {
+        try {
+            Thread draining =
+                    Thread.ofPlatform().daemon().name("ticketing-close").start(relay::drain);
+            var _ = draining.join(DRAIN_TIMEOUT);
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        } finally {
+            ProcessOutput.halt(ExitCode.OK.number());
         }
     }
 }

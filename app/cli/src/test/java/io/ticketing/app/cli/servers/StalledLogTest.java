@@ -24,10 +24,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.slf4j.LoggerFactory;
 
 /** Tests processes whose standard output and standard error lead into one full pipe. */
 @Tag("clusters")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGTERM.")
 class StalledLogTest {
     private final HostPort address = TestPorts.next();
     private final HostPort observer = TestPorts.next();
