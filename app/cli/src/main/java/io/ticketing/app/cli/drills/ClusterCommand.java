@@ -30,6 +30,7 @@ public final class ClusterCommand extends BaseCommand {
     private LocalClusterOption option = new LocalClusterOption();
 
     private final AtomicBoolean stopping = new AtomicBoolean();
+    private volatile ExitCode exitCode = ExitCode.OK;
 
     @Override
     protected ExitCode run() throws InterruptedException {
@@ -48,7 +49,8 @@ public final class ClusterCommand extends BaseCommand {
         printConnectionInfo(plan, given.isEmpty());
         watchLeaders(plan);
         living.await();
-        return fail(ExitCode.BROKEN, "All nodes have exited. Their last output above shows why.");
+        exitCode = ExitCode.BROKEN;
+        return fail(exitCode, "All nodes have exited. Their last output above shows why.");
     }
 
     private void printConnectionInfo(ClusterPlan plan, boolean newIdentity) {
@@ -68,13 +70,13 @@ public final class ClusterCommand extends BaseCommand {
 
     /**
      * Runs in the shutdown hook. It halts the JVM itself, so that a requested stop exits with code 0 instead of 128 +
-     * the signal number.
+     * the signal number. The hook also runs when the command has ended by itself.
      */
     private void stop(LocalCluster cluster) {
         stopping.set(true);
         cluster.close();
         option.cleanUp(cluster.plan());
-        ProcessOutput.halt(ExitCode.OK.number(), () -> textOut().line("stopped"));
+        ProcessOutput.halt(exitCode.number(), () -> textOut().line("stopped"));
     }
 
     /** Prints a line when a node starts to serve or exits. */

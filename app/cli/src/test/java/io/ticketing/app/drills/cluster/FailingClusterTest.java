@@ -39,6 +39,25 @@ final class FailingClusterTest {
     }
 
     @Test
+    void theCommandFailsWhenAllItsNodesHaveDied() throws Exception {
+        int port = FreePorts.planOn(WireVersion.V0_4, directory).firstPort();
+        Process owner = NodeProcessLauncher.with(List.of("cluster", "--port", Integer.toString(port)))
+                .redirectErrorStream(true)
+                .start();
+        try {
+            assertThat(owner.inputReader().lines().anyMatch(line -> line.startsWith("clients of wire")))
+                    .isTrue();
+
+            owner.children().forEach(ProcessHandle::destroyForcibly);
+
+            assertThat(owner.inputReader().lines()).anyMatch(line -> line.contains("All nodes have exited."));
+            assertThat(owner.waitFor()).isEqualTo(10);
+        } finally {
+            owner.destroy();
+        }
+    }
+
+    @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a node.")
     void killingTheOwnerLeavesNeitherAPausedNodeNorData() throws Exception {
         int port = FreePorts.planOn(WireVersion.V0_4, directory).firstPort();
