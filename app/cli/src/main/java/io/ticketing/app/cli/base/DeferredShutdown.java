@@ -1,5 +1,6 @@
 package io.ticketing.app.cli.base;
 
+import io.ticketing.app.operations.platform.log.ProcessOutput;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -44,6 +45,7 @@ public final class DeferredShutdown implements AutoCloseable {
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
         }
+        ProcessOutput.finish();
     }
 
     @Override

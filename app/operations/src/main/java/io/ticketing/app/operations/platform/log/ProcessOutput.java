@@ -35,7 +35,7 @@ public final class ProcessOutput {
         if (!isInstalled) {
             isInstalled = true;
             System.setErr(new PrintStream(ERR.queued, true, System.err.charset()));
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(() -> {}), "ticketing-last-words"));
+            Runtime.getRuntime().addShutdownHook(new Thread(ProcessOutput::finish, "ticketing-last-words"));
         }
     }
 
@@ -84,6 +84,14 @@ public final class ProcessOutput {
         } finally {
             Runtime.getRuntime().halt(exitCode);
         }
+    }
+
+    /**
+     * Waits until the queued lines are written, or for {@link #EXIT_WAIT}. Shutdown hooks run side by side, so one that
+     * logs or waits for other work must call this at its end.
+     */
+    public static void finish() {
+        finish(() -> {});
     }
 
     private static void finish(Runnable lastWords) {
