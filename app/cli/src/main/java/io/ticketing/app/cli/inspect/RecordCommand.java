@@ -140,7 +140,7 @@ public final class RecordCommand extends BaseCommand {
         try (Observation observation = new Observation(
                         target,
                         ObserverSubscription.EVERYTHING,
-                        ObservedTable.overTcp(target),
+                        ObservedTable.overTcp(target, "ticketing record"),
                         System::nanoTime,
                         (_, _) -> {});
                 recorder) {

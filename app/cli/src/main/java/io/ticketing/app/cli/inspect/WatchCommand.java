@@ -47,6 +47,8 @@ import picocli.CommandLine.Option;
             "In the table: q quits, s changes the order, / filters."
         })
 public final class WatchCommand extends BaseCommand {
+    private static final String PROGRAM = "ticketing watch";
+
     private static final long EVALUATE_EVERY_MILLIS = 100;
 
     @Mixin
@@ -86,7 +88,7 @@ public final class WatchCommand extends BaseCommand {
         // Asking only for keys with waiters makes that snapshot smallest.
         ObserverSubscription wanted =
                 asLines ? filter.subscription(true).withContendedOnly() : filter.liveSubscription();
-        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted)) {
+        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted, PROGRAM)) {
             return asLines
                     ? eventPrinter().follow(observed, endAfter.seconds(), errors())
                     : new TerminalWatch(observed, filter, server.names(), errors()).run(endAfter.seconds());
@@ -119,7 +121,7 @@ public final class WatchCommand extends BaseCommand {
         try (Observation observation = new Observation(
                 target,
                 ObserverSubscription.EVERYTHING.withContendedOnly(),
-                ObservedTable.overTcp(target),
+                ObservedTable.overTcp(target, PROGRAM),
                 System::nanoTime,
                 (state, changes) -> analysis.accept(state, changes, System.nanoTime()))) {
             return watch(observation, judge);

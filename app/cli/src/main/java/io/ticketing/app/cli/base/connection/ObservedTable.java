@@ -35,7 +35,7 @@ import java.util.function.Predicate;
  * while its thread calls a method that waits for updates from the server.
  */
 public final class ObservedTable implements AutoCloseable {
-    /** The name by which servers know the commands. */
+    /** The name by which servers know the commands that end by themselves. */
     static final String PROGRAM = "ticketing command line";
 
     private static final long POLL_MILLIS = 50;
@@ -78,14 +78,27 @@ public final class ObservedTable implements AutoCloseable {
 
     /** Starts to observe this server or cluster over TCP, with its tunnel, TLS settings and observer token. */
     public static ObservedTable at(Target target, ObserverSubscription subscription) {
-        return new ObservedTable(target, subscription, overTcp(target), System::nanoTime);
+        return at(target, subscription, PROGRAM);
+    }
+
+    /** Starts to observe under a name of its own. See {@link #overTcp(Target, String)}. */
+    public static ObservedTable at(Target target, ObserverSubscription subscription, String program) {
+        return new ObservedTable(target, subscription, overTcp(target, program), System::nanoTime);
     }
 
     /** Returns the factory with which commands open observer connections to the nodes of this server or cluster. */
     public static ObserveOnlyConnections.SessionOpener overTcp(Target target) {
+        return overTcp(target, PROGRAM);
+    }
+
+    /**
+     * Returns the factory for a command that runs until it is stopped. Such a command needs a name of its own, because
+     * forgotten copies of it would otherwise displace the other commands from a full observer port.
+     */
+    public static ObserveOnlyConnections.SessionOpener overTcp(Target target, String program) {
         ObserveOnlyConnections.SessionOpener network = (node, subscription, signals) -> new TunnelledSession(
                 SharedTunnel.join(target.tunnel()),
-                target.observerOptions(node, PROGRAM),
+                target.observerOptions(node, program),
                 subscription,
                 signals,
                 _ -> {});
