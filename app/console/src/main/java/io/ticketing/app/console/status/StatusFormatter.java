@@ -49,7 +49,10 @@ final class StatusFormatter {
 
     /** Returns a few words on the most important problem that {@link #details} explains, or an empty string. */
     String warning(ConsoleState state) {
-        if (state.client() instanceof ConnectionState.Waiting || state.client() instanceof ConnectionState.Rejected) {
+        if (state.client() instanceof ConnectionState.Waiting) {
+            return texts.text("warning.reconnecting");
+        }
+        if (state.client() instanceof ConnectionState.Rejected) {
             return texts.text("warning.client");
         }
         return isOffsetLarge(state.facts()) ? texts.text("warning.offset") : "";

@@ -48,7 +48,7 @@ class StatusFormatterTest {
     void anUnreachableClientPortIsAWarningWithItsReasonInTheDetails() {
         store.dispatch(new Action.ClientChanged(TARGET, new ConnectionState.Waiting(HostPort.DEFAULT, "No route.", 0)));
 
-        assertThat(formatter.warning(store.state())).isEqualTo("Cannot send requests");
+        assertThat(formatter.warning(store.state())).isEqualTo("Reconnecting for requests");
         assertThat(formatter.details(store.state())).contains("No route.");
     }
 
