@@ -65,7 +65,7 @@ public final class LiveConsole implements AutoCloseable {
     private final ConnectViewModel servers;
     private final Drills drills;
     private final IntentRunner runner;
-    private final Consumer<Intent> intentsOfWindow;
+    private final LeaveConfirmation intentsOfWindow;
     private final NodeRecall recall;
     private @Nullable Parts parts;
 
@@ -135,6 +135,11 @@ public final class LiveConsole implements AutoCloseable {
         runner.run(intent);
     }
 
+    private void stopLocalCluster() {
+        drills.lab().stop();
+        run(new Intent.Disconnect());
+    }
+
     /** Builds the window on a stage that is not shown yet. */
     public void setUp(Stage stage, Consumer<Profile> openInNewWindow) {
         ReplayWindowFactory replays = new ReplayWindowFactory(
@@ -161,6 +166,7 @@ public final class LiveConsole implements AutoCloseable {
                 names,
                 environment.documents(),
                 intentsOfWindow,
+                () -> intentsOfWindow.confirm(this::stopLocalCluster),
                 WindowClocks.live(nanoTime),
                 shared.worker(),
                 FxBridge::later,

@@ -69,6 +69,7 @@ record ReplayWindowFactory(
                 new ServerNames(environment.hostNames().get()),
                 environment.documents(),
                 intent -> execute(intent, replay),
+                () -> {},
                 new WindowClocks(replay::nowNanos, nanoTime),
                 worker,
                 FxBridge::later,

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
  * @param names the services that the displayed keys and addresses belong to
  * @param documents the directory for files that are saved without asking for a location
  * @param intents executes the operator's commands, such as connect or release
+ * @param stopLocalCluster stops the cluster that this process has started, and disconnects from it
  * @param worker filters and sorts the keys
  * @param fx runs tasks on the JavaFX thread
  * @param owners generates the owner of each acquire request
@@ -46,6 +47,7 @@ public record ConsoleServices(
         ServerNames names,
         Path documents,
         Consumer<Intent> intents,
+        Runnable stopLocalCluster,
         WindowClocks clocks,
         Executor worker,
         Executor fx,
@@ -67,6 +69,7 @@ public record ConsoleServices(
                 names,
                 documents,
                 intent -> intents.accept(intent.to(shown.get())),
+                stopLocalCluster,
                 clocks,
                 worker,
                 fx,

@@ -31,15 +31,21 @@ public final class LeaveConfirmation implements Consumer<Intent> {
 
     @Override
     public void accept(Intent intent) {
-        long waits = closesConnections(intent)
-                ? state.get().requests().stream()
-                        .filter(RequestEntry::isWaiting)
-                        .count()
-                : 0;
-        if (waits == 0) {
-            intents.accept(intent);
+        if (closesConnections(intent)) {
+            confirm(() -> intents.accept(intent));
         } else {
-            ask(intent, waits);
+            intents.accept(intent);
+        }
+    }
+
+    /** Runs an action that ends the connections: at once if no request waits, and otherwise if the operator agrees. */
+    public void confirm(Runnable leave) {
+        long waits =
+                state.get().requests().stream().filter(RequestEntry::isWaiting).count();
+        if (waits == 0) {
+            leave.run();
+        } else {
+            ask(leave, waits);
         }
     }
 
@@ -50,12 +56,12 @@ public final class LeaveConfirmation implements Consumer<Intent> {
                 || intent instanceof Intent.StartLocalCluster;
     }
 
-    private void ask(Intent intent, long waits) {
+    private void ask(Runnable leave, long waits) {
         ConsoleDialog dialog = new ConsoleDialog(owner.get(), "leave-dialog", texts.text("leave.title"));
         dialog.setContent(WIDTH, Labels.paragraph(texts.text("leave.text", waits)));
         TypingGuard.protect(dialog.addAction("leave-confirm", texts.text("leave.confirm"), () -> {
             dialog.close();
-            intents.accept(intent);
+            leave.run();
         }));
         dialog.show(dialog.addCancel("leave-stay", texts.text("leave.stay")));
     }

@@ -89,6 +89,7 @@ final class ViewFactory {
                         Optional.of(services.drill()).filter(_ -> !services.isReplay()),
                         services::now,
                         services.intents(),
+                        services.stopLocalCluster(),
                         connect));
 
         if (!services.isReplay()) {

@@ -70,7 +70,7 @@ public final class ClusterView extends BorderPane implements View {
     private final Consumer<Intent> intents;
     private final EmptyView nothing = new EmptyView(MaterialDesignS.SERVER_NETWORK, texts, "empty.none");
     private final FlowPane starts = new FlowPane(8, 8);
-    private final Button stop = Buttons.of("lab-stop", texts.text("stop"), this::stopLab);
+    private final Button stop;
     private final Button kill = Buttons.of("lab-kill-leader", texts.text("kill"), this::killLeader);
     private final LanesPane lanes;
     private final Optional<DrillBanner> banner;
@@ -98,6 +98,7 @@ public final class ClusterView extends BorderPane implements View {
      *
      * @param drills the model of drills; empty while an earlier time or a recording is shown, where no drill can run
      * @param now supplies the displayed time
+     * @param stopLab stops the local cluster and disconnects from it
      * @param connect opens the view for choosing a server
      */
     public ClusterView(
@@ -105,15 +106,16 @@ public final class ClusterView extends BorderPane implements View {
             Optional<DrillViewModel> drills,
             Supplier<ClockMapping> now,
             Consumer<Intent> intents,
+            Runnable stopLab,
             Runnable connect) {
         this.nodes = nodes;
         this.drills = drills;
         this.now = now;
         this.intents = intents;
         this.lanes = new LanesPane(nodes, now);
+        this.stop = TypingGuard.protect(Buttons.of("lab-stop", texts.text("stop"), stopLab));
         kill.getStyleClass().add("danger-button");
         TypingGuard.protect(kill);
-        TypingGuard.protect(stop);
         this.banner = drills.map(DrillBanner::new);
         this.newest = newestResult();
         this.nodesPane = new NodesPane(nodes, () -> now.get().nowNanos());
@@ -191,11 +193,6 @@ public final class ClusterView extends BorderPane implements View {
 
     private void killLeader() {
         lab().ifPresent(there -> livingLeader().ifPresent(slot -> there.inject(Fault.SIGKILL, slot)));
-    }
-
-    private void stopLab() {
-        lab().ifPresent(Lab::stop);
-        intents.accept(new Intent.Disconnect());
     }
 
     @Override

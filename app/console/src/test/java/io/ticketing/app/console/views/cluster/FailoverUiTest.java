@@ -92,6 +92,7 @@ class FailoverUiTest {
                 Optional.of(model),
                 () -> new ClockMapping(now.get(), ClusterObservations.NOON_MILLIS + now.get() / 1_000_000),
                 intents::add,
+                drills.lab::stop,
                 () -> {});
         stage.setScene(new Scene(view, 1_154, 700));
         Theming.apply(stage.getScene(), Settings.Theme.LIGHT, 100);
