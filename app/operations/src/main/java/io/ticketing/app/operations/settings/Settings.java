@@ -69,7 +69,7 @@ public record Settings(
         /** The zoom level that the interface was designed for. */
         public static final int DEFAULT_PERCENT = 100;
         /** The available zoom levels. */
-        public static final List<Integer> PERCENTS = List.of(DEFAULT_PERCENT, 110, 125, 150, 175, 200);
+        public static final List<Integer> PERCENTS = List.of(90, DEFAULT_PERCENT, 110, 125, 150, 175, 200);
         /** The default settings. */
         public static final DisplaySettings DEFAULT =
                 new DisplaySettings(Language.SYSTEM, DEFAULT_PERCENT, Motion.SYSTEM);
