@@ -228,6 +228,16 @@ class TypingUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void aHeldControlEnterDoesNotAlsoConfirmTheDialogThatThePaletteOpens() {
+        select(HELD);
+        robot.push(KeyCode.CONTROL, KeyCode.K).write("force release");
+        robot.interact(() -> Keystrokes.holdControlEnter(3));
+
+        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isFalse();
+        assertNothingWasSent();
+    }
+
+    @Test
     void leavingTheServerAsksBeforeItCancelsAWait() throws IOException {
         robot.clickOn("#server-menu").clickOn("#server-disconnect");
         Screenshots.save("leave-dialog", robot.lookup("#leave-dialog").query());
@@ -276,6 +286,8 @@ class TypingUiTest extends ConsoleTestBase {
         assertThat(robot.lookup("#key-filter").queryTextInputControl().getText())
                 .isEqualTo("~".repeat(keys.size()));
         assertThat(console.keeper.current().comfort().percent()).isEqualTo(100);
+        robot.push(KeyCode.CONTROL, KeyCode.MINUS);
+        assertThat(console.keeper.current().comfort().percent()).isEqualTo(90);
         assertThat(onFx(() -> Buttons.of("key", "Release my_lock", () -> {}).isMnemonicParsing()))
                 .isFalse();
         assertNothingWasSent();

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.testing;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import javafx.event.Event;
@@ -27,6 +28,14 @@ public final class Keystrokes {
         strike(code, character, true);
     }
 
+    /** Holds Ctrl+Enter until the keyboard has reported the given number of presses. */
+    public static void holdControlEnter(int presses) {
+        for (int i = 0; i <= presses; i++) {
+            EventType<KeyEvent> type = i < presses ? KeyEvent.KEY_PRESSED : KeyEvent.KEY_RELEASED;
+            send(new KeyEvent(type, "", "", KeyCode.ENTER, false, true, false, false));
+        }
+    }
+
     private static KeyCode codeOf(char letter) {
         return switch (letter) {
             case ' ' -> KeyCode.SPACE;
@@ -42,19 +51,17 @@ public final class Keystrokes {
     }
 
     private static void strike(KeyCode code, String character, boolean isAltGr) {
-        send(KeyEvent.KEY_PRESSED, code, character, isAltGr);
-        send(KeyEvent.KEY_TYPED, code, character, isAltGr);
-        send(KeyEvent.KEY_RELEASED, code, character, isAltGr);
+        for (EventType<KeyEvent> type : List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_TYPED, KeyEvent.KEY_RELEASED)) {
+            send(new KeyEvent(type, character, character, code, false, isAltGr, isAltGr, false));
+        }
     }
 
-    private static void send(EventType<KeyEvent> type, KeyCode code, String character, boolean isAltGr) {
+    private static void send(KeyEvent event) {
         Scene scene = Window.getWindows().stream()
                 .filter(Stage.class::isInstance)
                 .toList()
                 .getLast()
                 .getScene();
-        Event.fireEvent(
-                scene.getFocusOwner() == null ? scene : scene.getFocusOwner(),
-                new KeyEvent(type, character, character, code, false, isAltGr, isAltGr, false));
+        Event.fireEvent(scene.getFocusOwner() == null ? scene : scene.getFocusOwner(), event);
     }
 }

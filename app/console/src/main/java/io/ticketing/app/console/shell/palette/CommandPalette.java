@@ -15,6 +15,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -48,6 +49,8 @@ public final class CommandPalette {
 
     private boolean runsWhenFound;
 
+    private boolean isConfirming;
+
     /**
      * Creates a closed palette.
      *
@@ -75,6 +78,7 @@ public final class CommandPalette {
         backdrop.getStyleClass().add("palette-backdrop");
         backdrop.setManaged(false);
         backdrop.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+        backdrop.addEventFilter(KeyEvent.KEY_RELEASED, this::released);
         backdrop.setOnMouseClicked(event -> {
             if (backdrop.equals(event.getTarget())) {
                 dismiss();
@@ -160,12 +164,13 @@ public final class CommandPalette {
     }
 
     private void pressed(KeyEvent event) {
+        isConfirming = Shortcut.CONFIRM.matches(event);
         switch (event.getCode()) {
             case DOWN -> found.getSelectionModel().selectNext();
             case UP -> found.getSelectionModel().selectPrevious();
             case ENTER -> {
-                runsWhenFound = found.getItems().isEmpty();
-                if (!isGuarded() || Shortcut.CONFIRM.matches(event)) {
+                runsWhenFound = found.getItems().isEmpty() && !isConfirming;
+                if (!isGuarded() && !isConfirming) {
                     run();
                 }
             }
@@ -177,6 +182,14 @@ public final class CommandPalette {
         }
         found.scrollTo(Math.max(0, found.getSelectionModel().getSelectedIndex() - LINES_ABOVE));
         event.consume();
+    }
+
+    /** Confirms only now, because a held key repeats, and would also confirm the dialog that the command opens. */
+    private void released(KeyEvent event) {
+        if (isConfirming && event.getCode() == KeyCode.ENTER) {
+            isConfirming = false;
+            run();
+        }
     }
 
     private void clicked(MouseEvent event) {
