@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * token from {@link TaskLease#current()}. This class is thread-safe.
  *
  * <p>If a task ends within {@code lockAtLeastFor}, its lock is {@linkplain HeldLock#reacquire exchanged} for one whose
- * lease is the rest of that time, rounded up to whole seconds. That lease ends by itself, even if the program exits. If
- * the exchange fails, a warning is logged, and the old lock is released after that time if the program still runs.
+ * lease is a little longer than the rest of that time. The lock is released when that time is over, and if the program
+ * has exited by then, its lease ends by itself. If the exchange fails, a warning is logged, and the old lock is kept.
  *
  * <p>The service cannot extend a lease. {@code LockExtender} therefore throws {@link UnsupportedOperationException},
  * and this class does not implement {@code ExtensibleLockProvider}, which {@code KeepAliveLockProvider} needs.
@@ -32,6 +32,11 @@ public final class TicketingLockProvider implements LockProvider {
     private static final Logger LOG = LoggerFactory.getLogger(TicketingLockProvider.class);
     /** A new lease is rounded up to this unit, so it cannot save less. */
     private static final Duration LEASE_UNIT = Duration.ofSeconds(1);
+    /**
+     * How long the lease outlasts {@code lockAtLeastFor}, so that a running program's release arrives before the lease
+     * ends. To alerts and to the diagnosis, a lease that expires looks like a holder that hangs.
+     */
+    private static final Duration RELEASE_MARGIN = Duration.ofMillis(250);
 
     private final Locks locks;
     private final String keyPrefix;
@@ -96,15 +101,17 @@ public final class TicketingLockProvider implements LockProvider {
             Duration rest = rest();
             if (rest.isZero()) {
                 release(lock);
-            } else if (excess.compareTo(LEASE_UNIT) > 0) {
+            } else if (excess.compareTo(LEASE_UNIT.plus(RELEASE_MARGIN)) > 0) {
                 shorten(lock, rest, excess);
+            } else if (excess.compareTo(RELEASE_MARGIN) >= 0) {
+                releaseAfterTheRest(lock);
             }
         }
 
         private void shorten(HeldLock lock, Duration rest, Duration excess) {
             Instant leaseEnd = Instant.now().plus(rest).plus(excess).truncatedTo(ChronoUnit.SECONDS);
             try {
-                var unused = lock.reacquire(rest);
+                releaseAfterTheRest(lock.reacquire(rest.plus(RELEASE_MARGIN)));
             } catch (LockException failed) {
                 recover(lock, failed, leaseEnd);
             }

@@ -13,6 +13,7 @@ import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
@@ -91,6 +92,10 @@ final class LockServer implements AutoCloseable {
                             .join())
                     .isEqualTo(new ReleaseOutcome.Released());
         }
+    }
+
+    long timesOf(MatrixRow row) {
+        return read(it -> it.rowCounts().of(row));
     }
 
     int keyCount() {

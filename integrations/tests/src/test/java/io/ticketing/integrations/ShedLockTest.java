@@ -11,6 +11,7 @@ import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
 import io.ticketing.protocol.ClientToken;
+import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.shedlock.TaskLease;
@@ -74,7 +75,7 @@ class ShedLockTest {
 
     private void assertKeptForAMinute(String key) {
         // The lease is rounded up, and is shorter only if a busy machine has taken whole seconds over the task.
-        assertThat(server.leaseOf(key)).isBetween(ofSeconds(50), ofSeconds(60));
+        assertThat(server.leaseOf(key)).isBetween(ofSeconds(50), ofSeconds(61));
     }
 
     @ParameterizedTest
@@ -101,13 +102,21 @@ class ShedLockTest {
     }
 
     @Test
+    void anApplicationThatKeepsRunningReleasesItsKeyInsteadOfLettingItExpire() {
+        long before = server.timesOf(MatrixRow.R2);
+        run(here, task("brief", ofMillis(300)), () -> {});
+
+        await().until(() -> server.timesOf(MatrixRow.R2) == before + 1);
+    }
+
+    @Test
     void theNewLeaseNeverEndsBeforeLockAtLeastFor() {
         Duration atLeast = ofMillis(60_900);
         long start = System.nanoTime();
         run(here, task("report", atLeast), () -> {});
         Duration rest = atLeast.minusNanos(System.nanoTime() - start);
 
-        assertThat(server.leaseOf("jobs:report")).isBetween(rest, ofSeconds(61));
+        assertThat(server.leaseOf("jobs:report")).isBetween(rest, ofSeconds(62));
     }
 
     @Test
