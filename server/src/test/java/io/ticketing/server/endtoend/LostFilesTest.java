@@ -35,7 +35,7 @@ class LostFilesTest {
     @TempDir
     private Path folder;
 
-    private enum Accident {
+    enum Accident {
         MOVED,
         REPLACED_BY_A_COPY,
         OPEN_SEGMENT_DELETED

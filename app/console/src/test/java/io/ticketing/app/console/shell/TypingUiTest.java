@@ -46,8 +46,21 @@ class TypingUiTest extends ConsoleTestBase {
     private static final String AWAITED = "report:daily";
 
     /** T and F come last, because they lead out of the Keys view. */
-    private static final String TEXT = " \norder\n warehouse:7, cancel 12\n\t \t\n\t\n \177\n\b\033 \n"
-            + "abcdeghijklmnopqrsuvwxyz 0123456789\nf \n\t \n\t \n\033t \n";
+    private static final String TEXT =
+            """
+            \s
+            order
+             warehouse:7, cancel 12
+            \t \t
+            \t
+             \177
+            \b\033\s
+            abcdeghijklmnopqrsuvwxyz 0123456789
+            f\s
+            \t\s
+            \t\s
+            \033t\s
+            """;
 
     /** These buttons would reach a typed address or file, a browser or a port. None of them sends an intent. */
     private static final Set<String> LEFT_ALONE =

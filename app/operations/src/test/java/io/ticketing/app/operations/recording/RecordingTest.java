@@ -262,7 +262,7 @@ class RecordingTest {
         }
     }
 
-    private enum Accident {
+    enum Accident {
         DELETED,
         FOLDER_MOVED,
         ROTATED,

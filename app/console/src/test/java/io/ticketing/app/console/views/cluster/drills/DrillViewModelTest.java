@@ -57,6 +57,7 @@ class DrillViewModelTest {
     @Test
     void aResultOfAnotherProcessJoinsTheListOfAnOpenConsole() {
         DrillRecord own = DrillStories.storedRecord(2, 0, 900);
+        // The later result comes first, although the clock was set back in between.
         DrillRecord theirs = DrillStories.storedRecord(1, 0, 800);
         DrillResults command = new DrillResults();
         List.of(command, drills.results()).forEach(each -> each.keepBeside(folder.resolve("settings.json")));
@@ -67,7 +68,7 @@ class DrillViewModelTest {
         model.refreshResults(1);
         assertThat(model.results()).containsExactly(own);
         model.refreshResults(TimeUnit.SECONDS.toNanos(2));
-        assertThat(model.results()).containsExactly(own, theirs);
+        assertThat(model.results()).containsExactly(theirs, own);
     }
 
     @Test
