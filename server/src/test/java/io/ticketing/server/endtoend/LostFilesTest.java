@@ -133,7 +133,8 @@ class LostFilesTest {
 
     @Test
     void smallFilesAreWrittenAgainWithoutAStop() throws IOException {
-        String small = "node.txt|node.lock|raft-meta|raft-meta.conf|term-ceiling|member-addresses|reserve|grant-ages|sm";
+        String small =
+                "node.txt|node.lock|raft-meta|raft-meta.conf|term-ceiling|member-addresses|reserve|grant-ages|sm";
         try (TicketingServer server = start();
                 RawSocket client = client(server)) {
             client.exchange(Frames.acquire(0, 600, 7, "held"), Frames.granted(1, 7, "held"));
