@@ -23,7 +23,7 @@ class ObserverNamesTest {
     }
 
     private static String nameOf(String... command) throws IOException {
-        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port.setSoTimeout(60_000);
             Stream<String> where = Stream.of("--observer=127.0.0.1:" + port.getLocalPort());
             try (var _ = new RunningCommand(

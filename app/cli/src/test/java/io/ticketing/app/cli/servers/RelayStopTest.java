@@ -23,7 +23,7 @@ class RelayStopTest {
     @Test
     void aGrantThatIsOnItsWayArrivesAfterSigterm() throws Exception {
         HostPort address = TestPorts.next();
-        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Process relay = ChildJvm.of(Main.class)
                     .process(
                             "relay",

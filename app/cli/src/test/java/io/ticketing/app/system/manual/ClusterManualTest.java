@@ -68,6 +68,7 @@ final class ClusterManualTest {
     }
 
     @Test
+    @Tag("failures")
     void aServerOfTheFirstReleaseBecomesAClusterWithAWarningAndAGapInItsTokens() throws Exception {
         use(Release.FIRST);
         follow(ONE_SERVER, 0);
@@ -181,6 +182,7 @@ final class ClusterManualTest {
     }
 
     @Test
+    @Tag("failures")
     void consecutiveTokensStayShortOverAnUpgrade() throws Exception {
         use(Release.FIRST);
         shell.run("export TICKETING_CONSECUTIVE_TOKENS=true");

@@ -116,7 +116,7 @@ class ExamplesTest extends ExampleFixture {
     }
 
     private void aimAt(Target target) {
-        if (arguments.getFirst().equals("doctor")) {
+        if (arguments.getFirst().equals("doctor") && !arguments.contains("--server")) {
             arguments.subList(1, Math.min(2, arguments.size())).clear();
             arguments.add(1, target.clientText());
         } else if (arguments.contains("--profile")) {
