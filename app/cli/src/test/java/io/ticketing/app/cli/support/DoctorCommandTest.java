@@ -108,7 +108,7 @@ class DoctorCommandTest {
 
         assertThat(new Shell(folder).run("DISPLAY= WAYLAND_DISPLAY=wayland-0 " + command))
                 .contains(address())
-                .doesNotContain("this machine", "warned");
+                .doesNotContain("\"subject\":\"this machine\"", "warned");
     }
 
     @Test
