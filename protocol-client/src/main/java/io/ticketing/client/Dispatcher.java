@@ -177,13 +177,15 @@ final class Dispatcher implements SessionEvents {
             pending.decline(rejected.refusal());
             return;
         }
-        // If a node has rejected the client, report that and not the missing connection. That node may be the leader or
-        // the only node that is up.
+        // What a node has answered says more than the closed port of the node that happened to be tried last.
         reconnector
                 .missingLeader()
                 .ifPresentOrElse(
                         leader -> declineAsMoved(pending, leader, leader.address()),
-                        () -> pending.decline(reconnector.nodeRejection().orElseGet(this::noConnection)));
+                        () -> pending.decline(reconnector
+                                .nodeRejection()
+                                .or(pending::withoutLeader)
+                                .orElseGet(this::noConnection)));
     }
 
     private static void declineAsMoved(PendingRequest pending, NodeName leader, Optional<HostPort> address) {
@@ -271,6 +273,7 @@ final class Dispatcher implements SessionEvents {
     /** Retries the request until its deadline, which is safe because the node did not execute it. */
     @Override
     public void notServed(PendingRequest pending, Refusal refusal) {
+        pending.noteAnswer(refusal);
         if (options.retry() && !isClosedFor(pending) && pending.deadlineNanos() - runtime.now() > 0) {
             pausing.add(pending);
             after(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS), pending, () -> resume(pending));
@@ -294,6 +297,7 @@ final class Dispatcher implements SessionEvents {
 
     @Override
     public void moved(PendingRequest pending, SessionEnd.Redirected redirected) {
+        pending.noteAnswer(refusalAfter(redirected));
         redirect(pending, redirected);
     }
 
@@ -337,6 +341,7 @@ final class Dispatcher implements SessionEvents {
     }
 
     private void unanswered(PendingRequest pending, SessionEnd end) {
+        pending.noteAnswer(refusalAfter(end));
         if (end.mayHaveExecuted()) {
             pending.markReplyLost(runtime.now());
         }

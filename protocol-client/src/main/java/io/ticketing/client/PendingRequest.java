@@ -17,6 +17,7 @@ abstract sealed class PendingRequest permits PendingAcquire, PendingRelease {
 
     private final SendCondition condition;
     private boolean replyLost;
+    private @Nullable Refusal withoutLeader;
     private @Nullable Future<?> timer;
 
     PendingRequest(WireTap tap) {
@@ -106,4 +107,14 @@ abstract sealed class PendingRequest permits PendingAcquire, PendingRelease {
     abstract void completeUnknown(Problem what);
 
     abstract CompletableFuture<?> future();
+
+    /** Notes why a node has not served this request. */
+    void noteAnswer(Refusal refusal) {
+        withoutLeader = refusal.reason() == Refusal.Reason.NO_LEADER ? refusal : null;
+    }
+
+    /** Returns the answer of the last node that got this request, if that node could not lead it to a leader. */
+    Optional<Refusal> withoutLeader() {
+        return Optional.ofNullable(withoutLeader);
+    }
 }

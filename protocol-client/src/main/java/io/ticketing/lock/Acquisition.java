@@ -53,23 +53,19 @@ final class Acquisition {
     private final Key key;
     private final long waitNanos;
     private final int leaseSeconds;
-    private final Optional<Thread> caller;
+    private final Acquirer acquirer;
     private final long startNanos;
 
     private volatile boolean hasAskedAfterWait;
 
-    /**
-     * Creates an acquisition that has not started yet.
-     *
-     * @param caller the thread that blocks for the lock, or empty for an asynchronous acquire
-     */
-    Acquisition(LockConnection connection, Key key, Duration wait, Duration lease, Optional<Thread> caller) {
+    /** Creates an acquisition that has not started yet. */
+    Acquisition(LockConnection connection, Key key, Duration wait, Duration lease, Acquirer acquirer) {
         this.connection = connection;
         this.result = new PolledFuture<>(connection.grantPolling);
         this.key = key;
         this.waitNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(wait));
         this.leaseSeconds = secondsRoundedUp(checkedLease(lease).toNanos());
-        this.caller = caller;
+        this.acquirer = acquirer;
         this.startNanos = connection.clock.nanoTime();
     }
 
@@ -249,13 +245,14 @@ final class Acquisition {
     }
 
     private void granted(long fencingToken, LeaseEstimate estimate) {
-        HeldLock held = new HeldLock(connection, key, fencingToken, Duration.ofSeconds(leaseSeconds), estimate);
+        HeldLock held =
+                new HeldLock(connection, key, fencingToken, Duration.ofSeconds(leaseSeconds), estimate, acquirer);
         if (!estimate.isUsable()) {
             held.releaseUnused();
             replaceStale(held);
             return;
         }
-        connection.holders.add(held, caller);
+        connection.holders.add(held);
         if (!result.complete(Optional.of(held))) {
             held.releaseUnused();
         }
@@ -297,7 +294,8 @@ final class Acquisition {
                 failure(
                         key,
                         LockException.Reason.UNKNOWN,
-                        ((AcquireOutcome.Unknown) outcome).what() + " The key may stay held until the lease ends.");
+                        // The cause comes last, because it may end with a system's message that has no full stop.
+                        "The key may stay held until the lease ends. " + ((AcquireOutcome.Unknown) outcome).what());
             case MOVED ->
                 failure(
                         key,

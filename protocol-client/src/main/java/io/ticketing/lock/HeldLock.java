@@ -25,8 +25,19 @@ import org.jspecify.annotations.Nullable;
  * released after its {@link Locks} instance was closed.
  */
 public final class HeldLock implements AutoCloseable {
-    /** Completes when the release request has been passed to the client. */
-    final CompletableFuture<@Nullable Void> releaseBegun;
+    /** Completes when the release request has been passed to the client, or a new grant has replaced this one. */
+    final CompletableFuture<@Nullable Void> handedBack = new CompletableFuture<>();
+
+    /** Is false while the lock only keeps its key after a reacquire that counted as a release. */
+    volatile boolean delaysClosing = true;
+
+    /** When the grant arrived, by the monotonic clock. */
+    final long grantNanos;
+
+    final HoldWarnings warnings;
+
+    /** Only {@link #letExpire} changes it. */
+    volatile Acquirer acquirer;
 
     private final LockConnection connection;
     private final Scheduler scheduler;
@@ -34,6 +45,7 @@ public final class HeldLock implements AutoCloseable {
     private final long fencingToken;
     private final Duration lease;
     private final LeaseEstimate estimate;
+    private final long nanosLeftAtGrant;
     private final long monotonicEndNanos;
     private final long latestEndNanos;
     private final AtomicBoolean isReleaseDue = new AtomicBoolean(true);
@@ -42,27 +54,25 @@ public final class HeldLock implements AutoCloseable {
 
     private final CompletableFuture<@Nullable Void> lost = new CompletableFuture<>();
 
-    HeldLock(LockConnection connection, Key key, long fencingToken, Duration lease, LeaseEstimate estimate) {
-        this(connection, key, fencingToken, lease, estimate, new CompletableFuture<>());
-    }
-
-    private HeldLock(
+    HeldLock(
             LockConnection connection,
             Key key,
             long fencingToken,
             Duration lease,
             LeaseEstimate estimate,
-            CompletableFuture<@Nullable Void> releaseBegun) {
-        this.releaseBegun = releaseBegun;
+            Acquirer acquirer) {
         this.connection = connection;
         this.scheduler = connection.scheduler;
         this.key = key;
         this.fencingToken = fencingToken;
         this.lease = lease;
         this.estimate = estimate;
-        long now = scheduler.nanoTime();
-        this.monotonicEndNanos = now + estimate.remaining().toNanos();
-        this.latestEndNanos = now + lease.toNanos();
+        this.acquirer = acquirer;
+        this.grantNanos = scheduler.nanoTime();
+        this.nanosLeftAtGrant = estimate.remaining().toNanos();
+        this.monotonicEndNanos = grantNanos + nanosLeftAtGrant;
+        this.latestEndNanos = grantNanos + lease.toNanos();
+        this.warnings = new HoldWarnings(this, connection);
     }
 
     /** Returns the key that was requested. */
@@ -118,6 +128,48 @@ public final class HeldLock implements AutoCloseable {
         var unused = lost.thenRun(() -> scheduler.callBack(action));
         new Alarm(0, () -> lost.complete(null)).start();
         return this;
+    }
+
+    /**
+     * Gives this lock a limit of its own in place of the one from {@link Locks#warnOfHoldsLongerThan}, for example for
+     * a leader or a long job. The limit also applies to the locks that {@link #reacquire} returns.
+     *
+     * @param limit the time since the grant. With the length of the lease or more, only the end of the lease is logged.
+     *     Zero turns both warnings off
+     * @return this lock
+     * @throws IllegalArgumentException if the limit is negative
+     */
+    public HeldLock warnIfHeldLongerThan(Duration limit) {
+        warnings.setOwnLimit(HoldWarnings.checkedLimit(limit));
+        return this;
+    }
+
+    /**
+     * Declares that no work runs under this lock and that its lease may end without a release, as with a marker against
+     * duplicates. The library then logs no warning about the length of this hold, or of those that {@link #reacquire}
+     * returns. Nothing else changes: the lock is still listed, runs its callbacks, and can be released.
+     *
+     * @return this lock
+     */
+    public HeldLock letExpire() {
+        warnings.letExpire();
+        // A program can have millions of markers, and no warning will need their stacks.
+        acquirer = new Acquirer(acquirer.thread(), Optional.empty());
+        return this;
+    }
+
+    /** Returns the time since the grant arrived, including any time in which the machine was suspended. */
+    Duration age() {
+        return Duration.ofNanos(nanosLeftAtGrant - estimate.nanosToEnd());
+    }
+
+    long monotonicAgeNanos() {
+        return scheduler.nanoTime() - grantNanos;
+    }
+
+    /** Returns whether the holder has started to release or exchange the lock. */
+    boolean isGivenUp() {
+        return closed.isDone();
     }
 
     private long nanosLeft() {
@@ -184,7 +236,8 @@ public final class HeldLock implements AutoCloseable {
      *
      * <p>A call that asks for less than the remaining lease counts as a release: it works even during and after
      * {@link Locks#close()}, and closing does not wait for the new lock. That lets you keep a key locked for a while
-     * after your program has exited. Any other call is refused once closing has begun.
+     * after your program has exited. Any other call is refused once closing has begun, and closing waits for its lock
+     * as usual.
      *
      * @param lease the new lease, which starts at the handover; {@link Locks} describes its range and its rounding
      * @return the new lock
@@ -211,25 +264,24 @@ public final class HeldLock implements AutoCloseable {
         }
     }
 
-    /** Creates the lock that replaces this one. Whoever waits for the release of this lock also waits for that one. */
-    HeldLock successor(long nextToken, Duration nextLease, LeaseEstimate nextEstimate) {
-        return new HeldLock(connection, key, nextToken, nextLease, nextEstimate, releaseBegun);
+    /** Creates the lock that replaces this one. */
+    HeldLock successor(long nextToken, Duration nextLease, LeaseEstimate nextEstimate, Acquirer nextAcquirer) {
+        HeldLock next = new HeldLock(connection, key, nextToken, nextLease, nextEstimate, nextAcquirer);
+        warnings.passOnTo(next.warnings);
+        return next;
     }
 
     /** Records that a {@link Reacquisition} has sent the release. Until that is confirmed, closing sends it again. */
     void stopHolding() {
         closed.complete(null);
-    }
-
-    void endAsReplaced() {
-        isReleaseDue.set(false);
-        stopHolding();
-        connection.holders.remove(this);
+        warnings.plan();
     }
 
     void endAsReleased() {
-        endAsReplaced();
-        releaseBegun.complete(null);
+        isReleaseDue.set(false);
+        stopHolding();
+        connection.holders.remove(this);
+        handedBack.complete(null);
     }
 
     LockException endAsLost() {
@@ -244,6 +296,8 @@ public final class HeldLock implements AutoCloseable {
      * <p>If the service is unavailable or rejects the client, the call returns after the timeouts of the client's
      * options, and logs a warning with the key and the end of its lease. Unless retries are off, the library then
      * repeats the release in the background, until the lease has ended or {@link Locks} is closed.
+     *
+     * <p>A release after the end of the lease is logged as a warning too, unless you have called {@link #letExpire}.
      *
      * @throws LockException with {@code LOST} if the lock had already ended. Nothing is thrown if the lease only seemed
      *     to end because the wall clock jumped and the server confirms the release, because then nobody else has held
@@ -271,9 +325,10 @@ public final class HeldLock implements AutoCloseable {
     /**
      * The result of releasing the lock.
      *
+     * @param lateAge the age of the lock at its release, if it was lost because its lease had ended
      * @param unconfirmed the outcome of the release, if it leaves open whether the key is free
      */
-    private record Ending(boolean wasLost, Optional<ReleaseOutcome> unconfirmed) {}
+    private record Ending(boolean wasLost, Optional<Duration> lateAge, Optional<ReleaseOutcome> unconfirmed) {}
 
     /**
      * Sends the release, even if the lease has already ended by the local estimate, because the lease ends slightly
@@ -281,17 +336,19 @@ public final class HeldLock implements AutoCloseable {
      */
     private CompletableFuture<Ending> release() {
         if (!isReleaseDue.getAndSet(false)) {
-            return CompletableFuture.completedFuture(new Ending(false, Optional.empty()));
+            return CompletableFuture.completedFuture(new Ending(false, Optional.empty(), Optional.empty()));
         }
         // A lock that a failed reacquire has given up in time cannot be lost afterwards.
         boolean wasInUse = closed.complete(null);
         boolean hasExpired = wasInUse && monotonicNanosLeft() == 0;
         boolean mayHaveExpired = hasExpired || (wasInUse && nanosLeft() == 0);
+        Optional<Duration> lateAge = mayHaveExpired ? Optional.of(age()) : Optional.empty();
+        warnings.plan();
         if (hasExpired) {
             lost.complete(null);
         }
         CompletableFuture<ReleaseOutcome> release = connection.releases.send(this);
-        releaseBegun.complete(null);
+        handedBack.complete(null);
         connection.holders.remove(this);
         return release.thenApply(outcome -> {
             boolean wasLost =
@@ -300,7 +357,10 @@ public final class HeldLock implements AutoCloseable {
                         case NOT_CURRENT, OTHER_KEY_SET -> wasInUse;
                         case MOVED, REFUSED, UNKNOWN -> mayHaveExpired;
                     };
-            Ending ending = new Ending(wasLost, outcome.showsGrantHasEnded() ? Optional.empty() : Optional.of(outcome));
+            Ending ending = new Ending(
+                    wasLost,
+                    wasLost ? lateAge : Optional.empty(),
+                    outcome.showsGrantHasEnded() ? Optional.empty() : Optional.of(outcome));
             if (ending.wasLost()) {
                 lost.complete(null);
             }
@@ -310,6 +370,7 @@ public final class HeldLock implements AutoCloseable {
 
     private void report(Ending ending) {
         ending.unconfirmed().ifPresent(this::warnOfUnconfirmed);
+        ending.lateAge().ifPresent(warnings::releasedLate);
         if (ending.wasLost()) {
             throw lostException();
         }

@@ -1,47 +1,63 @@
 package io.ticketing.lock;
 
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Tracks the locks that are not released yet, so that {@link Locks#close} can give their holders time to finish. This
- * class is thread-safe.
+ * Tracks the locks that are not released yet, so that {@link Locks} can list them, warn of long holds, and give their
+ * holders time to finish when it closes. This class is thread-safe.
  */
 final class Holders {
     private static final int MIN_SWEEP_SIZE = 64;
 
-    /** Maps each lock to the thread that blocked for it. An asynchronous acquire has no thread. */
-    private final Map<HeldLock, Optional<Thread>> locks = new HashMap<>();
-
+    private final Set<HeldLock> locks = new HashSet<>();
     private int sweepSize = MIN_SWEEP_SIZE;
+    private volatile Duration warningLimit = Duration.ZERO;
 
-    synchronized void add(HeldLock lock, Optional<Thread> thread) {
+    synchronized void add(HeldLock lock) {
         // Remove expired locks, because some programs let their leases end and never release them.
         if (locks.size() >= sweepSize) {
-            locks.keySet().removeIf(known -> known.monotonicNanosLeft() == 0);
+            locks.removeIf(known -> known.monotonicNanosLeft() == 0);
             sweepSize = Math.max(MIN_SWEEP_SIZE, 2 * locks.size());
         }
-        locks.put(lock, thread);
+        locks.add(lock);
+        lock.warnings.setCommonLimit(warningLimit);
     }
 
     synchronized void remove(HeldLock lock) {
         locks.remove(lock);
     }
 
-    /**
-     * Returns the unexpired locks except those of the current thread, which cannot release its locks while it waits.
-     */
-    synchronized List<HeldLock> ofOtherThreads() {
-        Optional<Thread> current = Optional.of(Thread.currentThread());
-        List<HeldLock> others = new ArrayList<>();
-        locks.forEach((lock, thread) -> {
-            if (!thread.equals(current) && lock.monotonicNanosLeft() > 0) {
-                others.add(lock);
-            }
-        });
-        return others;
+    synchronized void warnAfter(Duration limit) {
+        warningLimit = limit;
+        unexpired().forEach(lock -> lock.warnings.setCommonLimit(limit));
+    }
+
+    boolean warnsOfLongHolds() {
+        return !warningLimit.isZero();
+    }
+
+    /** Describes the locks that are held now, the oldest first. */
+    List<HeldLockInfo> describe() {
+        return unexpired().stream()
+                .sorted((one, other) -> Long.signum(one.grantNanos - other.grantNanos))
+                .map(HeldLockInfo::new)
+                .filter(info -> !info.remainingLease().isZero())
+                .toList();
+    }
+
+    /** Returns the locks that closing waits for. The closing thread cannot release its own locks while it waits. */
+    List<HeldLock> awaitedBy(Thread closer) {
+        return unexpired().stream()
+                .filter(lock -> lock.delaysClosing && !lock.handedBack.isDone())
+                .filter(lock -> !lock.acquirer.thread().equals(Optional.of(closer)))
+                .toList();
+    }
+
+    private synchronized List<HeldLock> unexpired() {
+        return locks.stream().filter(lock -> lock.monotonicNanosLeft() > 0).toList();
     }
 }

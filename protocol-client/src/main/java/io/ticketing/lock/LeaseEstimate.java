@@ -141,8 +141,13 @@ public final class LeaseEstimate implements WireTap {
      * Returns the remaining lease, or zero if it has ended. Until {@link #stop} is called, the lease is counted from
      * {@link #start}.
      */
-    public synchronized Duration remaining() {
-        return Duration.ofNanos(Math.max(0, leaseStartNanos + leaseNanos - pauses.clock.nanoTime()));
+    public Duration remaining() {
+        return Duration.ofNanos(Math.max(0, nanosToEnd()));
+    }
+
+    /** Returns the time until the lease ends, which is negative afterwards. */
+    synchronized long nanosToEnd() {
+        return leaseStartNanos + leaseNanos - pauses.clock.nanoTime();
     }
 
     /**

@@ -16,12 +16,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds the state that all locks of one {@link Locks} instance share, and shuts that state down in the right order.
  * This class is thread-safe.
  */
 final class LockConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(Locks.class);
+    private static final Logger HOLD_LOG = LoggerFactory.getLogger(HeldLock.class);
+
     /**
      * How long {@link Locks#close} waits for the answer to an acquire. An acquire that takes longer is queued at the
      * server, and closing the client withdraws it. An answer is safer, because some proxies drop the last replies of a
@@ -36,6 +41,10 @@ final class LockConnection {
     final Scheduler scheduler;
     final LeaseClock clock;
     final BackgroundLog log;
+
+    /** A stalled database can cause thousands of warnings at once, which must not displace those in {@link #log}. */
+    final BackgroundLog holdLog;
+
     final SharedClient client;
     final Releases releases;
     final PauseWatch pauses;
@@ -53,7 +62,8 @@ final class LockConnection {
         this.scheduler = scheduler;
         this.pauses = new PauseWatch(scheduler);
         this.clock = pauses.clock;
-        this.log = new BackgroundLog(scheduler);
+        this.log = new BackgroundLog(scheduler, LOG);
+        this.holdLog = new BackgroundLog(scheduler, HOLD_LOG);
         this.outages = new OutageLog(scheduler, log);
         this.releases = new Releases(client, mayRetry, scheduler, log);
     }
@@ -129,10 +139,15 @@ final class LockConnection {
     }
 
     private CompletableFuture<Void> endOfWork() {
+        return CompletableFuture.allOf(
+                atMost(MAX_ANSWER_NANOS, allOf(client.answerableAcquires())), endOfHolds(Thread.currentThread()));
+    }
+
+    /** Looks again after the known locks have ended, because a reacquire in flight replaces one with another. */
+    private CompletableFuture<Void> endOfHolds(Thread closer) {
         List<CompletableFuture<?>> awaited = new ArrayList<>();
-        awaited.add(atMost(MAX_ANSWER_NANOS, allOf(client.answerableAcquires())));
-        holders.ofOtherThreads().forEach(lock -> awaited.add(atMost(lock.monotonicNanosLeft(), lock.releaseBegun)));
-        return allOf(awaited);
+        holders.awaitedBy(closer).forEach(lock -> awaited.add(atMost(lock.monotonicNanosLeft(), lock.handedBack)));
+        return awaited.isEmpty() ? allOf(awaited) : allOf(awaited).thenCompose(ended -> endOfHolds(closer));
     }
 
     /** Returns a future that completes when the event does, or after this time at the latest. */

@@ -8,6 +8,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -134,7 +135,8 @@ public final class Locks implements AutoCloseable {
      * yourself, a grant that arrives later is released. Cancelling a dependent stage has no such effect.
      */
     public CompletableFuture<HeldLock> acquireAsync(String key, Duration wait, Duration lease) {
-        Acquisition acquisition = new Acquisition(connection, Key.of(key), wait, lease, Optional.empty());
+        Acquirer acquirer = Acquirer.asynchronous(connection.holders.warnsOfLongHolds());
+        Acquisition acquisition = new Acquisition(connection, Key.of(key), wait, lease, acquirer);
         CompletableFuture<HeldLock> future = new CompletableFuture<>();
         var unusedEnd = future.whenComplete((held, failure) -> acquisition.result.complete(Optional.empty()));
         var unusedDelivery = acquisition.result.whenCompleteAsync(
@@ -158,6 +160,32 @@ public final class Locks implements AutoCloseable {
      */
     public TicketingLock asLock(String key, Duration lease) {
         return new TicketingLock(this, holds, Key.of(key), Acquisition.checkedLease(lease));
+    }
+
+    /**
+     * Lists the locks that were acquired through this instance and are {@linkplain HeldLock#isHeld() held} now, the
+     * oldest first. It does not contact the server, so the list can contain a lock that was released by force.
+     */
+    public List<HeldLockInfo> heldLocks() {
+        return connection.holders.describe();
+    }
+
+    /**
+     * Logs a warning once for each lock that is held for longer than the limit, and once more if its lease ends without
+     * a release. Each warning has the key, the fencing token, the present stack of the thread that acquired the lock,
+     * and the stack of the call that acquired it. The logger is {@code io.ticketing.lock.HeldLock}.
+     *
+     * <p>The warnings are off by default. While they are on, each acquire captures a stack and sets a timer. A new limit
+     * also applies to the locks that are held already. Use {@link HeldLock#letExpire} for a lock that is never meant to
+     * be released, and {@link HeldLock#warnIfHeldLongerThan} for one that is meant to be held for long.
+     *
+     * @param limit the time since the grant; zero turns the warnings off
+     * @return this instance
+     * @throws IllegalArgumentException if the limit is negative
+     */
+    public Locks warnOfHoldsLongerThan(Duration limit) {
+        connection.holders.warnAfter(HoldWarnings.checkedLimit(limit));
+        return this;
     }
 
     Optional<HeldLock> acquireUninterruptibly(String key, Duration wait, Duration lease) {
@@ -186,7 +214,8 @@ public final class Locks implements AutoCloseable {
     }
 
     private Acquisition acquisition(String key, Duration wait, Duration lease) {
-        return new Acquisition(connection, Key.of(key), wait, lease, Optional.of(Thread.currentThread()));
+        Acquirer acquirer = Acquirer.blocking(connection.holders.warnsOfLongHolds());
+        return new Acquisition(connection, Key.of(key), wait, lease, acquirer);
     }
 
     /** Closes this instance like {@link #close(Duration)}, with a grace period of two seconds. */

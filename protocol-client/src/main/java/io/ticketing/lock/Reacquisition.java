@@ -13,7 +13,6 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.wire.KeepAliveProbe;
 import io.ticketing.wire.SendCondition;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,7 @@ final class Reacquisition implements WireTap {
     private final HeldLock old;
     private final LockRequest.Terms terms;
     private final boolean shortens;
-    private final Thread caller = Thread.currentThread();
+    private final Acquirer acquirer;
     private final long startNanos;
     private final LeaseEstimate estimate;
     private final AtomicInteger sentReleases = new AtomicInteger();
@@ -61,6 +60,7 @@ final class Reacquisition implements WireTap {
         this.old = old;
         this.terms = terms;
         this.shortens = shortens;
+        this.acquirer = Acquirer.blocking(old.warnings.isOn());
         this.startNanos = connection.clock.nanoTime();
         this.estimate = LeaseEstimate.start(connection.pauses, WAIT_SECONDS, terms.leaseSeconds());
     }
@@ -69,8 +69,12 @@ final class Reacquisition implements WireTap {
     static CompletableFuture<HeldLock> start(LockConnection connection, HeldLock old, int leaseSeconds) {
         Key key = old.releaseRequest().keys().first();
         boolean shortens = leaseSeconds * SECOND_NANOS < old.monotonicNanosLeft();
-        if (connection.isClosing() && !shortens) {
-            return CompletableFuture.failedFuture(Acquisition.failure(key, SharedClient.CLOSED));
+        if (!shortens) {
+            // This comes first, so that closing either refuses this call or waits for its lock.
+            old.delaysClosing = true;
+            if (connection.isClosing()) {
+                return CompletableFuture.failedFuture(Acquisition.failure(key, SharedClient.CLOSED));
+            }
         }
         LockRequest.Terms terms = new LockRequest.Terms(key, WAIT_SECONDS, leaseSeconds);
         return connection.client.release(open -> {
@@ -139,7 +143,7 @@ final class Reacquisition implements WireTap {
     }
 
     private HeldLock granted(long fencingToken) {
-        HeldLock next = old.successor(fencingToken, Duration.ofSeconds(terms.leaseSeconds()), estimate);
+        HeldLock next = old.successor(fencingToken, Duration.ofSeconds(terms.leaseSeconds()), estimate, acquirer);
         if (wasLost || sentReleases.get() == 0) {
             next.releaseUnused();
             throw old.endAsLost();
@@ -152,12 +156,10 @@ final class Reacquisition implements WireTap {
             old.endAsReleased();
             throw failure(LockException.Reason.UNKNOWN, "The grant arrived too late to use. Ask for a longer lease.");
         }
-        if (shortens) {
-            old.endAsReleased();
-        } else {
-            connection.holders.add(next, Optional.of(caller));
-            old.endAsReplaced();
-        }
+        next.delaysClosing = !shortens;
+        // Closing looks for further locks when the old one ends, so the new one must be known by then.
+        connection.holders.add(next);
+        old.endAsReleased();
         return next;
     }
 

@@ -33,19 +33,20 @@ import org.slf4j.LoggerFactory;
 public final class ObserverClient implements ObserverSession {
     private static final Logger LOG = LoggerFactory.getLogger(ObserverClient.class);
 
-    private final ObserverOptions options;
     private final Consumer<? super Signal> signals;
     private final Consumer<? super SnapshotProgress> progress;
-    private final TlsSetup tls;
     private final EventLoopGroup group;
     private final EventLoop loop;
     private final RoutedDialer dialer;
     private final EventSequence sequence = new EventSequence();
     private final Events events = new Events();
+    private ObserverOptions options;
+    private TlsSetup tls;
     private ObserverSubscription subscription;
     private Backoff backoff = Backoff.NONE;
     private Consumer<HistoryPart> historyParts = part -> {};
     private int attempt;
+    private boolean isRefused;
     private long welcomedNanos;
     private @Nullable Future<?> dialling;
     private @Nullable Channel channel;
@@ -183,6 +184,25 @@ public final class ObserverClient implements ObserverSession {
     }
 
     /**
+     * Connects again if the session has been refused, and does nothing otherwise. Unlike a new session, this one does
+     * not repeat the events that it has already reported. Any thread may call this method.
+     *
+     * @param next the options from now on, such as a new token; the files of its certificates are read again
+     */
+    public synchronized void retry(ObserverOptions next) {
+        if (!closed) {
+            loop.execute(() -> {
+                if (isRefused) {
+                    isRefused = false;
+                    options = next;
+                    tls = TlsSetup.of(next.tls());
+                    connect();
+                }
+            });
+        }
+    }
+
+    /**
      * Returns whether the peer of the latest attempt has answered in the observer protocol, even with a refusal. Any
      * thread may call this method.
      */
@@ -278,6 +298,7 @@ public final class ObserverClient implements ObserverSession {
 
         @Override
         public void refused(Problem problem) {
+            isRefused = true;
             signal(new Signal.Refused(options.address(), problem));
         }
 

@@ -62,6 +62,25 @@ class LeaderSearchTest {
 
     @ParameterizedTest
     @EnumSource
+    void aLostMajorityIsToldByTheNodeThatAnswersAndNotByAClosedPort(WireVersion wire) {
+        start(wire, 3);
+        cluster.elect(1);
+        cluster.cutOff(1);
+        cluster.kill(0);
+        cluster.kill(2);
+        for (int waitSeconds = 2; waitSeconds <= 6; waitSeconds++) {
+            open(cluster.advertised, List.of(0, 1, 2));
+            CompletableFuture<AcquireOutcome> outcome = acquire(waitSeconds);
+            cluster.run(Duration.ofSeconds(10));
+
+            assertThat(outcome.getNow(null)).isInstanceOfSatisfying(AcquireOutcome.Refused.class, refused -> assertThat(
+                            refused.refusal().sentence())
+                    .contains("more than half of the nodes"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void anAddressThatWasTypedInUpperCaseIsRecognised(WireVersion wire) {
         start(wire, 3);
         cluster.elect(2);

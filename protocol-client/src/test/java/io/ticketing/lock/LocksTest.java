@@ -253,6 +253,14 @@ class LocksTest {
     }
 
     @Test
+    void noSentenceFollowsAMessageOfTheSystem() {
+        var waiting = locks.acquireAsync("k", ofMillis(1_500), LEASE);
+        client.isConnected = false;
+        answerAfter(ofSeconds(2), new AcquireOutcome.Unknown("Connection reset"));
+        assertThat(waiting.exceptionNow()).hasMessageEndingWith("until the lease ends. Connection reset");
+    }
+
+    @Test
     void aNodeWithoutALeaderIsNotTakenForAHeldKey() {
         var waiting = locks.acquireAsync("k", ofMillis(1_500), LEASE);
         client.lastTap.received(new byte[0]);

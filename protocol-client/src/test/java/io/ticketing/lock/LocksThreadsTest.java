@@ -7,7 +7,6 @@ import io.ticketing.client.AcquireOutcome;
 import io.ticketing.protocol.Key;
 import io.ticketing.testing.Interleavings;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,7 @@ class LocksThreadsTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private static Acquisition acquisition(LockConnection connection) {
-        return new Acquisition(connection, Key.of("k"), MINUTE, MINUTE, Optional.empty());
+        return new Acquisition(connection, Key.of("k"), MINUTE, MINUTE, Acquirer.asynchronous(false));
     }
 
     private static Acquisition started(LockConnection connection) {

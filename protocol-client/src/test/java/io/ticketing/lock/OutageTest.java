@@ -159,7 +159,7 @@ class OutageTest {
 
     @Test
     void theTimerThreadDoesNotLogWarnings() {
-        OutageLog outages = new OutageLog(time, new BackgroundLog(time));
+        OutageLog outages = new OutageLog(time, new BackgroundLog(time, LoggerFactory.getLogger(Locks.class)));
         client.isConnected = false;
         for (int i = 0; i < 2; i++) {
             assertThat(outages.sample(client.connection(), 1)).isTrue();

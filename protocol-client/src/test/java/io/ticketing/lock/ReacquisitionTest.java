@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the exchange of a grant through the real client, against a server that the test controls. */
 class ReacquisitionTest {
@@ -79,6 +81,48 @@ class ReacquisitionTest {
         assertThat(old.isHeld()).isFalse();
         var _ = old.closeAsync();
         assertThat(server.requests()).containsOnlyOnce(RELEASE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 90})
+    void theNewLockIsListedInPlaceOfTheOldWithANewAgeAndTheCallersThread(int leaseSeconds) {
+        time.advanceTime(ofSeconds(10));
+        var _ = reacquire(leaseSeconds);
+        handOver();
+
+        assertThat(new Locks(connection).heldLocks()).singleElement().satisfies(info -> {
+            assertThat(info.fencingToken()).isEqualTo(8);
+            assertThat(info.age()).isZero();
+            assertThat(info.thread()).contains(Thread.currentThread());
+        });
+    }
+
+    @Test
+    void theNewLockKeepsTheLimitOfTheOldAndCountsItAgain() {
+        try (LoggedWarnings log = new LoggedWarnings()) {
+            old.warnIfHeldLongerThan(ofSeconds(10));
+            time.advanceTime(ofSeconds(9));
+            var _ = reacquire(90);
+            handOver();
+
+            time.advanceTime(ofSeconds(9));
+            assertThat(log.messages()).isEmpty();
+            time.advanceTime(ofSeconds(1));
+            assertThat(log.messages()).singleElement().asString().contains("k (token 8)");
+        }
+    }
+
+    @Test
+    void theNewLockMayExpireIfTheOldOneMight() {
+        try (LoggedWarnings log = new LoggedWarnings()) {
+            new Locks(connection).warnOfHoldsLongerThan(ofSeconds(10));
+            old.letExpire();
+            var _ = reacquire(30);
+            handOver();
+
+            time.advanceTime(ofMinutes(2));
+            assertThat(log.messages()).isEmpty();
+        }
     }
 
     @Test
@@ -210,7 +254,7 @@ class ReacquisitionTest {
 
     @Test
     void closingWaitsForAShorteningButNotForItsLock() {
-        var closing = connection.drain(ofMinutes(1).toNanos());
+        var closing = closeOnAnotherThread();
         var next = reacquire(30);
         assertThat(closing).isNotDone();
         handOver();
@@ -223,7 +267,7 @@ class ReacquisitionTest {
     @Test
     void closingWaitsForALongerLeaseAndRefusesTheNext() {
         var next = reacquire(60);
-        var closing = connection.drain(ofMinutes(1).toNanos());
+        var closing = closeOnAnotherThread();
         handOver();
         assertFails(Reacquisition.start(connection, next.resultNow(), 60), LockException.Reason.REFUSED);
         assertThat(closing).isNotDone();
@@ -231,6 +275,54 @@ class ReacquisitionTest {
         var _ = next.resultNow().closeAsync();
         assertThat(server.requests()).endsWith(new Release(8, K));
         server.reply(new Released(8, K));
+        assertThat(closing).isDone();
+    }
+
+    /** Closing does not wait for the locks of its own thread. */
+    private CompletableFuture<Void> closeOnAnotherThread() {
+        CompletableFuture<CompletableFuture<Void>> started = new CompletableFuture<>();
+        Thread.ofPlatform()
+                .start(() -> started.complete(connection.drain(ofMinutes(10).toNanos())));
+        return started.join();
+    }
+
+    @Test
+    void closingDoesNotWaitForALockThatWasShortenedEarlier() {
+        var _ = reacquire(30);
+        handOver();
+
+        assertThat(closeOnAnotherThread()).isDone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closingWaitsForALongerLeaseThatFollowsAShortening(boolean isInFlight) {
+        var shortened = reacquire(30);
+        handOver();
+        var longer = Reacquisition.start(connection, shortened.resultNow(), 90);
+        assertThat(server.requests()).endsWith(acquire(), PROBE);
+        var early = isInFlight ? closeOnAnotherThread() : null;
+        server.reply(PROBED);
+        assertThat(server.requests()).endsWith(new Release(8, K));
+        server.reply(new Released(8, K), new Granted(9, acquire().owner(), K));
+        var closing = early == null ? closeOnAnotherThread() : early;
+        assertThat(closing).isNotDone();
+
+        var _ = longer.resultNow().closeAsync();
+        assertThat(server.requests()).endsWith(new Release(9, K));
+        server.reply(new Released(9, K));
+        assertThat(closing).isDone();
+    }
+
+    @Test
+    void closingWaitsUntilTheNewLeaseEndsAndNotOnlyTheOld() {
+        var _ = reacquire(90);
+        var closing = closeOnAnotherThread();
+        handOver();
+
+        time.advanceTime(ofSeconds(89));
+        assertThat(closing).isNotDone();
+        time.advanceTime(ofSeconds(1));
         assertThat(closing).isDone();
     }
 }

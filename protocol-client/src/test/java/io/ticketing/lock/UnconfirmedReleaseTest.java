@@ -4,19 +4,13 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.ticketing.client.Refusal;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.problem.Problem;
 import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class UnconfirmedReleaseTest {
     private static final Duration LEASE = ofMinutes(2);
@@ -26,31 +20,18 @@ class UnconfirmedReleaseTest {
     private final ManualScheduler time = new ManualScheduler();
     private final FakeClient client = new FakeClient();
     private final Locks locks = new Locks(client.lockConnection(time));
-    private final Logger logger = (Logger) LoggerFactory.getLogger(HeldLock.class);
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+    @AutoClose
+    private final LoggedWarnings log = new LoggedWarnings();
 
     @BeforeEach
-    void listen() {
-        log.start();
-        logger.addAppender(log);
+    void grantAtOnce() {
         client.meanwhile = client::grant;
-    }
-
-    @AfterEach
-    void stopListening() {
-        logger.detachAppender(log);
     }
 
     private void closeALockWith(Refusal.Reason reason) {
         client.releaseOutcome = new ReleaseOutcome.Refused(new Refusal(reason, "No."));
         locks.tryAcquire("k", LEASE).orElseThrow().close();
-    }
-
-    private List<String> warnings() {
-        return log.list.stream()
-                .filter(event -> event.getLevel().equals(Level.WARN))
-                .map(ILoggingEvent::getFormattedMessage)
-                .toList();
     }
 
     private int attemptsInTheNext(Duration period) {
@@ -67,7 +48,7 @@ class UnconfirmedReleaseTest {
 
         assertThat(attemptsInTheNext(ofSeconds(30))).isOne();
         locks.close();
-        assertThat(warnings()).singleElement().asString().contains("k (token 1)", "repeated", LEASE_END);
+        assertThat(log.messages()).singleElement().asString().contains("k (token 1)", "repeated", LEASE_END);
     }
 
     @Test
@@ -93,7 +74,7 @@ class UnconfirmedReleaseTest {
         locks.close();
 
         assertThat(client.releasedTokens).containsExactly(1L, 1L);
-        assertThat(warnings()).hasSize(2).last().asString().contains("k (token 1)", "given up", LEASE_END);
+        assertThat(log.messages()).hasSize(2).last().asString().contains("k (token 1)", "given up", LEASE_END);
         time.advanceTime(LEASE);
         assertThat(time.hasTimers()).isFalse();
     }
@@ -115,7 +96,7 @@ class UnconfirmedReleaseTest {
         locks.tryAcquire("k", LEASE).orElseThrow().close();
 
         assertThat(attemptsInTheNext(LEASE)).isZero();
-        assertThat(warnings()).isEmpty();
+        assertThat(log.messages()).isEmpty();
     }
 
     @Test
@@ -127,6 +108,6 @@ class UnconfirmedReleaseTest {
                 .close();
 
         assertThat(attemptsInTheNext(LEASE)).isZero();
-        assertThat(warnings()).singleElement().asString().contains("given up", LEASE_END);
+        assertThat(log.messages()).singleElement().asString().contains("given up", LEASE_END);
     }
 }

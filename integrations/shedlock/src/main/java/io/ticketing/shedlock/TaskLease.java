@@ -97,6 +97,16 @@ public final class TaskLease {
         return this;
     }
 
+    /**
+     * Gives this run {@linkplain HeldLock#warnIfHeldLongerThan a limit of its own} for the warning about a long hold.
+     *
+     * @throws IllegalArgumentException if the limit is negative
+     */
+    public TaskLease warnIfHeldLongerThan(Duration limit) {
+        held.warnIfHeldLongerThan(limit);
+        return this;
+    }
+
     private Runnable whileTaskRuns(Runnable action) {
         return () -> {
             if (!hasTaskEnded) {

@@ -101,7 +101,11 @@ public final class TicketingLockProvider implements LockProvider {
             Duration rest = rest();
             if (rest.isZero()) {
                 release(lock);
-            } else if (excess.compareTo(LEASE_UNIT.plus(RELEASE_MARGIN)) > 0) {
+                return;
+            }
+            // The task has ended, so neither a long hold nor the end of the lease is worth a warning.
+            lock.letExpire();
+            if (excess.compareTo(LEASE_UNIT.plus(RELEASE_MARGIN)) > 0) {
                 shorten(lock, rest, excess);
             } else if (excess.compareTo(RELEASE_MARGIN) >= 0) {
                 releaseAfterTheRest(lock);
@@ -134,6 +138,10 @@ public final class TicketingLockProvider implements LockProvider {
             }
         }
 
+        /**
+         * Releases the lock even after {@link Locks#close()}, over a connection that lasts only for the release. The
+         * lock may be one whose exchange has failed, and would then block the task for all of {@code lockAtMostFor}.
+         */
         private void releaseAfterTheRest(HeldLock lock) {
             CompletableFuture.delayedExecutor(rest().toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
                     .execute(() -> {

@@ -98,6 +98,10 @@ final class LockServer implements AutoCloseable {
         return read(it -> it.rowCounts().of(row));
     }
 
+    int connectionCount() {
+        return read(it -> it.figures().openCount());
+    }
+
     int keyCount() {
         return read(it -> it.loop().state().keyCount());
     }

@@ -7,7 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.ticketing.lock.HeldLock;
+import io.ticketing.lock.HeldLockInfo;
 import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
 import io.ticketing.protocol.ClientToken;
@@ -21,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockExtender;
@@ -31,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ShedLockTest {
@@ -73,6 +79,35 @@ class ShedLockTest {
         assertThat(there.lock(task("kept", Duration.ZERO))).isEmpty();
     }
 
+    @Test
+    void aRunningTaskIsWarnedOfButALockThatIsOnlyKeptIsNot() {
+        Logger logger = (Logger) LoggerFactory.getLogger(HeldLock.class);
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                warnings.add(event.getFormattedMessage());
+            }
+        };
+        log.start();
+        logger.addAppender(log);
+        try {
+            run(here, task("idle-shortened", ofMinutes(1)), () -> {});
+            run(here, task("idle-to-the-end", LONG), () -> {});
+            locks.warnOfHoldsLongerThan(Duration.ofNanos(1));
+            // The warnings are written in order, so any about the other two would come before this task's.
+            run(here, task("hanging", Duration.ZERO), () -> await().until(
+                            () -> warnings.stream().anyMatch(warning -> warning.contains("jobs:hanging"))));
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(warnings).noneMatch(warning -> warning.contains("jobs:idle"));
+        assertThat(locks.heldLocks())
+                .extracting(HeldLockInfo::key)
+                .containsExactly("jobs:idle-shortened", "jobs:idle-to-the-end");
+    }
+
     private void assertKeptForAMinute(String key) {
         // The lease is rounded up, and is shorter only if a busy machine has taken whole seconds over the task.
         assertThat(server.leaseOf(key)).isBetween(ofSeconds(50), ofSeconds(61));
@@ -107,6 +142,17 @@ class ShedLockTest {
         run(here, task("brief", ofMillis(300)), () -> {});
 
         await().until(() -> server.timesOf(MatrixRow.R2) == before + 1);
+    }
+
+    @Test
+    void anApplicationThatRunsOnAfterClosingReleasesItsKeyAndKeepsNoConnection() {
+        int connections = server.connectionCount();
+        Locks stopping = server.connect(WireVersion.V0_3);
+        long before = server.timesOf(MatrixRow.R2);
+        run(new TicketingLockProvider(stopping, "jobs:"), task("brief", ofMillis(500)), stopping::close);
+
+        await().until(() -> server.timesOf(MatrixRow.R2) == before + 1);
+        await().until(() -> server.connectionCount() == connections);
     }
 
     @Test
