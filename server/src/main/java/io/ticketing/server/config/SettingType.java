@@ -120,7 +120,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
      * Returns a type that accepts a listen address, or "off" for an empty value. The port is required unless there is a
      * default port.
      */
-    static SettingType<Optional<HostPort>> portOrOff(OptionalInt usualPort) {
+    public static SettingType<Optional<HostPort>> portOrOff(OptionalInt usualPort) {
         return new SettingType<>("[HOST:]PORT|off", A_PORT, Shape.TEXT, text -> {
             try {
                 return isOff(text) ? Optional.empty() : Optional.of(address(text, usualPort));

@@ -9,13 +9,14 @@ import java.util.stream.Stream;
  * @param reasons messages that explain why the server is unhealthy; empty if it is healthy
  * @param warnings messages about conditions that need attention soon but do not make the server unhealthy
  */
-record Health(List<String> reasons, List<String> warnings) {
-    Health {
+public record Health(List<String> reasons, List<String> warnings) {
+    public Health {
         reasons = List.copyOf(reasons);
         warnings = List.copyOf(warnings);
     }
 
-    Health(List<String> reasons) {
+    /** Creates a result without warnings. */
+    public Health(List<String> reasons) {
         this(reasons, List.of());
     }
 

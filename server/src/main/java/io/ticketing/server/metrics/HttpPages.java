@@ -4,27 +4,27 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
 /**
- * Builds the response for each HTTP path. The metrics page is cached briefly, so that many scrapers cost no more than
- * one. This class is not thread-safe.
+ * The pages of an {@link HttpPort}: the metrics, some others, and an index. The metrics are cached briefly, so that many
+ * scrapers cost no more than one. Add all pages before the port opens; from then on only its thread uses this class.
  */
-final class HttpPages {
+public final class HttpPages {
     private static final long FRESH_NANOS = 250_000_000L;
-    private static final String JSON = "application/json; charset=utf-8";
-    private static final String INDEX = "/metrics\n/health/live\n/health/ready\n";
+    private static final String METRICS = "/metrics";
 
-    private final ServerReport report;
+    private final Supplier<MetricSnapshots> metrics;
     private final LongSupplier nanoTime;
+    private final Map<String, Supplier<Page>> others = new LinkedHashMap<>();
     private final ExpositionFormatWriter openMetrics =
             OpenMetricsTextFormatWriter.builder().build();
     private final ExpositionFormatWriter prometheus =
@@ -33,16 +33,16 @@ final class HttpPages {
 
     private record CachedPage(long atNanos, Page page) {}
 
-    @SuppressWarnings("ArrayRecordComponent") // The array is never compared or changed.
-    record Page(HttpResponseStatus status, String contentType, byte[] body) {
-        static Page text(HttpResponseStatus status, String words) {
-            return new Page(status, "text/plain; charset=utf-8", words.getBytes(StandardCharsets.UTF_8));
-        }
+    /** Creates the page of the metrics. Their supplier runs on the port's thread, and must not block. */
+    public HttpPages(Supplier<MetricSnapshots> metrics, LongSupplier nanoTime) {
+        this.metrics = metrics;
+        this.nanoTime = nanoTime;
     }
 
-    HttpPages(ServerReport report, LongSupplier nanoTime) {
-        this.report = report;
-        this.nanoTime = nanoTime;
+    /** Adds a page. Its supplier runs on the port's thread, and must not block. */
+    public HttpPages with(String path, Supplier<Page> page) {
+        others.put(path, page);
+        return this;
     }
 
     /**
@@ -52,12 +52,18 @@ final class HttpPages {
      */
     Page at(String path, String accept) {
         return switch (path) {
-            case "/metrics" -> metrics(openMetrics.accepts(accept) ? openMetrics : prometheus);
-            case "/health/live" -> health(report.live());
-            case "/health/ready" -> health(report.ready());
-            case "/" -> Page.text(HttpResponseStatus.OK, INDEX);
-            default -> Page.text(HttpResponseStatus.NOT_FOUND, "Page not found. The available pages are:\n" + INDEX);
+            case METRICS -> metrics(openMetrics.accepts(accept) ? openMetrics : prometheus);
+            case "/" -> Page.text(index());
+            default -> others.getOrDefault(path, this::notFound).get();
         };
+    }
+
+    private String index() {
+        return METRICS + "\n" + String.join("\n", others.keySet()) + "\n";
+    }
+
+    private Page notFound() {
+        return Page.text(HttpResponseStatus.NOT_FOUND, "Page not found. The available pages are:\n" + index());
     }
 
     private Page metrics(ExpositionFormatWriter format) {
@@ -73,27 +79,10 @@ final class HttpPages {
     private Page write(ExpositionFormatWriter format) {
         ByteArrayOutputStream text = new ByteArrayOutputStream(32 * 1024);
         try {
-            format.write(text, report.metrics());
+            format.write(text, metrics.get());
         } catch (IOException inMemory) {
             throw new UncheckedIOException(inMemory);
         }
         return new Page(HttpResponseStatus.OK, format.getContentType(), text.toByteArray());
-    }
-
-    private static Page health(Health health) {
-        String body = "{\"status\":\"" + (health.isHealthy() ? "up" : "down") + "\",\"reasons\":"
-                + json(health.reasons()) + ",\"warnings\":" + json(health.warnings()) + "}\n";
-        return new Page(
-                health.isHealthy() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
-                JSON,
-                body.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String json(List<String> sentences) {
-        return sentences.stream().map(HttpPages::quoted).collect(Collectors.joining(",", "[", "]"));
-    }
-
-    private static String quoted(String sentence) {
-        return '"' + sentence.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ") + '"';
     }
 }

@@ -20,22 +20,22 @@ import java.util.stream.Collectors;
  * Collects Prometheus metrics with one call per metric, which keeps their definitions readable. This class is not
  * thread-safe.
  */
-final class MetricsBuilder {
+public final class MetricsBuilder {
     private final List<MetricSnapshot> all = new ArrayList<>();
 
-    List<MetricSnapshot> all() {
+    public List<MetricSnapshot> all() {
         return List.copyOf(all);
     }
 
-    void add(MetricSnapshot metric) {
+    public void add(MetricSnapshot metric) {
         all.add(metric);
     }
 
-    void counter(String name, String help, Number value) {
+    public void counter(String name, String help, Number value) {
         counter(name, help, Map.of(Labels.EMPTY, value));
     }
 
-    void counter(String name, String help, Map<Labels, ? extends Number> values) {
+    public void counter(String name, String help, Map<Labels, ? extends Number> values) {
         CounterSnapshot.Builder metric = CounterSnapshot.builder().name(name).help(help);
         values.forEach((labels, value) -> metric.dataPoint(CounterDataPointSnapshot.builder()
                 .labels(labels)
@@ -44,11 +44,11 @@ final class MetricsBuilder {
         add(metric.build());
     }
 
-    void gauge(String name, String help, Number value) {
+    public void gauge(String name, String help, Number value) {
         gauge(name, help, Map.of(Labels.EMPTY, value));
     }
 
-    void gauge(String name, String help, Map<Labels, ? extends Number> values) {
+    public void gauge(String name, String help, Map<Labels, ? extends Number> values) {
         GaugeSnapshot.Builder metric = GaugeSnapshot.builder().name(name).help(help);
         values.forEach((labels, value) -> metric.dataPoint(GaugeDataPointSnapshot.builder()
                 .labels(labels)

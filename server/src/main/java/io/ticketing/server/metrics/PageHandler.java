@@ -23,7 +23,7 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-        HttpPages.Page page = pageFor(request);
+        Page page = pageFor(request);
         FullHttpResponse response = responseOf(page);
         if (request.method().equals(HttpMethod.HEAD)) {
             response = response.replace(Unpooled.EMPTY_BUFFER);
@@ -31,12 +31,12 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         var _ = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
-    private HttpPages.Page pageFor(FullHttpRequest request) {
+    private Page pageFor(FullHttpRequest request) {
         if (request.decoderResult().isFailure()) {
-            return HttpPages.Page.text(HttpResponseStatus.BAD_REQUEST, "This is not a valid HTTP request.\n");
+            return Page.text(HttpResponseStatus.BAD_REQUEST, "This is not a valid HTTP request.\n");
         }
         if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
-            return HttpPages.Page.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and HEAD are supported.\n");
+            return Page.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and HEAD are supported.\n");
         }
         String accept = request.headers().get(HttpHeaderNames.ACCEPT, "");
         return pages.at(pathOf(request.uri()), accept);
@@ -47,12 +47,14 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         return query < 0 ? uri : uri.substring(0, query);
     }
 
-    private static FullHttpResponse responseOf(HttpPages.Page page) {
+    private static FullHttpResponse responseOf(Page page) {
         FullHttpResponse response =
-                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, page.status(), Unpooled.wrappedBuffer(page.body()));
+                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, page.status, Unpooled.wrappedBuffer(page.body));
         response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, page.contentType())
-                .setInt(HttpHeaderNames.CONTENT_LENGTH, page.body().length)
+                .set(HttpHeaderNames.CONTENT_TYPE, page.contentType)
+                .setInt(HttpHeaderNames.CONTENT_LENGTH, page.body.length)
+                // A page may quote keys, which a browser must never take for HTML.
+                .set("X-Content-Type-Options", "nosniff")
                 .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         return response;

@@ -214,7 +214,7 @@ class MetricsPortTest {
     void beyondTheLimitTheOldestConnectionMakesRoomForAHealthCheck() throws Exception {
         List<Socket> silent = new ArrayList<>();
         try {
-            for (int i = 0; i < MetricsPort.MAX_CONNECTIONS; i++) {
+            for (int i = 0; i < HttpPort.MAX_CONNECTIONS; i++) {
                 silent.add(new Socket(metrics().host(), metrics().port()));
             }
             assertThat(get("/health/live").statusCode()).isEqualTo(200);
@@ -231,8 +231,8 @@ class MetricsPortTest {
     @Tag("slow")
     void aSilentConnectionIsClosedInTime() throws Exception {
         try (Socket silent = new Socket(metrics().host(), metrics().port())) {
-            silent.setSoTimeout((int) Duration.ofSeconds(MetricsPort.CONNECTION_TIMEOUT_SECONDS + 20)
-                    .toMillis());
+            silent.setSoTimeout((int)
+                    Duration.ofSeconds(HttpPort.CONNECTION_TIMEOUT_SECONDS + 20).toMillis());
             assertThat(endOf(silent.getInputStream())).isTrue();
         }
     }
