@@ -8,7 +8,7 @@ check "Compose accepts the file" docker-compose config --format json --output pr
 forget_events
 python3 "$root/.ci/containers/compose.py" project.json >"$work/compose.log" 2>&1 &
 compose=$!
-check "all three nodes become healthy" eventually happened '^healthy' 3 || finish
+check "all three nodes and the monitor become healthy" eventually happened '^healthy' 4 || finish
 
 published=(--server "127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227" --client-token-file client-tokens/operator)
 token=$(ticketing acquire held --lease 3600 "${published[@]}")
@@ -17,8 +17,13 @@ check "and can release it by force" ticketing force-release held --yes --token "
 token=$(ticketing acquire inner --lease 3600 "${published[@]}")
 check "force-release works in a container" inside ticketing-2 ticketing force-release inner --yes --token "$token" "${operator[@]}"
 check "so does members list" inside ticketing-0 ticketing members list --raft raft-0:5425,raft-1:5425,raft-2:5425
-address=$(awk '$1 == "started" { print $3; exit }' "$work/events")
+address=$(awk '$1 == "started" && $2 == "ticketing-0" { print $3; exit }' "$work/events")
 check "a node's client port is open in the default network" accepts "$address:5225"
 check "its raft port is not" refuses "$address:5425"
+for target in $(sed -n '/^scrape_configs/,$p' "$root/resources/monitoring/prometheus.yml" | grep -oE '127\.0\.0\.1:[0-9]+'); do
+  check "the sample Prometheus finds metrics at $target" curl -fsS -o /dev/null "http://$target/metrics"
+done
+ticketing acquire payment:1 "${published[@]}" -- true
+check "the monitor observes the cluster, and knows a key's team" eventually monitor_shows http://127.0.0.1:9474 'pattern="payment:.*team="Payments"'
 stop $compose
-check "all nodes exit with code 0" happened '^exited .* 0$' 3
+check "all containers exit with code 0" happened '^exited .* 0$' 4

@@ -1,10 +1,12 @@
 """Plays the scheduler, the kubelet, the DNS and the network plugin for the pods of one namespace of a real API server.
 
 The arguments are the API server's URL, its certificate, a token and the namespace. Names resolve only while the file dns-on exists
-in the playground. Only the features that installer/kubernetes uses are implemented.
+in the playground. The address 10.1.0.254 stands for a pod in the namespace "monitoring". Only the features that installer/kubernetes
+uses are implemented.
 """
 
 import base64
+import http.client
 import json
 import os
 import re
@@ -14,6 +16,7 @@ import tempfile
 import threading
 import time
 import urllib.request
+from contextlib import closing
 from pathlib import Path
 
 from runtime import IMAGE, PLAYGROUND, Container, Network, record, run, write_hosts
@@ -24,6 +27,9 @@ HTTP = urllib.request.build_opener(
     urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=CERTIFICATE))
 )
 POLL_SECONDS = 0.5
+# No network policy applies to the kubelet's probes.
+KUBELET_ADDRESS = "10.1.0.253"
+OTHER_NAMESPACES = {"10.1.0.254": {"metadata": {"labels": {"kubernetes.io/metadata.name": "monitoring"}}}}
 
 
 def api(path, method="GET", body=None):
@@ -37,32 +43,40 @@ def secret(name):
     return {key: base64.b64decode(value) for key, value in api(f"{CORE}/secrets/{name}")["data"].items()}
 
 
+def files_of(volume):
+    if "configMap" in volume:
+        return {key: text.encode() for key, text in api(f"{CORE}/configmaps/{volume['configMap']['name']}")["data"].items()}
+    keys = secret(volume["secret"]["secretName"])
+    return {item["path"]: keys[item["key"]] for item in volume["secret"].get("items", [])} or keys
+
+
 def expand(text, variables):
     return re.sub(r"\$\((\w+)\)", lambda match: variables.get(match[1], match[0]), text)
 
 
-def selects(selector, pod):
-    return selector.get("matchLabels", {}).items() <= pod["metadata"]["labels"].items()
+def selects(selector, resource):
+    return selector.get("matchLabels", {}).items() <= resource["metadata"]["labels"].items()
 
 
-class SecretVolume:
-    """A directory with the kubelet's layout: each key is a link into ..data, which is replaced atomically."""
+class KeyVolume:
+    """A Secret or ConfigMap in the kubelet's layout: each key is a link into ..data, which is replaced atomically."""
 
-    def __init__(self, source, group):
+    def __init__(self, volume, group):
         self.directory = Path(tempfile.mkdtemp(dir=PLAYGROUND))
         self.directory.chmod(0o755)
-        self._source, self._group, self._keys = source, group, {}
+        self._volume, self._group, self._keys = volume, group, {}
+        self._mode = (volume.get("secret") or volume["configMap"])["defaultMode"]
         self.update()
 
     def update(self):
-        keys = secret(self._source["secretName"])
+        keys = files_of(self._volume)
         if keys == self._keys:
             return
         version = Path(tempfile.mkdtemp(prefix="..", dir=self.directory))
         version.chmod(0o755)
         for key, value in keys.items():
             (version / key).write_bytes(value)
-            (version / key).chmod(self._source["defaultMode"])
+            (version / key).chmod(self._mode)
             os.chown(version / key, 0, self._group)
         (self.directory / "..next").symlink_to(version.name)
         (self.directory / "..next").replace(self.directory / "..data")
@@ -77,7 +91,7 @@ class Probe:
     def __init__(self, settings, container, address, passing):
         request = settings["httpGet"]
         port = next(port["containerPort"] for port in container["ports"] if request["port"] in (port["name"], port["containerPort"]))
-        self._url, self._settings = f"http://{address}:{port}{request['path']}", settings
+        self._address, self._path, self._settings = (address, port), request["path"], settings
         self._due = self._failures = 0
         self.passing = passing
 
@@ -85,12 +99,19 @@ class Probe:
         if time.monotonic() < self._due:
             return
         self._due = time.monotonic() + self._settings["periodSeconds"]
-        try:
-            HTTP.open(self._url, timeout=self._settings["timeoutSeconds"]).close()
+        if self._succeeds():
             self.passing, self._failures = True, 0
-        except OSError:
+        else:
             self._failures += 1
             self.passing = self.passing and not self.has_failed()
+
+    def _succeeds(self):
+        try:
+            with closing(http.client.HTTPConnection(*self._address, self._settings["timeoutSeconds"], (KUBELET_ADDRESS, 0))) as connection:
+                connection.request("GET", self._path)
+                return connection.getresponse().status == 200
+        except OSError:
+            return False
 
     def has_failed(self):
         return self._failures >= self._settings["failureThreshold"]
@@ -106,7 +127,7 @@ class Pod:
         (self._spec,) = pod["spec"]["containers"]
         security = pod["spec"]["securityContext"]
         self._group = security.get("fsGroup", 0)
-        self._secrets = []
+        self._key_volumes = []
         self._container = Container(self.name, [NETWORK], PLAYGROUND / "hosts", f"{security['runAsUser']}:{security['runAsGroup']}")
         self.address = self._container.addresses[NETWORK]
 
@@ -128,9 +149,9 @@ class Pod:
             api(self._path, "DELETE", {"gracePeriodSeconds": 0})
 
     def _directory_of(self, volume):
-        if "secret" in volume:
-            self._secrets.append(SecretVolume(volume["secret"], self._group))
-            return self._secrets[-1].directory
+        if "secret" in volume or "configMap" in volume:
+            self._key_volumes.append(KeyVolume(volume, self._group))
+            return self._key_volumes[-1].directory
         if "emptyDir" in volume:
             directory = Path(tempfile.mkdtemp(dir=PLAYGROUND))
         else:
@@ -149,14 +170,16 @@ class Pod:
         return expand(variable["value"], earlier)
 
     def _supervise(self):
+        # A container without a readiness probe is ready once it has started.
+        probes = {"readinessProbe": self._spec["startupProbe"]} | self._spec
         startup, liveness, readiness = (
-            Probe(self._spec[f"{kind}Probe"], self._spec, self.address, passing=kind == "liveness")
+            Probe(probes[f"{kind}Probe"], self._spec, self.address, passing=kind == "liveness")
             for kind in ("startup", "liveness", "readiness")
         )
         self._report(False)
         while not ("deletionTimestamp" in self.latest["metadata"] or self._container.has_exited()):
             started, ready = startup.passing, readiness.passing
-            for part in self._secrets + ([liveness, readiness] if started else [startup]):
+            for part in self._key_volumes + ([liveness, readiness] if started else [startup]):
                 part.update()
             if startup.has_failed() or liveness.has_failed():
                 return
@@ -178,8 +201,15 @@ def published_names():
         service = f"{part['metadata']['labels']['kubernetes.io/service-name']}.{NAMESPACE}.svc"
         for endpoint in part["endpoints"] or []:
             if endpoint["conditions"]["ready"]:
-                yield endpoint["addresses"][0], f"{endpoint['hostname']}.{service}"
                 yield endpoint["addresses"][0], service
+                if "hostname" in endpoint:
+                    yield endpoint["addresses"][0], f"{endpoint['hostname']}.{service}"
+
+
+def addresses_of(source, pods):
+    if "namespaceSelector" in source:
+        return [address for address, namespace in OTHER_NAMESPACES.items() if selects(source["namespaceSelector"], namespace)]
+    return [pod.address for pod in pods if selects(source["podSelector"], pod.latest)]
 
 
 def enforce_policies(pods):
@@ -187,11 +217,10 @@ def enforce_policies(pods):
     policies = [item["spec"] for item in api(f"/apis/networking.k8s.io/v1/namespaces/{NAMESPACE}/networkpolicies")["items"]]
     for pod in pods:
         selecting = [policy for policy in policies if selects(policy["podSelector"], pod.latest)]
-        rules = ["iif lo accept", "tcp flags & (syn | ack) != syn accept", "meta l4proto != tcp accept"]
+        rules = ["iif lo accept", "tcp flags & (syn | ack) != syn accept", "meta l4proto != tcp accept", f"ip saddr {KUBELET_ADDRESS} accept"]
         for rule in (rule for policy in selecting for rule in policy["ingress"]):
             ports = ", ".join(str(port["port"]) for port in rule["ports"])
-            peers = [peer for peer in pods if any(selects(source["podSelector"], peer.latest) for source in rule.get("from", []))]
-            sources = [peer.address for peer in peers] if "from" in rule else ["0.0.0.0/0"]
+            sources = [address for source in rule["from"] for address in addresses_of(source, pods)] if "from" in rule else ["0.0.0.0/0"]
             rules += [f"ip saddr {source} tcp dport {{ {ports} }} accept" for source in sources]
         chain = f"type filter hook input priority 0; policy {'drop' if selecting else 'accept'}; {'; '.join(rules)};"
         table = f"flush ruleset\ntable ip network_policy {{\nchain input {{ {chain} }}\n}}\n"
@@ -216,4 +245,6 @@ def main():
 
 
 NETWORK = Network(1)
+for own_address in (KUBELET_ADDRESS, *OTHER_NAMESPACES):
+    run("ip", "address", "add", f"{own_address}/24", "dev", NETWORK.bridge)
 main()

@@ -1,7 +1,7 @@
 # The part of .ci/deployment that tests installer/kubernetes.
 echo "Kubernetes: the manifests"
 mkdir "$work/kubernetes" && cd "$work/kubernetes" || exit 2
-ln -s "$root/installer" installer
+mkdir installer && cp -R "$root"/installer/kubernetes* installer
 api=https://127.0.0.1:6443
 api_token=$(openssl rand -hex 16)
 make_certificate .
@@ -21,7 +21,7 @@ kube-apiserver --etcd-servers http://127.0.0.1:2379 --bind-address 127.0.0.1 --a
 control_plane+=($!)
 check "an API server starts" eventually kubectl get --raw /readyz || finish
 kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 \
-  --controllers statefulset,endpointslice,disruption,serviceaccount,persistentvolume-binder >"$work/controllers.log" 2>&1 &
+  --controllers statefulset,deployment,replicaset,endpointslice,disruption,serviceaccount,persistentvolume-binder >"$work/controllers.log" 2>&1 &
 control_plane+=($!)
 
 check "the manual's commands create the namespace and the Secrets" follow_manual '### Install' 'apply\|rollout' || finish
@@ -35,11 +35,14 @@ nodes=ticketing-0.$domain:5225,ticketing-1.$domain:5225,ticketing-2.$domain:5225
 client=(--server "$nodes" --client-token-file client-tokens/billing)
 ready_pods() { is "$(kubectl get statefulset ticketing -o 'jsonpath={.status.readyReplicas}')" "$1"; }
 evict() { echo "{\"apiVersion\":\"policy/v1\",\"kind\":\"Eviction\",\"metadata\":{\"name\":\"$1\"}}" | kubectl create --raw "/api/v1/namespaces/locks/pods/$1/eviction" -f -; }
+monitor=ticketing-monitor.locks.svc:9474
+prometheus_sees() { monitor_shows "http://$monitor" "$1" --interface 10.1.0.254; }
 is_still_held() { contains "$(ticketing keys --server "$nodes" --observer-token-file observer-token --json)" "$token"; }
 
 echo "Kubernetes: the first start"
-check "all three pods start at once, although no name resolves yet" eventually happened '^live' 3 || finish
-check "none of them is ready" happened '^ready' 0
+check "all three nodes and the monitor start at once, although no name resolves yet" eventually happened '^live' 4 || finish
+check "no node is ready" happened '^ready ticketing-[0-2]' 0
+check "the blind monitor is, so that Prometheus can reach it" eventually happened '^ready ticketing-monitor' 1
 touch "$work/dns-on"
 check "they become ready when the names resolve" eventually ready_pods 3 || finish
 check "no container has exited" happened '^exited' 0
@@ -50,6 +53,10 @@ check "the name of the Service is enough" ticketing acquire brief --server $doma
 check "members list works in a pod" contains "$(inside ticketing-0 ticketing members list 2>&1)" "ticketing-2.$domain:5425"
 for port in 5226 9464; do check "the network policy admits clients at port $port" accepts ticketing-0.$domain:$port; done
 check "and keeps them from the raft port" refuses ticketing-0.$domain:5425
+check "the monitor observes the cluster" eventually prometheus_sees '^ticketing_monitor_observing 1'
+check "the network policy keeps all but Prometheus from it" refuses $monitor
+ticketing acquire payment:1 "${client[@]}" -- true
+check "it takes a key's team from the ConfigMap" eventually prometheus_sees 'pattern="payment:.*team="Payments"'
 
 echo "Kubernetes: a rolling restart"
 forget_events
@@ -84,6 +91,8 @@ PATIENCE_SECONDS=12 check "and is found within seconds" eventually happened "^re
 echo "        after $((SECONDS - began)) s"
 eventually ready_pods 3 >/dev/null
 check "the lock is still held" is_still_held
+ticketing acquire invoice:1 "${client[@]}" -- true
+check "the monitor has followed the cluster through all that" eventually prometheus_sees 'pattern="invoice:'
 
 echo "Kubernetes: operations"
 forget_events
@@ -92,6 +101,10 @@ openssl rand -hex 32 >client-tokens/billing
 check "the manual's command updates the client tokens" follow_manual '### Change the client tokens' '^$'
 check "the new token works" eventually ticketing acquire brief "${client[@]}" -- true
 check "the old token is refused" eventually exits_with 6 ticketing acquire old --lease 1 --server "$nodes" --client-token-file old-token
+echo '- {service: shop, prefix: "order:", team: Sales}' >>installer/kubernetes/names.yaml
+check "a changed table of names is applied" kubectl apply -k installer/kubernetes
+has_new_team() { ticketing acquire order:1 "${client[@]}" -- true && prometheus_sees 'team="Sales"'; }
+check "the monitor follows it" eventually has_new_team
 check "no pod was restarted for that" happened '^exited' 0
 check "force-release works in a pod" inside "$leader" ticketing force-release held --yes --token "$token" "${operator[@]}"
 check "its audit file is in the volume" grep -q held "$work/data-$leader/audit.jsonl"
@@ -113,7 +126,10 @@ check "force-release works from outside through the manual's tunnel" without_net
 
 kubectl scale statefulset ticketing --replicas 0 >/dev/null
 check "all nodes stop together" eventually happened '^exited .* 0$' 3 || finish
-kubectl wait --for delete pod -l app.kubernetes.io/name=ticketing --timeout 120s >/dev/null 2>&1
+check "the monitor says that it is blind" eventually prometheus_sees '^ticketing_monitor_observing 0'
+kubectl scale deployment ticketing-monitor --replicas 0 >/dev/null
+check "it stops with code 0" eventually happened '^exited ticketing-monitor.* 0$' 1
+kubectl wait --for delete pod --all --timeout 120s >/dev/null 2>&1
 stop $kubelet
 . "$root/.ci/containers/scheduling.sh"
 { kill -9 "${control_plane[@]}"; wait "${control_plane[@]}"; } 2>/dev/null

@@ -34,4 +34,4 @@ kubectl delete statefulset ticketing >/dev/null
 kubectl delete node b c >/dev/null
 kubectl delete pod --all --force >/dev/null 2>&1
 check "the overlay for small clusters is valid" kubectl apply -k installer/kubernetes-small --validate=strict --warnings-as-errors
-check "it lets all pods share one machine" eventually pods_are_on 'a a a'
+check "it lets the three nodes and the monitor share one machine" eventually pods_are_on 'a a a a'

@@ -1,5 +1,5 @@
-# A Ticketing cluster of three nodes on one machine. docs/containers.md explains how to create the files that it needs:
-# .env, observer-token and the folder client-tokens.
+# A Ticketing cluster of three nodes on one machine, with its monitor. docs/containers.md explains how to create the files that it
+# needs: .env, observer-token, and the folders client-tokens and names.
 name: ticketing
 
 x-environment: &environment
@@ -7,6 +7,7 @@ x-environment: &environment
   TICKETING_IDENTITY_FINGERPRINT: ${TICKETING_IDENTITY_FINGERPRINT:?write 64 random hex digits into the file .env}
   TICKETING_CLIENT_TOKENS_DIR: /etc/ticketing/client-tokens
   TICKETING_OBSERVER_TOKEN_FILE: /run/secrets/observer-token
+  TICKETING_METRICS: 0.0.0.0:9464
   # This is enough for the default limit of one million keys.
   JAVA_TOOL_OPTIONS: -Xmx1g
 
@@ -16,21 +17,9 @@ x-client-tokens: &client-tokens
   target: /etc/ticketing/client-tokens
   read_only: true
 
-# No node depends on another, because a new cluster becomes healthy only when all its nodes have started.
-x-node: &node
+x-container: &container
   image: ${TICKETING_IMAGE:-ticketing}
-  command:
-    - serve
-    - --raft=raft-0:5425,raft-1:5425,raft-2:5425
-    - --observer=0.0.0.0:5325
-    - --data-dir=/var/lib/ticketing/data
-    - --history=/var/lib/ticketing/history
   secrets: [observer-token]
-  healthcheck:
-    test: [CMD, ticketing-ready]
-    interval: 2s
-    timeout: 3s
-    start_period: 5m
   restart: unless-stopped
   # The server gives itself 20 s to stop.
   stop_grace_period: 30s
@@ -38,6 +27,21 @@ x-node: &node
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
+
+# No node depends on another, because a new cluster becomes healthy only when all its nodes have started.
+x-node: &node
+  <<: *container
+  command:
+    - serve
+    - --raft=raft-0:5425,raft-1:5425,raft-2:5425
+    - --observer=0.0.0.0:5325
+    - --data-dir=/var/lib/ticketing/data
+    - --history=/var/lib/ticketing/history
+  healthcheck:
+    test: [CMD, ticketing-ready]
+    interval: 2s
+    timeout: 3s
+    start_period: 5m
 
 services:
   ticketing-0:
@@ -49,7 +53,7 @@ services:
       default:
       raft:
         aliases: [raft-0]
-    ports: ["127.0.0.1:5225:5225", "127.0.0.1:5325:5325"]
+    ports: ["127.0.0.1:5225:5225", "127.0.0.1:5325:5325", "127.0.0.1:9464:9464"]
     volumes: ["data-0:/var/lib/ticketing", *client-tokens]
 
   ticketing-1:
@@ -61,7 +65,7 @@ services:
       default:
       raft:
         aliases: [raft-1]
-    ports: ["127.0.0.1:5226:5225", "127.0.0.1:5326:5325"]
+    ports: ["127.0.0.1:5226:5225", "127.0.0.1:5326:5325", "127.0.0.1:9465:9464"]
     volumes: ["data-1:/var/lib/ticketing", *client-tokens]
 
   ticketing-2:
@@ -73,8 +77,31 @@ services:
       default:
       raft:
         aliases: [raft-2]
-    ports: ["127.0.0.1:5227:5225", "127.0.0.1:5327:5325"]
+    ports: ["127.0.0.1:5227:5225", "127.0.0.1:5327:5325", "127.0.0.1:9466:9464"]
     volumes: ["data-2:/var/lib/ticketing", *client-tokens]
+
+  # Its port shows keys and client addresses without a password, to this machine and to the network "default".
+  monitor:
+    <<: *container
+    command:
+      - monitor
+      - --server=ticketing-0:5225,ticketing-1:5225,ticketing-2:5225
+      - --observer-token-file=/run/secrets/observer-token
+      - --metrics=0.0.0.0:9474
+      - --names=/etc/ticketing/names/names.yaml
+      # A console on this machine reaches the nodes through their published ports.
+      - --link=ticketing://127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227
+      - --json
+    environment:
+      JAVA_TOOL_OPTIONS: -Xmx1g
+    healthcheck:
+      test: [CMD, ticketing-ready, "9474", /health/live]
+      interval: 10s
+      timeout: 3s
+      start_period: 5m
+    ports: ["127.0.0.1:9474:9474"]
+    # If the file itself were mounted, the monitor would not see it change when an editor replaces it.
+    volumes: ["./names:/etc/ticketing/names:ro"]
 
 networks:
   default:

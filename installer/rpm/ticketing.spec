@@ -29,7 +29,7 @@ if [ -d /run/systemd/system ]; then systemctl --system daemon-reload || :; fi
 
 # The argument is 0 for a removal. An upgrade does not stop the server, because clients could lose their locks.
 %preun
-if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then systemctl --quiet disable --now ticketing.service || :; fi
+if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then systemctl --quiet disable --now ticketing-monitor.service ticketing.service || :; fi
 
 %postun
 if [ -d /run/systemd/system ]; then systemctl --system daemon-reload || :; fi
@@ -38,6 +38,7 @@ if [ -d /run/systemd/system ]; then systemctl --system daemon-reload || :; fi
 /usr/bin/ticketing
 /usr/lib/ticketing
 /usr/lib/systemd/system/ticketing.service
+/usr/lib/systemd/system/ticketing-monitor.service
 /usr/share/applications/ticketing*.desktop
 /usr/share/bash-completion/completions/ticketing
 %doc /usr/share/doc/ticketing

@@ -1,13 +1,14 @@
-# For "promtool test rules". Each alert is silent at first, and then fires for the job "ticketing" alone.
+# For "promtool test rules". Most tests show an alert that is silent at first, and then fires for the job "ticketing" alone.
 rule_files: [alerts.yml]
 tests:
-  - name: a service is down when none of its servers answers, and other services are not ours
+  - name: a service is down when none of its servers answers, and neither monitors nor other services count
     interval: 1m
     input_series:
       - {series: 'up{job="ticketing", instance="a"}', values: 0x9}
       - {series: 'up{job="ticketing", instance="b"}', values: 0x9}
       - {series: 'up{job="ticketing-partly", instance="a"}', values: 0x9}
       - {series: 'up{job="ticketing-partly", instance="b"}', values: 1x9}
+      - {series: 'up{job="ticketing-partly-monitor", instance="m"}', values: 0x9}
       - {series: 'up{job="other", instance="a"}', values: 0x9}
     alert_rule_test:
       - {alertname: TicketingDown, eval_time: 0m, exp_alerts: []}
@@ -25,6 +26,7 @@ tests:
       - {series: 'up{job="ticketing-replaced", instance="a"}', values: 1 1 stale}
       - {series: 'up{job="ticketing-replaced", instance="b"}', values: _ _ _ 1x9}
       - {series: 'up{job="ticketing-down", instance="a"}', values: 0x12}
+      - {series: 'up{job="ticketing-down-monitor", instance="m"}', values: 1 1 stale}
       - {series: 'up{job="other", instance="a"}', values: 1 1 stale}
     alert_rule_test:
       - {alertname: TicketingTargetsMissing, eval_time: 3m, exp_alerts: []}
@@ -51,13 +53,16 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations: {summary: 'Prometheus knows no server of Ticketing. Check the servers and their service discovery.'}
 
-  - name: a cluster without a leader is reported, an election is not
+  - name: a cluster without a leader is reported, an election or a leader that only Prometheus cannot reach is not
     interval: 1m
     input_series:
       - {series: 'ticketing_cluster_role{job="ticketing", instance="a", role="leader"}', values: 1 1 0x9}
       - {series: 'ticketing_cluster_role{job="ticketing", instance="b", role="leader"}', values: 0x9}
       - {series: 'ticketing_cluster_role{job="election", instance="a", role="leader"}', values: 1 1 0x9}
       - {series: 'ticketing_cluster_role{job="election", instance="b", role="leader"}', values: 0 0 0 1x9}
+      - {series: 'ticketing_ready{job="ticketing", instance="b"}', values: 1 1 0x9}
+      - {series: 'ticketing_cluster_role{job="firewalled", instance="b", role="leader"}', values: 0x9}
+      - {series: 'ticketing_ready{job="firewalled", instance="b"}', values: 1x9}
     alert_rule_test:
       - {alertname: TicketingNoLeader, eval_time: 2m, exp_alerts: []}
       - alertname: TicketingNoLeader
@@ -72,6 +77,8 @@ tests:
       - {series: 'up{job="ticketing", instance="a"}', values: 1x9}
       - {series: 'up{job="ticketing", instance="b"}', values: 0x9}
       - {series: 'up{job="ticketing-down", instance="a"}', values: 0x9}
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'up{job="ticketing-monitor", instance="n"}', values: 0x9}
     alert_rule_test:
       - {alertname: TicketingNodeAway, eval_time: 1m, exp_alerts: []}
       - alertname: TicketingNodeAway
@@ -110,105 +117,13 @@ tests:
           - exp_labels: {job: ticketing, instance: a, severity: warning}
             exp_annotations: {summary: 'a is not ready. Its /health/ready endpoint gives the reason.'}
 
-  - name: waits that double are reported, not those that were always long or are still short
+  - name: the mean wait is recorded for each job
     interval: 1m
     input_series:
-      - {series: 'ticketing_wait_seconds_sum{job="ticketing", instance="a"}', values: 0+20x89 1800+50x30}
-      - {series: 'ticketing_wait_seconds_count{job="ticketing", instance="a"}', values: 0+10x120}
-      - {series: 'ticketing_wait_seconds_sum{job="long", instance="a"}', values: 0+50x120}
-      - {series: 'ticketing_wait_seconds_count{job="long", instance="a"}', values: 0+10x120}
-      - {series: 'ticketing_wait_seconds_sum{job="short", instance="a"}', values: 0+1x89 90+9x30}
-      - {series: 'ticketing_wait_seconds_count{job="short", instance="a"}', values: 0+10x120}
-    alert_rule_test:
-      - {alertname: TicketingWaitsGrowing, eval_time: 95m, exp_alerts: []}
-      - alertname: TicketingWaitsGrowing
-        eval_time: 110m
-        exp_alerts:
-          - exp_labels: {job: ticketing, severity: warning}
-            exp_annotations: {summary: 'Waits at ticketing have doubled. See "ticketing keys --contended".'}
-
-  - name: long waits are reported where nobody waited before
-    interval: 1m
-    input_series:
-      - {series: 'ticketing_wait_seconds_sum{job="ticketing", instance="a"}', values: 0x89 0+50x30}
-      - {series: 'ticketing_wait_seconds_count{job="ticketing", instance="a"}', values: 0x89 0+10x30}
-    alert_rule_test:
-      - {alertname: TicketingWaitsGrowing, eval_time: 95m, exp_alerts: []}
-      - alertname: TicketingWaitsGrowing
-        eval_time: 110m
-        exp_alerts:
-          - exp_labels: {job: ticketing, severity: warning}
-            exp_annotations: {summary: 'Waits at ticketing have doubled. See "ticketing keys --contended".'}
-
-  - name: queues that keep growing are reported, long ones are not
-    interval: 1m
-    input_series:
-      - {series: 'ticketing_waiters{job="ticketing", instance="a"}', values: 20+2x20}
-      - {series: 'ticketing_waiters{job="long", instance="a"}', values: 500x20}
-    alert_rule_test:
-      - {alertname: TicketingQueuesGrowing, eval_time: 9m, exp_alerts: []}
-      - alertname: TicketingQueuesGrowing
-        eval_time: 15m
-        exp_alerts:
-          - exp_labels: {job: ticketing, severity: warning}
-            exp_annotations: {summary: 'More and more requests wait at ticketing. Look for a holder that hangs.'}
-
-  - name: waits that time out are reported, tries are not
-    interval: 1m
-    input_series:
-      - {series: 'ticketing_refusals_total{job="ticketing", instance="a", row="A4"}', values: 0+11x20}
-      - {series: 'ticketing_wait_seconds_count{job="ticketing", instance="a"}', values: 0+100x20}
-      - {series: 'ticketing_refusals_total{job="tries", instance="a", row="A4"}', values: 0+9x20}
-      - {series: 'ticketing_refusals_total{job="tries", instance="a", row="A3"}', values: 0+90x20}
-      - {series: 'ticketing_wait_seconds_count{job="tries", instance="a"}', values: 0+100x20}
-    alert_rule_test:
-      - {alertname: TicketingWaitsTimingOut, eval_time: 9m, exp_alerts: []}
-      - alertname: TicketingWaitsTimingOut
-        eval_time: 15m
-        exp_alerts:
-          - exp_labels: {job: ticketing, severity: warning}
-            exp_annotations: {summary: 'Over 10 % of the waits at ticketing end without the lock. Hold keys for less time, or wait longer.'}
-
-  - name: the limit that refuses now is named
-    interval: 1m
-    input_series:
-      - {series: 'ticketing_busy_total{job="ticketing", instance="a", limit="keys"}', values: 0 0 1x9}
-      - {series: 'ticketing_busy_total{job="ticketing", instance="a", limit="waiters"}', values: 7x9}
-    alert_rule_test:
-      - {alertname: TicketingAtLimit, eval_time: 2m, exp_alerts: []}
-      - alertname: TicketingAtLimit
-        eval_time: 4m
-        exp_alerts:
-          - exp_labels: {job: ticketing, limit: keys, severity: warning}
-            exp_annotations: {summary: 'ticketing refuses requests at a limit. Find the client that causes the load, or raise the limit.'}
-
-  - name: connections that keep being refused are reported, one typing error is not
-    interval: 1m
-    input_series:
-      - {series: 'ticketing_connections_refused_total{job="ticketing", instance="a"}', values: 0+1x20}
-      - {series: 'ticketing_connections_refused_total{job="once", instance="a"}', values: 0 1x20}
-    alert_rule_test:
-      - {alertname: TicketingConnectionsRefused, eval_time: 9m, exp_alerts: []}
-      - alertname: TicketingConnectionsRefused
-        eval_time: 15m
-        exp_alerts:
-          - exp_labels: {job: ticketing, severity: warning}
-            exp_annotations: {summary: 'ticketing keeps refusing connections. Check the client token and the limit of connections.'}
-
-  - name: expiries count by their share of the grants
-    interval: 1m
-    input_series:
-      - {series: 'ticketing_expiries_total{job="ticketing", instance="a"}', values: 0+6x20}
-      - {series: 'ticketing_grants_total{job="ticketing", instance="a"}', values: 0+100x20}
-      - {series: 'ticketing_expiries_total{job="large", instance="a"}', values: 0+40x20}
-      - {series: 'ticketing_grants_total{job="large", instance="a"}', values: 0+1000x20}
-    alert_rule_test:
-      - {alertname: TicketingLeasesExpiring, eval_time: 9m, exp_alerts: []}
-      - alertname: TicketingLeasesExpiring
-        eval_time: 15m
-        exp_alerts:
-          - exp_labels: {job: ticketing, severity: warning}
-            exp_annotations: {summary: 'Over 5 % of the locks at ticketing expire. Look for clients that die or outlast their leases.'}
+      - {series: 'ticketing_wait_seconds_sum{job="ticketing", instance="a"}', values: 0+120x9}
+      - {series: 'ticketing_wait_seconds_count{job="ticketing", instance="a"}', values: 0+60x9}
+    promql_expr_test:
+      - {expr: 'job:ticketing_wait_seconds:mean5m', eval_time: 9m, exp_samples: [{labels: 'job:ticketing_wait_seconds:mean5m{job="ticketing"}', value: 2}]}
 
   - name: a disk with less than a GiB is named
     interval: 1m
@@ -248,3 +163,399 @@ tests:
         exp_alerts:
           - exp_labels: {job: ticketing, instance: a, severity: warning}
             exp_annotations: {summary: 'A certificate of a expires in less than 14 days. Renew it.'}
+
+  - name: a warning is an alert at once, with its key as text, and ends with its finding
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m:9474"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m:9474"}', values: 1x9}
+      - series: 'ticketing_finding{job="ticketing-monitor", instance="m:9474", kind="hanging-holder", subject="a\"b\\c''{{.}}é\ufffd", team="Pay \"EU\"", severity="warning"}'
+        values: _ 1 1 stale
+      - series: 'ticketing_finding_info{job="ticketing-monitor", instance="m:9474", kind="hanging-holder", subject="a\"b\\c''{{.}}é\ufffd", team="Pay \"EU\"",
+          title="Hanging holder: a\"b\\c", link="ticketing://db7?key=a%22b%5Cc&at=1"}'
+        values: _ 1 1 stale
+    alert_rule_test:
+      - {alertname: TicketingWarningFinding, eval_time: 0m, exp_alerts: []}
+      - alertname: TicketingWarningFinding
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {job: ticketing, kind: hanging-holder, subject: "a\"b\\c'{{.}}é\ufffd", team: 'Pay "EU"', severity: warning}
+            exp_annotations:
+              summary: 'Hanging holder: a"b\c'
+              link: ticketing://db7?key=a%22b%5Cc&at=1
+              command: ticketing console 'ticketing://db7?key=a%22b%5Cc&at=1'
+              findings: http://m:9474/findings
+              runbook: docs/slow-or-stuck.md#hanging-holder
+      - {alertname: TicketingCriticalFinding, eval_time: 1m, exp_alerts: []}
+      - {alertname: TicketingWarningFinding, eval_time: 3m, exp_alerts: []}
+
+  - name: the alert follows the severity, and a notice is none
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="restart", severity="notice"}', values: 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="restart", title="T", link="l"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="restart", severity="warning"}', values: _ 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="restart", severity="critical"}', values: _ _ 1x7}
+    promql_expr_test:
+      - expr: sum by (severity) (count_over_time(ALERTS{alertname=~".*Finding", alertstate="firing"}[2h]))
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{severity="warning"}', value: 1}
+          - {labels: '{severity="critical"}', value: 1}
+    alert_rule_test:
+      - alertname: TicketingCriticalFinding
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: ticketing, kind: restart, severity: critical}
+            exp_annotations:
+              summary: T
+              link: l
+              command: ticketing console 'l'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#restart
+
+  - name: an alert outlasts a restart of the monitor without a gap, and gets the new link
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1 1 0 0 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1 1 stale _ 0 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="leak", subject="k", severity="warning"}', values: 1 1 stale _ _ 1 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="leak", subject="k", title="T", link="old"}', values: 1 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="leak", subject="k", title="T", link="new"}', values: _ _ _ _ _ 1 1 stale}
+    promql_expr_test:
+      - expr: sum by (subject) (count_over_time(ALERTS{alertname=~".*Finding", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{subject="k"}', value: 7}
+    alert_rule_test:
+      - alertname: TicketingWarningFinding
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {job: ticketing, kind: leak, subject: k, severity: warning}
+            exp_annotations:
+              summary: T
+              link: old
+              command: ticketing console 'old'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#leak
+      - alertname: TicketingWarningFinding
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {job: ticketing, kind: leak, subject: k, severity: warning}
+            exp_annotations:
+              summary: T
+              link: new
+              command: ticketing console 'new'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#leak
+      - {alertname: TicketingWarningFinding, eval_time: 7m, exp_alerts: []}
+
+  - name: a monitor that is dead, gone or blind neither ends an alert nor brings one back
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-dead-monitor", instance="m"}', values: 1 1 0x60}
+      - {series: 'ticketing_monitor_observing{job="ticketing-dead-monitor", instance="m"}', values: 1 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-dead-monitor", instance="m", kind="leak", subject="active", severity="warning"}', values: 1 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-dead-monitor", instance="m", kind="leak", subject="active", title="T", link="l"}', values: 1 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-dead-monitor", instance="m", kind="leak", subject="ended", severity="warning"}', values: 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-dead-monitor", instance="m", kind="leak", subject="ended", title="T", link="l"}', values: 1 stale}
+      - {series: 'up{job="ticketing-gone-monitor", instance="m"}', values: 1 1 stale}
+      - {series: 'ticketing_monitor_observing{job="ticketing-gone-monitor", instance="m"}', values: 1 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-gone-monitor", instance="m", kind="leak", subject="active", severity="warning"}', values: 1 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-gone-monitor", instance="m", kind="leak", subject="active", title="T", link="l"}', values: 1 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-gone-monitor", instance="m", kind="leak", subject="ended", severity="warning"}', values: 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-gone-monitor", instance="m", kind="leak", subject="ended", title="T", link="l"}', values: 1 stale}
+      - {series: 'up{job="ticketing-blind-monitor", instance="m"}', values: 1x60}
+      - {series: 'ticketing_monitor_observing{job="ticketing-blind-monitor", instance="m"}', values: 1 1 0x60}
+      - {series: 'ticketing_finding{job="ticketing-blind-monitor", instance="m", kind="leak", subject="active", severity="warning"}', values: 1x60}
+      - {series: 'ticketing_finding_info{job="ticketing-blind-monitor", instance="m", kind="leak", subject="active", title="T", link="l"}', values: 1x60}
+      - {series: 'ticketing_finding{job="ticketing-blind-monitor", instance="m", kind="leak", subject="ended", severity="warning"}', values: 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-blind-monitor", instance="m", kind="leak", subject="ended", title="T", link="l"}', values: 1 stale}
+    promql_expr_test:
+      - expr: sum by (job, subject) (count_over_time(ALERTS{alertname=~".*Finding", alertstate="firing"}[2h]))
+        eval_time: 59m
+        exp_samples:
+          - {labels: '{job="ticketing-dead", subject="active"}', value: 60}
+          - {labels: '{job="ticketing-dead", subject="ended"}', value: 1}
+          - {labels: '{job="ticketing-gone", subject="active"}', value: 60}
+          - {labels: '{job="ticketing-gone", subject="ended"}', value: 1}
+          - {labels: '{job="ticketing-blind", subject="active"}', value: 60}
+          - {labels: '{job="ticketing-blind", subject="ended"}', value: 1}
+
+  - name: a finding that ended while the monitor was away ends when the monitor observes again
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1 0 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1 stale 0 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="leak", subject="k", severity="warning"}', values: 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="leak", subject="k", title="T", link="l"}', values: 1 stale}
+    promql_expr_test:
+      - expr: sum by (subject) (count_over_time(ALERTS{alertname=~".*Finding", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{subject="k"}', value: 3}
+
+  - name: the alerts of a service that was removed end after a day
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1 stale}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="leak", subject="k", severity="warning"}', values: 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="leak", subject="k", title="T", link="l"}', values: 1 stale}
+    alert_rule_test:
+      - alertname: TicketingWarningFinding
+        eval_time: 23h
+        exp_alerts:
+          - exp_labels: {job: ticketing, kind: leak, subject: k, severity: warning}
+            exp_annotations:
+              summary: T
+              link: l
+              command: ticketing console 'l'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#leak
+      - {alertname: TicketingWarningFinding, eval_time: 25h, exp_alerts: []}
+
+  - name: two monitors give one alert, with the higher severity
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="n"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="leak", subject="k", severity="warning"}', values: 1x9}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="leak", subject="k", title="T", link="l"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="n", kind="leak", subject="k", severity="warning"}', values: 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="n", kind="leak", subject="k", title="T", link="other"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="n", kind="leak", subject="k", severity="critical"}', values: _ 1x9}
+    alert_rule_test:
+      - alertname: TicketingWarningFinding
+        eval_time: 0m
+        exp_alerts:
+          - exp_labels: {job: ticketing, kind: leak, subject: k, severity: warning}
+            exp_annotations:
+              summary: T
+              link: l
+              command: ticketing console 'l'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#leak
+      - {alertname: TicketingWarningFinding, eval_time: 1m, exp_alerts: []}
+      - alertname: TicketingCriticalFinding
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {job: ticketing, kind: leak, subject: k, severity: critical}
+            exp_annotations:
+              summary: T
+              link: l
+              command: ticketing console 'l'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#leak
+
+  - name: what a blind monitor saw last counts neither beside a second monitor, nor while that one restarts
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1 0x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="n"}', values: 1 1 1 1 stale 0 1x4}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="leak", subject="k", severity="warning"}', values: 1x9}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="leak", subject="k", title="T", link="l"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="n", kind="leak", subject="k", severity="warning"}', values: 1 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="n", kind="leak", subject="k", title="T", link="l"}', values: 1 1 stale}
+    promql_expr_test:
+      - expr: sum by (alertname) (count_over_time(ALERTS{alertname=~".+", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="TicketingWarningFinding"}', value: 2}
+
+  - name: each service has its own alert, which another service's monitor does not end
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'up{job="ticketing-eu-monitor", instance="e"}', values: 1 0x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-eu-monitor", instance="e"}', values: 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="leak", subject="k", severity="warning"}', values: 1 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="leak", subject="k", title="T", link="l"}', values: 1 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-eu-monitor", instance="e", kind="leak", subject="k", severity="warning"}', values: 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-eu-monitor", instance="e", kind="leak", subject="k", title="T", link="eu"}', values: 1 stale}
+    alert_rule_test:
+      - alertname: TicketingWarningFinding
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {job: ticketing, kind: leak, subject: k, severity: warning}
+            exp_annotations:
+              summary: T
+              link: l
+              command: ticketing console 'l'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#leak
+          - exp_labels: {job: ticketing-eu, kind: leak, subject: k, severity: warning}
+            exp_annotations:
+              summary: T
+              link: eu
+              command: ticketing console 'eu'
+              findings: http://e/findings
+              runbook: docs/slow-or-stuck.md#leak
+    promql_expr_test:
+      - expr: sum by (job) (count_over_time(ALERTS{alertname=~".*Finding", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{job="ticketing"}', value: 2}
+          - {labels: '{job="ticketing-eu"}', value: 10}
+
+  - name: an old link that Prometheus did not see end causes no error
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="leak", subject="k", severity="warning"}', values: 1x9}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="leak", subject="k", title="T", link="old"}', values: 1}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="leak", subject="k", title="T", link="new"}', values: _ 1x9}
+    promql_expr_test:
+      - expr: sum by (subject) (count_over_time(ALERTS{alertname=~".*Finding", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{subject="k"}', value: 10}
+
+  - name: a finding about a node is an alert only where the servers' own alerts cannot report it
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing", instance="a"}', values: 1x9}
+      - {series: 'up{job="ticketing-relayed-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-relayed-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="node-down", subject="k", severity="warning"}', values: 1x9}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="node-down", subject="k", title="T", link="l"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-relayed-monitor", instance="m", kind="node-down", subject="k", severity="warning"}', values: 1x9}
+      - {series: 'ticketing_finding_info{job="ticketing-relayed-monitor", instance="m", kind="node-down", subject="k", title="T", link="l"}', values: 1x9}
+    promql_expr_test:
+      - expr: sum by (job) (count_over_time(ALERTS{alertname=~".+", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{job="ticketing-relayed"}', value: 10}
+
+  - name: without the servers' metrics, a lost leader is one alert until a monitor observes again
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1 0 0 0 0 0 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="no-leader", subject="a,b", severity="critical"}', values: _ 1 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="no-leader", subject="a,b", title="T", link="l"}', values: _ 1 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="no-leader", subject="a", severity="critical"}', values: _ _ _ 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="no-leader", subject="a", title="T", link="l"}', values: _ _ _ 1 stale}
+      - {series: 'ticketing_monitor_observing{job="ticketing-pair-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-pair-monitor", instance="n"}', values: 0x9}
+      - {series: 'ticketing_finding{job="ticketing-pair-monitor", instance="n", kind="no-leader", subject="a", severity="critical"}', values: 1x9}
+      - {series: 'ticketing_finding_info{job="ticketing-pair-monitor", instance="n", kind="no-leader", subject="a", title="T", link="l"}', values: 1x9}
+    promql_expr_test:
+      - expr: sum by (job, subject) (count_over_time(ALERTS{alertname="TicketingCriticalFinding", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{job="ticketing", subject="a,b"}', value: 2}
+          - {labels: '{job="ticketing", subject="a"}', value: 3}
+
+  - name: a blind monitor is reported, one that starts or has a partner is not
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing", instance="a"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 0x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-starting-monitor", instance="m"}', values: 0 0 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-pair-monitor", instance="m"}', values: 0x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-pair-monitor", instance="n"}', values: 1x9}
+    alert_rule_test:
+      - {alertname: TicketingNotMonitored, eval_time: 1m, exp_alerts: []}
+      - alertname: TicketingNotMonitored
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations:
+              summary: The monitor of ticketing cannot see the locks. Its log gives the reason. Until then, no finding raises or ends an alert.
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#the-monitor-is-blind-or-missing
+
+  - name: a service that never had a monitor is reported
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing", instance="a"}', values: 1x9}
+      - {series: 'up{job="other", instance="a"}', values: 1x9}
+    alert_rule_test:
+      - {alertname: TicketingNotMonitored, eval_time: 1m, exp_alerts: []}
+      - alertname: TicketingNotMonitored
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations:
+              summary: >-
+                No monitor of ticketing answers Prometheus. Start one, and scrape it as the job ticketing-monitor.
+                Until then, no finding raises or ends an alert.
+              findings: ''
+              runbook: docs/slow-or-stuck.md#the-monitor-is-blind-or-missing
+
+  - name: a monitor that is killed, is gone or keeps crashing causes one alert, and none about the servers
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-killed", instance="a"}', values: 1x9}
+      - {series: 'up{job="ticketing-killed-monitor", instance="m"}', values: 1 0x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-killed-monitor", instance="m"}', values: 1 stale}
+      - {series: 'up{job="ticketing-gone", instance="a"}', values: 1x9}
+      - {series: 'up{job="ticketing-gone-monitor", instance="m"}', values: 1 stale}
+      - {series: 'ticketing_monitor_observing{job="ticketing-gone-monitor", instance="m"}', values: 1 stale}
+      - {series: 'up{job="ticketing-crashing", instance="a"}', values: 1x9}
+      - {series: 'up{job="ticketing-crashing-monitor", instance="m"}', values: 1 0 1 0 1 0 1 0 1 0}
+      - {series: 'ticketing_monitor_observing{job="ticketing-crashing-monitor", instance="m"}', values: 1 stale 0 stale 0 stale 0 stale 0 stale}
+    promql_expr_test:
+      - expr: sum by (alertname, job) (count_over_time(ALERTS{alertname=~".+", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="TicketingNotMonitored", job="ticketing-killed"}', value: 7}
+          - {labels: '{alertname="TicketingNotMonitored", job="ticketing-gone"}', value: 7}
+          - {labels: '{alertname="TicketingNotMonitored", job="ticketing-crashing"}', value: 7}
+
+  - name: an outage causes one alert, and leaves the monitor time to reconnect
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-down", instance="a"}', values: 1 0 0 0 0 0 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-down-monitor", instance="m"}', values: 1 0 0 0 0 0 0 1x9}
+      - {series: 'ticketing_finding{job="ticketing-down-monitor", instance="m", kind="unreachable", subject="k", severity="warning"}', values: _ 1 1 1 1 1 1 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-down-monitor", instance="m", kind="unreachable", subject="k", title="T", link="l"}', values: _ 1 1 1 1 1 1 stale}
+      - {series: 'up{job="ticketing-gone", instance="a"}', values: 1 1 stale}
+      - {series: 'ticketing_monitor_observing{job="ticketing-gone-monitor", instance="m"}', values: 1 0x9}
+      - {series: 'up{job="ticketing-leaderless", instance="a"}', values: 1x9}
+      - {series: 'ticketing_cluster_role{job="ticketing-leaderless", instance="a", role="leader"}', values: 1 0x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-leaderless-monitor", instance="m"}', values: 1 0x9}
+      - {series: 'ticketing_finding{job="ticketing-leaderless-monitor", instance="m", kind="no-leader", subject="k", severity="critical"}', values: _ 1x9}
+      - {series: 'ticketing_finding_info{job="ticketing-leaderless-monitor", instance="m", kind="no-leader", subject="k", title="T", link="l"}', values: _ 1x9}
+    promql_expr_test:
+      - expr: sum by (alertname, job) (count_over_time(ALERTS{alertname=~".+", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="TicketingDown", job="ticketing-down"}', value: 4}
+          - {labels: '{alertname="TicketingTargetsMissing", job="ticketing-gone"}', value: 6}
+          - {labels: '{alertname="TicketingNoLeader", job="ticketing-leaderless"}', value: 8}
+
+  - name: servers that do not answer Prometheus do not hide a monitor that dies
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing", instance="a"}', values: 0x9}
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1 1 1 0x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1 1 1 stale}
+    promql_expr_test:
+      - expr: sum by (job) (count_over_time(ALERTS{alertname="TicketingNotMonitored", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{job="ticketing"}', value: 5}
+
+  - name: a table of names that stays unreadable is reported, one that is being edited is not
+    interval: 1m
+    input_series:
+      - {series: 'ticketing_monitor_names_valid{job="ticketing-monitor", instance="m"}', values: 0x20}
+      - {series: 'ticketing_monitor_names_valid{job="ticketing-edited-monitor", instance="m"}', values: 0x5 1x15}
+    alert_rule_test:
+      - {alertname: TicketingNamesUnreadable, eval_time: 9m, exp_alerts: []}
+      - alertname: TicketingNamesUnreadable
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: warning}
+            exp_annotations:
+              summary: The monitor of ticketing cannot read its table of names, so alerts may reach the wrong team. Its log gives the reason.
+              runbook: docs/slow-or-stuck.md#the-monitor-cannot-read-its-names

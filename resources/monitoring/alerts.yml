@@ -1,37 +1,42 @@
-# Prometheus alert rules for Ticketing. A job is one cluster or one single server. See docs/monitoring.md.
+# Prometheus alert rules for Ticketing. A job is one cluster or one single server, and its name begins with "ticketing". The job of
+# its monitors has the same name with "-monitor" at the end. Every alert has the servers' job as its label. See docs/monitoring.md.
 groups:
   - name: ticketing
     rules:
       - record: job:ticketing_wait_seconds:mean5m
         expr: sum by (job) (rate(ticketing_wait_seconds_sum[5m])) / sum by (job) (rate(ticketing_wait_seconds_count[5m]))
 
+      # Service discovery removes a target that is gone, together with its "up" series. This series remembers a job for one day.
+      - record: job:ticketing_targets:present1d
+        expr: group by (job) (last_over_time(up{job=~"ticketing.*"}[1d]))
+
       - alert: TicketingDown
-        expr: max by (job) (up{job=~"ticketing.*"}) == 0
+        expr: max by (job) (up{job=~"ticketing.*", job!~".*-monitor"}) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: 'No server of {{ $labels.job }} answers Prometheus. Check the servers with "ticketing doctor".'
 
-      # Service discovery removes a server that is gone, together with the "up" series that TicketingDown needs. This alert names
-      # a job for one day after its last target disappeared. If there is no Ticketing job at all, it fires without a job label.
+      # If there is no Ticketing job at all, this alert fires without a job label.
       - alert: TicketingTargetsMissing
         expr: |
-          (group by (job) (last_over_time(up{job=~"ticketing.*"}[1d])) unless on (job) up{job=~"ticketing.*"})
+          (job:ticketing_targets:present1d{job!~".*-monitor"} unless on (job) up{job=~"ticketing.*"})
           or on () absent(up{job=~"ticketing.*"})
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: 'Prometheus knows no server of {{ or $labels.job "Ticketing" }}. Check the servers and their service discovery.'
 
+      # A node that is ready has a leader, even if Prometheus cannot reach that leader.
       - alert: TicketingNoLeader
-        expr: max by (job) (ticketing_cluster_role{role="leader"}) == 0
+        expr: max by (job) (ticketing_cluster_role{role="leader"}) == 0 unless on (job) ticketing_ready == 1
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.job }} has no leader and grants no locks. Bring a majority of its nodes back.'
 
       - alert: TicketingNodeAway
-        expr: up{job=~"ticketing.*"} == 0 and on (job) up == 1
+        expr: up{job=~"ticketing.*", job!~".*-monitor"} == 0 and on (job) up == 1
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -56,58 +61,6 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} is not ready. Its /health/ready endpoint gives the reason.'
 
-      # Uses "unless" instead of a comparison, so that the alert also fires if there were no waits in the earlier period.
-      - alert: TicketingWaitsGrowing
-        expr: |
-          job:ticketing_wait_seconds:mean5m > 1
-          unless job:ticketing_wait_seconds:mean5m <= 2 * (
-            sum by (job) (rate(ticketing_wait_seconds_sum[1h] offset 30m))
-            / sum by (job) (rate(ticketing_wait_seconds_count[1h] offset 30m))
-          )
-        for: 10m
-        labels: {severity: warning}
-        annotations:
-          summary: 'Waits at {{ $labels.job }} have doubled. See "ticketing keys --contended".'
-
-      # Counts waiters, because wait times are recorded only when a wait ends, and waits behind a hanging holder may not end.
-      - alert: TicketingQueuesGrowing
-        expr: sum by (job) (ticketing_waiters) > 10 and sum by (job) (delta(ticketing_waiters[5m])) > 0
-        for: 10m
-        labels: {severity: warning}
-        annotations:
-          summary: 'More and more requests wait at {{ $labels.job }}. Look for a holder that hangs.'
-
-      # Counts only requests that waited (row A4). A client that tries a lock without waiting (row A3) expects to be refused.
-      - alert: TicketingWaitsTimingOut
-        expr: |
-          sum by (job) (rate(ticketing_refusals_total{row="A4"}[5m]))
-          / sum by (job) (rate(ticketing_wait_seconds_count[5m])) > 0.1
-        for: 10m
-        labels: {severity: warning}
-        annotations:
-          summary: 'Over 10 % of the waits at {{ $labels.job }} end without the lock. Hold keys for less time, or wait longer.'
-
-      - alert: TicketingAtLimit
-        expr: sum by (job, limit) (rate(ticketing_busy_total[5m])) > 0
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: '{{ $labels.job }} refuses requests at a limit. Find the client that causes the load, or raise the limit.'
-
-      - alert: TicketingConnectionsRefused
-        expr: sum by (job) (rate(ticketing_connections_refused_total[5m])) > 0
-        for: 10m
-        labels: {severity: warning}
-        annotations:
-          summary: '{{ $labels.job }} keeps refusing connections. Check the client token and the limit of connections.'
-
-      - alert: TicketingLeasesExpiring
-        expr: sum by (job) (rate(ticketing_expiries_total[5m])) / sum by (job) (rate(ticketing_grants_total[5m])) > 0.05
-        for: 10m
-        labels: {severity: warning}
-        annotations:
-          summary: 'Over 5 % of the locks at {{ $labels.job }} expire. Look for clients that die or outlast their leases.'
-
       - alert: TicketingDiskLow
         expr: ticketing_cluster_disk_free_bytes < 2 ^ 30
         for: 2m
@@ -128,3 +81,99 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'A certificate of {{ $labels.instance }} expires in less than 14 days. Renew it.'
+
+      # The rules below pass on what "ticketing monitor" has found. They depend on the rules above, so they stay in this group.
+
+      # The value is 1 if a monitor of the job observes it, 0 if its monitors are blind, and -1 if none answers.
+      - record: job:ticketing_monitor_observing:max
+        expr: |
+          max by (job) (label_replace(ticketing_monitor_observing{job=~".*-monitor"}, "job", "$1", "job", "(.*)-monitor"))
+          or -label_replace(job:ticketing_targets:present1d{job=~".*-monitor"}, "job", "$1", "job", "(.*)-monitor")
+          or -job:ticketing_targets:present1d{job!~".*-monitor"}
+
+      # The findings of the monitors that observe. While none does, the series repeat their own last value, so that a monitor that
+      # restarts, dies or goes blind ends no alert. A range such as [5m] would also bring back findings that have ended.
+      # A cluster without a leader blinds its monitors, so that one kind is taken from blind monitors too.
+      # The rule reads ticketing_monitor_observing itself, because a scrape can arrive after the rule above has been evaluated.
+      # After a restart of Prometheus, a finding can have an old and a new link for five minutes, of which topk keeps one.
+      - record: job:ticketing_finding:last_known
+        expr: |
+          label_replace(
+            (
+              (ticketing_finding and on (job, instance) ticketing_monitor_observing == 1)
+              or (ticketing_finding{kind="no-leader"} unless on (job) ticketing_monitor_observing == 1)
+            )
+            * on (job, instance, kind, subject, team) group_left (title, link)
+            topk by (job, instance, kind, subject, team) (1, ticketing_finding_info),
+            "job", "$1", "job", "(.*)-monitor"
+          )
+          or on (job, kind) (
+            (job:ticketing_finding:last_known and on (job) job:ticketing_monitor_observing:max)
+            unless on (job) label_replace(ticketing_monitor_observing == 1, "job", "$1", "job", "(.*)-monitor")
+          )
+
+      # One series for each finding, however many monitors report it. If Prometheus scrapes the servers too, the alerts above
+      # already report a lost leader or node.
+      - record: job:ticketing_finding:alerting
+        expr: |
+          group by (job, kind, severity, subject, team) (
+            job:ticketing_finding:last_known{severity!="notice"}
+            unless (job:ticketing_finding:last_known{kind=~"no-leader|node-down|unreachable"} and on (job) job:ticketing_targets:present1d)
+          )
+
+      # The finding alerts have no "for", because the diagnosis has already waited. The title and the link are looked up and are no
+      # labels, because they can change while a finding lasts, and new labels would be a new alert.
+      - alert: TicketingCriticalFinding
+        expr: job:ticketing_finding:alerting{severity="critical"}
+        annotations: &finding
+          summary: >-
+            {{ with printf `job:ticketing_finding:last_known{job=%+q, kind=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.kind $labels.subject $labels.team | query }}{{ . | sortByLabel "instance" | first | label "title" }}{{ end }}
+          link: >-
+            {{ with printf `job:ticketing_finding:last_known{job=%+q, kind=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.kind $labels.subject $labels.team | query }}{{ . | sortByLabel "instance" | first | label "link" }}{{ end }}
+          command: >-
+            {{ with printf `job:ticketing_finding:last_known{job=%+q, kind=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.kind $labels.subject $labels.team | query -}}
+            ticketing console '{{ . | sortByLabel "instance" | first | label "link" }}'{{ end }}
+          findings: >-
+            {{ with printf `job:ticketing_finding:last_known{job=%+q, kind=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.kind $labels.subject $labels.team | query -}}
+            http://{{ . | sortByLabel "instance" | first | label "instance" }}/findings{{ end }}
+          runbook: docs/slow-or-stuck.md#{{ $labels.kind }}
+
+      # Two monitors can disagree about the severity for a moment.
+      - alert: TicketingWarningFinding
+        expr: |
+          job:ticketing_finding:alerting{severity="warning"}
+          unless ignoring (severity) job:ticketing_finding:alerting{severity="critical"}
+        annotations: *finding
+
+      # Blind and missing monitors share one alert, because a monitor that keeps crashing is each of them in turn. An outage of the
+      # service has its own alert and explains a blind monitor, but not a missing one.
+      - alert: TicketingNotMonitored
+        expr: |
+          job:ticketing_monitor_observing:max < 1
+          unless (
+            job:ticketing_monitor_observing:max == 0
+            and on (job) (ALERTS{alertname=~"Ticketing(Down|NoLeader)", alertstate="firing"} or ALERTS{alertname="TicketingTargetsMissing"})
+          )
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ if eq $value 0.0 }}The monitor of {{ $labels.job }} cannot see the locks. Its log gives the reason.
+            {{- else }}No monitor of {{ $labels.job }} answers Prometheus. Start one, and scrape it as the job {{ $labels.job }}-monitor.
+            {{- end }} Until then, no finding raises or ends an alert.
+          findings: >-
+            {{ with printf `ticketing_monitor_observing{job=%+q}` (print $labels.job "-monitor") | query -}}
+            http://{{ . | sortByLabel "instance" | first | label "instance" }}/findings{{ end }}
+          runbook: docs/slow-or-stuck.md#the-monitor-is-blind-or-missing
+
+      - alert: TicketingNamesUnreadable
+        expr: min by (job) (label_replace(ticketing_monitor_names_valid, "job", "$1", "job", "(.*)-monitor")) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The monitor of {{ $labels.job }} cannot read its table of names, so alerts may reach the wrong team. Its log gives the reason.'
+          runbook: docs/slow-or-stuck.md#the-monitor-cannot-read-its-names

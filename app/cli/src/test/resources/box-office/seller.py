@@ -3,6 +3,7 @@
 import asyncio
 import fcntl
 import os
+import random
 import sys
 from contextlib import asynccontextmanager, suppress
 from enum import Enum, auto
@@ -22,6 +23,11 @@ class Mode(Enum):
     FIRST_ADDRESS = auto()
     NESTED_CORRECT = auto()
     NESTED_MISSING_RELEASE = auto()
+    CHECK_THEN_WRITE = auto()
+    JOB_CORRECT = auto()
+    JOB_DIES = auto()
+    READ_BEFORE_LOCK = auto()
+    FENCED_WRITE_ONLY = auto()
 
 
 MODE = Mode[sys.argv[1].upper().replace("-", "_")]
@@ -30,6 +36,8 @@ LEASE_SECONDS = 2
 REPLY_SECONDS = 5
 PAYMENT_SECONDS = 0.3
 RETRY_SECONDS = 0.05
+JOB_SECONDS = 0.1
+JOB_INTERVAL_SECONDS = 1.5
 SALES = Path("sales")
 FENCE = Path("fence")
 
@@ -47,12 +55,24 @@ def write(token, text):
             sales.write(text)
 
 
+def next_seat():
+    return len(SALES.read_text().splitlines()) + 1
+
+
 async def sell(token):
     # Raise the fence before reading, so that no earlier holder can write between this read and this write.
-    write(token, "")
-    seat = len(SALES.read_text().splitlines()) + 1
-    await asyncio.sleep(PAYMENT_SECONDS)
-    write(token, f"{seat}\n")
+    if MODE is not Mode.FENCED_WRITE_ONLY:
+        write(token, "")
+    seat = next_seat()
+    if MODE is Mode.CHECK_THEN_WRITE:
+        # The last tenth of the work lies between the comparison and the write.
+        await asyncio.sleep(0.9 * PAYMENT_SECONDS)
+        if FENCE.read_text() == str(token):
+            await asyncio.sleep(0.1 * PAYMENT_SECONDS)
+            write(None, f"{seat}\n")
+    else:
+        await asyncio.sleep(PAYMENT_SECONDS)
+        write(token, f"{seat}\n")
 
 
 async def within(seconds, request):
@@ -83,6 +103,15 @@ async def locked(broker, key):
             await release(ticket)
 
 
+async def serve_with_early_read(broker):
+    """Idles until a customer comes, and chooses the seat before it has the lock."""
+    await asyncio.sleep(random.uniform(0.3, 0.6))
+    seat = next_seat()
+    async with locked(broker, "concert") as token:
+        await asyncio.sleep(PAYMENT_SECONDS)
+        write(token, f"{seat}\n")
+
+
 async def serve_customer(broker):
     async with locked(broker, "concert") as token:
         if MODE in (Mode.NESTED_CORRECT, Mode.NESTED_MISSING_RELEASE):
@@ -108,14 +137,36 @@ async def handle(error):
             await asyncio.sleep(RETRY_SECONDS)
 
 
+async def serve_customers(broker):
+    while True:
+        try:
+            await (serve_with_early_read if MODE is Mode.READ_BEFORE_LOCK else serve_customer)(broker)
+        except TicketError as error:
+            await handle(error)
+
+
+async def run_job(broker):
+    """Runs a scheduled job beside the sales. Nobody notices if an error ends it."""
+    runs = 0
+    while True:
+        try:
+            async with locked(broker, "job:reminders"):
+                await asyncio.sleep(JOB_SECONDS)
+            runs += 1
+        except TicketError:
+            # On a busy machine the first attempts can fail without any fault, and no drill can miss a job that never ran.
+            if MODE is Mode.JOB_DIES and runs >= 3:
+                return
+        await asyncio.sleep(JOB_INTERVAL_SECONDS)
+
+
 async def main():
     servers = os.environ["TICKETING_SERVERS"].split(",")
     broker = TicketBroker(servers[:1] if MODE is Mode.FIRST_ADDRESS else servers)
-    while True:
-        try:
-            await serve_customer(broker)
-        except TicketError as error:
-            await handle(error)
+    if MODE in (Mode.JOB_CORRECT, Mode.JOB_DIES):
+        await asyncio.gather(serve_customers(broker), run_job(broker))
+    else:
+        await serve_customers(broker)
 
 
 asyncio.run(main())

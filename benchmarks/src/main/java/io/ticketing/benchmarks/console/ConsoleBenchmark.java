@@ -74,7 +74,7 @@ final class ConsoleBenchmark {
                 ((ToggleButton) button).fire();
                 window.applyCss();
                 showContendedKey(window);
-                press("#heat-hour");
+                press("#contention-hour");
             });
         }
         measure("wall", window, () -> {

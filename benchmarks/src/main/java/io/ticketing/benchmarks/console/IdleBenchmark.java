@@ -38,7 +38,7 @@ final class IdleBenchmark {
     private static final Duration SETTLE = Duration.ofSeconds(3);
     private static final Duration VISIT = Duration.ofSeconds(1);
     private static final List<String> OTHER_VIEWS = List.of(
-            "patterns", "blocking", "timeline", "cluster", "actions", "learn", "recordings", "names", "connect");
+            "blockers", "patterns", "timeline", "cluster", "actions", "learn", "recordings", "names", "connect");
     private static final Duration WATCH_STEP = Duration.ofMinutes(5);
 
     private final OwnerSource owners = new OwnerSource(new Random(1));
@@ -88,6 +88,8 @@ final class IdleBenchmark {
         measure("Keys, 10 locks a second", each);
         console.send(MeasuredWindow.SELECT + "orders:0");
         measure("Keys with details, the same", each);
+        console.send(MeasuredWindow.TOGGLE_EVENTS);
+        measure("Keys with details and events", each);
         console.send("events");
         measure("Events, the same", each);
         for (String view : OTHER_VIEWS) {

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
 import javafx.application.Application;
 import javafx.scene.Scene;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -21,6 +22,7 @@ import javafx.stage.Window;
 public final class MeasuredWindow {
     static final String MINIMISE = "minimise";
     static final String SELECT = "select ";
+    static final String TOGGLE_EVENTS = "toggle events";
 
     /** The line that the process prints when its window is open, and after each command. */
     static final String DONE = "done";
@@ -66,6 +68,8 @@ public final class MeasuredWindow {
         Stage stage = (Stage) Window.getWindows().getFirst();
         if (command.equals(MINIMISE)) {
             stage.setIconified(true);
+        } else if (command.equals(TOGGLE_EVENTS)) {
+            ((ButtonBase) stage.getScene().lookup("#keys-events")).fire();
         } else if (command.startsWith(SELECT)) {
             ((ConsoleWindow) stage.getScene().getRoot()).show(Key.of(command.substring(SELECT.length())));
         } else {

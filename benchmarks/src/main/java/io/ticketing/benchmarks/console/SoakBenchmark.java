@@ -24,7 +24,7 @@ import javafx.stage.Window;
 final class SoakBenchmark {
     private static final int SAMPLES = 60;
     private static final List<String> VIEWS = List.of(
-            "overview", "keys", "patterns", "blocking", "timeline", "events", "keys", "cluster", "actions", "learn");
+            "overview", "keys", "blockers", "patterns", "timeline", "events", "keys", "cluster", "actions", "learn");
 
     private SoakBenchmark() {}
 

@@ -8,6 +8,7 @@ import io.ticketing.app.console.fx.FxBridge;
 import io.ticketing.app.console.kit.LiveRow;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
+import io.ticketing.benchmarks.ProcessMemory;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.List;
@@ -96,7 +97,7 @@ final class WatchingBenchmark {
                 measured.busyPercent(),
                 measured.longestCpuMillis(),
                 measured.longestMillis(),
-                WindowProcess.memory(ProcessHandle.current().pid(), "VmHWM"));
+                ProcessMemory.of(ProcessHandle.current().pid(), "VmHWM"));
     }
 
     private static boolean isReadingHistory() {

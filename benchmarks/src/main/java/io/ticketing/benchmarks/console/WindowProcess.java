@@ -1,9 +1,8 @@
 package io.ticketing.benchmarks.console;
 
 import io.ticketing.benchmarks.ChildJvm;
+import io.ticketing.benchmarks.ProcessMemory;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,18 +47,7 @@ final class WindowProcess implements AutoCloseable {
     }
 
     String residentMemory() throws IOException {
-        return memory(process.pid(), "VmRSS");
-    }
-
-    /** Formats a memory field of a process's status, such as {@code VmRSS}. Only Linux reports these. */
-    static String memory(long pid, String field) throws IOException {
-        Path status = Path.of("/proc", Long.toString(pid), "status");
-        return (Files.exists(status) ? Files.readAllLines(status) : List.<String>of())
-                .stream()
-                        .filter(line -> line.startsWith(field))
-                        .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1_024 + " MiB")
-                        .findFirst()
-                        .orElse("unknown");
+        return ProcessMemory.of(process.pid(), "VmRSS");
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.ticketing.app.cli.inspect.KeysCommand;
 import io.ticketing.app.cli.inspect.RecordCommand;
 import io.ticketing.app.cli.inspect.ReplayCommand;
 import io.ticketing.app.cli.inspect.WatchCommand;
+import io.ticketing.app.cli.inspect.monitor.MonitorCommand;
 import io.ticketing.app.cli.learn.ScenarioCommand;
 import io.ticketing.app.cli.locks.AcquireCommand;
 import io.ticketing.app.cli.locks.ForceReleaseCommand;
@@ -66,6 +67,7 @@ final class TicketingCommand extends CommandGroup {
                             DemoCommand.class,
                             ConsoleCommand.class,
                             DiagnoseCommand.class,
+                            MonitorCommand.class,
                             KeysCommand.class,
                             WatchCommand.class,
                             RecordCommand.class,

@@ -41,7 +41,11 @@ class HelpTest {
             "--health-cmd",
             "--stop-timeout",
             "--from-file",
-            "--from-literal");
+            "--from-literal",
+            "--all-namespaces",
+            "--field-selector",
+            "--all-containers",
+            "--tail");
 
     /** The scripts that list their flags in their first comment. */
     private static final List<String> SCRIPTS = List.of("package", "test", "bench");

@@ -61,6 +61,7 @@ class ShortCommandsTest {
         "cluster --nodes 3, false",
         "console keys, false",
         "demo, false",
+        "monitor, false",
         "watch, false"
     })
     void bothLaunchersPassTheseJvmOptionsOnlyToShortCommands(String arguments, boolean isShort, @TempDir Path folder)
@@ -80,6 +81,6 @@ class ShortCommandsTest {
                 .hasSize(2)
                 .allMatch(line -> line.endsWith(("Main " + arguments).strip()))
                 .allMatch(line -> line.contains("short-commands.jvm") == isShort)
-                .allMatch(line -> line.contains("console.jvm") == arguments.matches("console.*|demo"));
+                .allMatch(line -> line.contains("console.jvm") == arguments.matches("console.*|demo|monitor"));
     }
 }

@@ -39,6 +39,16 @@ final class ConsoleStage {
         });
     }
 
+    /**
+     * Replaces the scene and keeps the window's size. A stage that only the user or the window manager has resized would
+     * otherwise take the size that the scene was created with.
+     */
+    static void replaceScene(Stage stage, Scene scene) {
+        stage.setWidth(stage.getWidth());
+        stage.setHeight(stage.getHeight());
+        stage.setScene(scene);
+    }
+
     private static void addIcon(Stage stage, int size) {
         try (InputStream in =
                 ConsoleStage.class.getResourceAsStream("/io/ticketing/resources/icons/ticketing-" + size + ".png")) {

@@ -7,7 +7,9 @@ import io.ticketing.app.console.fx.Ticker;
 import io.ticketing.app.console.pages.recordings.ComparisonViewModel;
 import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.recording.SignalBuffer;
 import io.ticketing.app.operations.recording.history.HistoryReplay;
 import io.ticketing.app.operations.recording.replay.Replay;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -29,16 +31,17 @@ import org.jspecify.annotations.Nullable;
 final class HistoryDisplay implements HistoryViewModel.Display {
     private final Stage stage;
     private final ReplayWindowFactory windows;
-    private final HistoryViewModel model = new HistoryViewModel(this, FxBridge::later);
+    private final HistoryViewModel model;
     /**
      * This field keeps the handler alive. The stage holds it only weakly, because the stage may outlive this console.
      */
-    private final EventHandler<WindowEvent> onHiding = _ -> model.returnToNow();
+    private final EventHandler<WindowEvent> onHiding = _ -> model().returnToNow();
 
     private @Nullable Scene liveScene;
     private Runnable closeHistory = () -> {};
 
-    HistoryDisplay(Stage stage, ReplayWindowFactory windows) {
+    HistoryDisplay(Stage stage, ReplayWindowFactory windows, SignalBuffer seen) {
+        this.model = new HistoryViewModel(this, seen, FxBridge::later);
         this.stage = stage;
         this.windows = windows;
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, new WeakEventHandler<>(onHiding));
@@ -66,7 +69,9 @@ final class HistoryDisplay implements HistoryViewModel.Display {
         };
         liveScene = Objects.requireNonNullElse(liveScene, stage.getScene());
         shown().closeDialogs();
-        put(new Scene(window, stage.getScene().getWidth(), stage.getScene().getHeight()));
+        ConsoleStage.replaceScene(
+                stage,
+                new Scene(window, stage.getScene().getWidth(), stage.getScene().getHeight()));
         window.refreshWith(ticker);
         window.shownIn(stage);
         replay.start(new SteppedBridge(replay.store(), frame -> window.accept(frame.withTarget(target)))::show);
@@ -77,7 +82,7 @@ final class HistoryDisplay implements HistoryViewModel.Display {
         if (liveScene != null) {
             closeHistory.run();
             closeHistory = () -> {};
-            put(liveScene);
+            ConsoleStage.replaceScene(stage, liveScene);
             liveScene = null;
             shown().shownAgain();
         }
@@ -85,24 +90,11 @@ final class HistoryDisplay implements HistoryViewModel.Display {
     }
 
     @Override
-    public void showNotice(String notice) {
-        shown().showNotice(notice);
+    public Notifier notifier() {
+        return shown().notifier();
     }
 
     private ConsoleWindow shown() {
         return (ConsoleWindow) stage.getScene().getRoot();
-    }
-
-    /**
-     * Replaces the scene and keeps the window's size. A stage without an explicit size would otherwise take the new
-     * scene's last size.
-     */
-    private void put(Scene scene) {
-        if (scene.getWidth() != stage.getScene().getWidth()
-                || scene.getHeight() != stage.getScene().getHeight()) {
-            stage.setWidth(stage.getWidth());
-            stage.setHeight(stage.getHeight());
-        }
-        stage.setScene(scene);
     }
 }

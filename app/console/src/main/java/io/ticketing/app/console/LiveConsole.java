@@ -64,6 +64,7 @@ public final class LiveConsole implements AutoCloseable {
     private final SharedServices shared;
     private final ConnectViewModel servers;
     private final Drills drills;
+    private final AuditTrail audit;
     private final IntentRunner runner;
     private final LeaveConfirmation intentsOfWindow;
     private final NodeRecall recall;
@@ -100,12 +101,13 @@ public final class LiveConsole implements AutoCloseable {
         drills = environment.drills();
         DrillResults results = drills.results();
         shared.reader().execute(() -> results.keepBeside(shared.file().path()));
+        audit = AuditTrail.ofThisProcess(shared.audit(), this::showProblemLater);
         runner = new IntentRunner(
                 store,
                 new TappedNetwork(environment.network().apply(tunnelPrompts), recorder.tap()),
                 environment.sandbox(),
                 nanoTime,
-                AuditTrail.ofThisProcess(shared.audit(), this::showProblemLater),
+                audit,
                 guard);
         intentsOfWindow = new LeaveConfirmation(store::state, () -> parts().stage(), this::run);
         servers = new ConnectViewModel(
@@ -151,7 +153,7 @@ public final class LiveConsole implements AutoCloseable {
                 shared.audit(),
                 archive,
                 servers);
-        HistoryViewModel history = new HistoryDisplay(stage, replays).model();
+        HistoryViewModel history = new HistoryDisplay(stage, replays, recorder.tap()).model();
         RecordingsViewModel recordings = new RecordingsViewModel(
                 recorder, nanoTime, replays::open, LiveConsole::openInBackground, FxBridge::later);
         ServerNames names = new ServerNames(environment.hostNames().get());
@@ -159,6 +161,7 @@ public final class LiveConsole implements AutoCloseable {
             if (!shared.settings().current().namesOf(server).file().isEmpty()) {
                 names.awaitReadFor(server, SharedServices.NAMES_TIMEOUT);
             }
+            return server;
         });
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
                 shared.settings(),
@@ -177,7 +180,10 @@ public final class LiveConsole implements AutoCloseable {
                 shared.audit(),
                 archive,
                 new WindowMode.LiveMode(
-                        recordings, Optional.of(history), new StartServices(shared.statuses(), openInNewWindow))));
+                        recordings,
+                        Optional.of(history),
+                        new StartServices(shared.statuses(), openInNewWindow),
+                        audit::idOf)));
         Ticker ticker = new Ticker(nanoTime);
         FxBridge bridge = new FxBridge(store, ticker);
         bridge.addView(window::accept);
@@ -224,7 +230,7 @@ public final class LiveConsole implements AutoCloseable {
     void showProblem(Problem problem) {
         LOG.warn("{}", problem);
         if (parts != null) {
-            parts.window().showNotice(Texts.localized(problem));
+            parts.window().notifier().warn(Texts.localized(problem));
         }
     }
 

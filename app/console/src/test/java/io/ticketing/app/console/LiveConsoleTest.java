@@ -57,7 +57,7 @@ class LiveConsoleTest extends ConsoleTestBase {
             await().untilAsserted(() ->
                     assertThat(textsOf(".details-view .queue")).anyMatch(text -> text.contains("127.0.0.1")));
 
-            clickWhenEnabled("#own-key .button");
+            clickWhenEnabled("#own-requests .own-action");
             await().until(first::isDone);
             assertThat(first.join()).isInstanceOf(AcquireOutcome.Granted.class);
             awaitHolderAndQueue("801", "1 waiting");
@@ -118,7 +118,7 @@ class LiveConsoleTest extends ConsoleTestBase {
 
     private void awaitHolderAndQueue(String owner, String queue) {
         await().untilAsserted(() -> {
-            assertThat(textsOf(".holder-facts")).contains(owner);
+            assertThat(textsOf(".details-view")).contains(owner);
             assertThat(textsOf(".details-view")).anyMatch(text -> text.startsWith(queue));
         });
     }

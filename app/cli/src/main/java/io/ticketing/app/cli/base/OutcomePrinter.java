@@ -38,7 +38,7 @@ public final class OutcomePrinter {
                         ExitCode.UNKNOWN,
                         key,
                         "unknown",
-                        unknown.what() + " The lock may be held until its lease ends.");
+                        "The lock may be held until its lease ends. " + unknown.what());
         };
     }
 

@@ -55,10 +55,20 @@ public final class TokenOption extends CommandPart {
         return ObserverToken.of(secret(SecretName.OBSERVER_TOKEN, observerTokenFile));
     }
 
-    private String secret(SecretName name, @Nullable String file) {
+    /** Reads the observer token again, and returns empty if there is none or its file cannot be read now. */
+    public Optional<ObserverToken> currentObserverToken() {
+        return lookUp(SecretName.OBSERVER_TOKEN, observerTokenFile) instanceof SecretLookup.Found found
+                ? Optional.of(ObserverToken.of(found.secret().reveal())).filter(token -> !token.isNone())
+                : Optional.empty();
+    }
+
+    private static SecretLookup lookUp(SecretName name, @Nullable String file) {
         Map<String, String> environment = System.getenv();
-        Optional<String> option = Optional.ofNullable(file);
-        return switch (SecretLookup.of(name, environment, SecretLookup.fileOf(name, option, environment))) {
+        return SecretLookup.of(name, environment, SecretLookup.fileOf(name, Optional.ofNullable(file), environment));
+    }
+
+    private String secret(SecretName name, @Nullable String file) {
+        return switch (lookUp(name, file)) {
             case SecretLookup.Refused(SecretNote problem) -> throw usageError(problem.toString());
             case SecretLookup.Found(SecretText secret, Optional<SecretNote> warning) -> {
                 warning.ifPresent(note -> warn(note.toString()));

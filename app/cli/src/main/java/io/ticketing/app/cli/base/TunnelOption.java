@@ -140,7 +140,7 @@ public final class TunnelOption extends CommandPart {
     }
 
     /** Closes the tunnel of a command, in whichever of its mixins these options are. */
-    static void closeTunnelOf(CommandSpec command) {
+    public static void closeTunnelOf(CommandSpec command) {
         if (command.userObject() instanceof TunnelOption option && option.opened != null) {
             option.opened.close();
         }

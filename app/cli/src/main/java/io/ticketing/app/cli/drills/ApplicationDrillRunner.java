@@ -4,13 +4,16 @@ import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.DeferredShutdown;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.TokenOption;
+import io.ticketing.app.cli.base.terminal.TerminalText;
 import io.ticketing.app.drills.application.ApplicationDrill;
 import io.ticketing.app.drills.application.ApplicationRun;
+import io.ticketing.app.drills.application.NodeAccident;
 import io.ticketing.app.drills.application.RunHtml;
 import io.ticketing.app.drills.application.RunJson;
 import io.ticketing.app.drills.application.RunJunit;
 import io.ticketing.app.drills.application.RunOutcome;
 import io.ticketing.app.drills.application.RunText;
+import io.ticketing.app.drills.application.UserCheck;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeadershipTransfers;
 import io.ticketing.app.drills.cluster.LocalCluster;
@@ -18,7 +21,6 @@ import io.ticketing.app.drills.cluster.NodeEvents;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.observer.ObserverToken;
-import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.util.List;
 
@@ -36,17 +38,37 @@ final class ApplicationDrillRunner {
 
     ExitCode run(ApplicationDrill.Request request) {
         try (DeferredShutdown _ = DeferredShutdown.withGracePeriod(Thread.currentThread()::interrupt)) {
+            warnOfMissingCheck(request);
             ApplicationRun run = drill(request);
             command.textOut().line("");
-            RunText.of(run).forEach(command.textOut()::line);
+            RunText.of(run, TerminalText::wrapped).forEach(command.textOut()::line);
             reports.write(() -> RunHtml.of(run), () -> RunJson.of(run), () -> RunJunit.of(run));
             return codeOf(run);
         } catch (IOException cannot) {
-            return command.fail(ExitCode.USAGE, String.valueOf(cannot.getMessage()));
+            return fail(ExitCode.USAGE, String.valueOf(cannot.getMessage()));
         } catch (InterruptedException signalled) {
             // The JVM is shutting down, and exits with the code of the signal.
             return ExitCode.UNCHECKED;
         }
+    }
+
+    /** This is no error, because the application may yet create the program. */
+    private void warnOfMissingCheck(ApplicationDrill.Request request) throws InterruptedException {
+        if (request.check().isPresent()) {
+            UserCheck.missingProgram(request.check().get())
+                    .ifPresent(program -> print("ticketing: warning: The check cannot be started, because " + program
+                            + " is not an executable file or a program on the PATH. Unless the application creates"
+                            + " it, press Ctrl-C and correct --check."));
+        }
+    }
+
+    private ExitCode fail(ExitCode code, String sentence) {
+        print("ticketing: " + sentence);
+        return code;
+    }
+
+    private void print(String text) {
+        command.errors().lines(text.lines().flatMap(line -> TerminalText.wrapped(line, RunText.COLUMNS).stream()));
     }
 
     private ApplicationRun drill(ApplicationDrill.Request request) throws IOException, InterruptedException {
@@ -71,13 +93,13 @@ final class ApplicationDrillRunner {
         return switch (RunOutcome.of(run)) {
             case WRONG -> ExitCode.VIOLATED;
             case CRASHED ->
-                command.fail(
+                fail(
                         ExitCode.COMMAND_FAILED,
                         "The application exited with code " + run.command().exitCode()
                                 + " before the drill stopped it. Look for the reason in its output above.");
             case UNCHECKED -> ExitCode.UNCHECKED;
             case ENDED_EARLY ->
-                command.fail(
+                fail(
                         ExitCode.UNCHECKED,
                         "The application ended before all faults had hit it. Let it run until the drill stops it.");
             case SOUND -> ExitCode.OK;
@@ -95,7 +117,7 @@ final class ApplicationDrillRunner {
 
         @Override
         public void onStart(String addresses) {
-            command.errors().line("Starting the application with TICKETING_SERVERS=" + addresses);
+            print("Starting the application with TICKETING_SERVERS=" + addresses);
         }
 
         @Override
@@ -110,15 +132,14 @@ final class ApplicationDrillRunner {
             String outcome = fault.notExercised()
                     .map(reason -> "was not exercised. " + reason)
                     .orElse("is over.");
-            command.errors()
-                    .line("[" + finished
-                            + (plan.isThorough() ? "" : "/" + plan.faults().size()) + "] "
-                            + fault.planned().label() + " " + outcome);
+            print("[" + finished
+                    + (plan.isThorough() ? "" : "/" + plan.faults().size()) + "] "
+                    + fault.planned().label() + " " + outcome);
         }
 
         @Override
-        public void onNodeFailure(Problem failure) {
-            command.errors().line(failure.toString());
+        public void onAccident(NodeAccident accident) {
+            print(accident.sentence());
         }
 
         @Override

@@ -2,17 +2,20 @@ package io.ticketing.app.cli.drills;
 
 import io.ticketing.app.cli.base.CommandMistakes;
 import io.ticketing.app.cli.base.CommandPart;
+import io.ticketing.app.cli.base.ShellWords;
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.drills.application.ApplicationDrill;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlanReader;
 import io.ticketing.app.operations.platform.yaml.YamlProblem;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
@@ -21,9 +24,14 @@ import picocli.CommandLine.Parameters;
 
 /** The options of {@code ticketing drill} for testing the user's application, as a picocli mixin. */
 final class ApplicationOption extends CommandPart {
-    private static final Set<String> OWN = Set.of("--plan", "--check", "--seed");
+    private static final Set<String> OWN = Set.of("--plan", "--check", "--seed", "--stalls", "--no-faults");
     private static final Set<String> SHARED =
             Set.of("--nodes", "--wire", "--port", "--data-dir", "--report", "--json", "--junit");
+
+    /** These options shape the cluster or the check, so a run without faults repeats them. */
+    private static final Set<String> REPEATED = Set.of("--plan", "--nodes", "--wire", "--port", "--check");
+
+    private static final int DEFAULT_CALM_SECONDS = 60;
 
     /** A new seed has at most six digits, so that it is easy to type again. */
     private static final long SEEDS = 1_000_000;
@@ -47,6 +55,18 @@ final class ApplicationOption extends CommandPart {
             description =
                     "Repeat the plan's random choices of an earlier run (default: the plan's seed, or a new one).")
     private @Nullable Long seed;
+
+    @Option(
+            names = "--stalls",
+            paramLabel = "NUMBER",
+            description = "Stall a holder at this many moments of its work, for each pattern of keys, from 1 to 100."
+                    + " More moments find narrower windows, and each takes one lease (default: 10).")
+    private @Nullable Integer stalls;
+
+    @Option(
+            names = "--no-faults",
+            description = "Run COMMAND and the check without any fault, for 60 s or the time in --seconds.")
+    private boolean hasNoFaults;
 
     @Parameters(
             paramLabel = "COMMAND",
@@ -73,11 +93,15 @@ final class ApplicationOption extends CommandPart {
         CommandMistakes.ofCommand(command).forEach(this::warn);
         givenOptions()
                 .filter(option -> !OWN.contains(option) && !SHARED.contains(option))
+                .filter(option -> !(hasNoFaults && option.equals("--seconds")))
                 .findFirst()
                 .ifPresent(option -> {
                     throw usageError(option + " does not apply to a drill with an application, which starts its own"
                             + " cluster and takes its faults from --plan. Remove " + option + ".");
                 });
+        if (hasNoFaults && stalls != null) {
+            throw usageError("--stalls cannot be combined with --no-faults. Remove one of them.");
+        }
         if (check != null && check.isBlank()) {
             throw usageError("--check is empty, so it would always pass. Give a command, or remove --check.");
         }
@@ -88,24 +112,59 @@ final class ApplicationOption extends CommandPart {
     }
 
     /** Reads the plan, and lets the options override its cluster and its seed. */
-    ApplicationDrill.Request request(LocalClusterOption local) {
+    ApplicationDrill.Request request(LocalClusterOption local, int seconds) {
         FaultPlan read = planFile == null ? PlanReader.builtIn() : read(planFile);
         FaultPlan plan = new FaultPlan(
                 local.nodesOr(read.nodes()),
                 local.wireOr(read.wire()),
                 read.electionTimeout(),
                 read.seed(),
-                read.isThorough(),
-                read.faults());
+                read.isThorough() && !hasNoFaults,
+                stallsOr(read),
+                hasNoFaults ? List.of() : read.faults());
         return new ApplicationDrill.Request(
-                planFile == null ? "built-in" : planFile.toString(),
+                planName(),
                 plan,
                 seed == null
                         ? plan.seed()
                                 .orElseGet(() -> ThreadLocalRandom.current().nextLong(SEEDS))
                         : seed,
                 command,
-                Optional.ofNullable(check));
+                Optional.ofNullable(check),
+                hasNoFaults ? Duration.ofSeconds(isGiven("--seconds") ? seconds : DEFAULT_CALM_SECONDS) : Duration.ZERO,
+                drillLine());
+    }
+
+    private String planName() {
+        if (hasNoFaults) {
+            return "no faults";
+        }
+        return planFile == null ? "built-in" : planFile.toString();
+    }
+
+    /** The scripts that are seldom on the PATH pass the name by which they were called. */
+    private String drillLine() {
+        Stream<String> options = spec.commandLine().getParseResult().matchedOptions().stream()
+                .filter(option -> REPEATED.contains(option.longestName()))
+                .distinct()
+                .flatMap(option -> Stream.of(
+                        option.longestName(), option.originalStringValues().getLast()));
+        return Stream.concat(Stream.of(System.getProperty("ticketing.launcher", "ticketing"), "drill"), options)
+                .map(ShellWords::quoted)
+                .collect(Collectors.joining(" "));
+    }
+
+    private int stallsOr(FaultPlan plan) {
+        if (stalls == null) {
+            return plan.stalls();
+        }
+        if (stalls < 1 || stalls > FaultPlan.MAX_STALLS) {
+            throw usageError("--stalls must be from 1 to " + FaultPlan.MAX_STALLS + ", not " + stalls + ".");
+        }
+        if (!plan.isThorough()) {
+            throw usageError("--stalls needs a thorough plan. Add \"thorough: true\" to " + planFile + ".");
+        }
+        return stalls;
     }
 
     private FaultPlan read(Path file) {

@@ -2,16 +2,20 @@ package io.ticketing.app.cli.drills;
 
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.ShellWords;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeaderWatch;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.NodeEvents;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.protocol.IdentityFingerprint;
+import io.ticketing.server.config.ServerSettings;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -22,12 +26,23 @@ import picocli.CommandLine.Mixin;
         modelTransformer = CertificateOptions.class,
         description = {
             "Run a cluster on this machine, with one process for each node.",
-            "Ctrl-C or SIGTERM stops all nodes."
+            "Ctrl-C or SIGTERM stops all nodes. When one node exits, the output says how to start it again."
         },
         footer = {"  ticketing cluster", "  ticketing cluster --nodes 5 --wire 0.3,0.4 --port 6000 --data-dir ./data"})
 public final class ClusterCommand extends BaseCommand {
     @Mixin
     private LocalClusterOption option = new LocalClusterOption();
+
+    @CommandLine.Option(
+            names = "--consecutive-tokens",
+            description = "Number the fencing tokens 1, 2, 3, which is easier to read. They then begin again in each"
+                    + " new cluster, so a resource that remembers a token refuses writes.")
+    private boolean hasConsecutiveTokens;
+
+    private static final long POLL_MILLIS = 200;
+
+    /** The nodes that have exited. This set is also the lock that keeps a node from starting while all are stopped. */
+    private final Set<Integer> exited = new HashSet<>();
 
     private final AtomicBoolean stopping = new AtomicBoolean();
     private volatile ExitCode exitCode = ExitCode.OK;
@@ -35,10 +50,11 @@ public final class ClusterCommand extends BaseCommand {
     @Override
     protected ExitCode run() throws InterruptedException {
         Optional<IdentityFingerprint> given = environmentTokens().identity();
-        ClusterPlan plan = CertificateOptions.applyTo(option.plan(given), serverFlags());
+        ClusterPlan plan = CertificateOptions.applyTo(option.plan(given), serverFlags())
+                .withNodeFlags(hasConsecutiveTokens ? List.of(ServerSettings.CONSECUTIVE_TOKENS.flag()) : List.of());
         ProcessOutput.neverWait();
-        CountDownLatch living = new CountDownLatch(plan.size());
-        LocalCluster cluster = option.cluster(plan, new NodePrinter(living));
+
+        LocalCluster cluster = option.cluster(plan, new NodePrinter(plan));
         try {
             cluster.start();
         } catch (IOException refused) {
@@ -48,9 +64,45 @@ public final class ClusterCommand extends BaseCommand {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster), "ticketing-stop"));
         printConnectionInfo(plan, given.isEmpty());
         watchLeaders(plan);
-        living.await();
+        restartOnRequest(cluster);
         exitCode = ExitCode.BROKEN;
         return fail(exitCode, "All nodes have exited. Their last output above shows why.");
+    }
+
+    /**
+     * Starts each exited node whose start file appears, and returns when all nodes have exited. A file can be created
+     * from any terminal, whereas reading a key would suspend a command that runs in the background.
+     */
+    private void restartOnRequest(LocalCluster cluster) throws InterruptedException {
+        synchronized (exited) {
+            while (exited.size() < cluster.plan().size()) {
+                exited.wait(POLL_MILLIS);
+                for (int slot : List.copyOf(exited)) {
+                    if (!stopping.get()
+                            && startFile(cluster.plan(), slot).toFile().delete()) {
+                        restart(cluster, slot);
+                    }
+                }
+            }
+        }
+    }
+
+    private void restart(LocalCluster cluster, int slot) {
+        try {
+            cluster.node(slot).start();
+            exited.remove(slot);
+        } catch (IOException failed) {
+            warn("Node " + slot + " could not be started (" + failed + "). " + howToStart(cluster.plan(), slot));
+        }
+    }
+
+    private static Path startFile(ClusterPlan plan, int slot) {
+        return plan.directory().resolve("start-node-" + slot);
+    }
+
+    private static String howToStart(ClusterPlan plan, int slot) {
+        return "To start node " + slot + " again, create this file from another terminal: touch "
+                + ShellWords.quoted(startFile(plan, slot).toString());
     }
 
     private void printConnectionInfo(ClusterPlan plan, boolean newIdentity) {
@@ -73,7 +125,9 @@ public final class ClusterCommand extends BaseCommand {
      * the signal number. The hook also runs when the command has ended by itself.
      */
     private void stop(LocalCluster cluster) {
-        stopping.set(true);
+        synchronized (exited) {
+            stopping.set(true);
+        }
         cluster.close();
         option.cleanUp(cluster.plan());
         ProcessOutput.halt(exitCode.number(), () -> textOut().line("stopped"));
@@ -81,10 +135,10 @@ public final class ClusterCommand extends BaseCommand {
 
     /** Prints a line when a node starts to serve or exits. */
     private final class NodePrinter implements NodeEvents {
-        private final CountDownLatch living;
+        private final ClusterPlan plan;
 
-        NodePrinter(CountDownLatch living) {
-            this.living = living;
+        NodePrinter(ClusterPlan plan) {
+            this.plan = plan;
         }
 
         @Override
@@ -98,7 +152,14 @@ public final class ClusterCommand extends BaseCommand {
                 lastLines.forEach(line -> errors().line("node " + slot + "> " + line));
                 errors().line("ticketing: node " + slot + " exited with code " + exitCode
                         + ". The other nodes are not stopped.");
-                living.countDown();
+                synchronized (exited) {
+                    // A file that was created while the node ran, or in an earlier run, does not ask for this start.
+                    var _ = startFile(plan, slot).toFile().delete();
+                    exited.add(slot);
+                    if (exited.size() < plan.size()) {
+                        errors().line("ticketing: " + howToStart(plan, slot));
+                    }
+                }
             }
         }
     }

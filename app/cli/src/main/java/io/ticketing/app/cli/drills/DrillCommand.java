@@ -116,7 +116,7 @@ public final class DrillCommand extends BaseCommand {
             defaultValue = "" + DrillPlan.AFTER_SECONDS,
             description =
                     "How long the load runs after the fault begins, in seconds. The drill then undoes its own fault"
-                            + " (default: ${DEFAULT-VALUE}).")
+                            + " (default: ${DEFAULT-VALUE}). With --no-faults, how long COMMAND runs.")
     private int seconds;
 
     @Option(
@@ -160,13 +160,13 @@ public final class DrillCommand extends BaseCommand {
     @Override
     protected ExitCode run() throws InterruptedException {
         application.checkOptions();
+        requirePositive("--seconds", seconds);
         if (application.hasCommand()) {
-            return new ApplicationDrillRunner(this, local, reports).run(application.request(local));
+            return new ApplicationDrillRunner(this, local, reports).run(application.request(local, seconds));
         }
         requirePositive("--repeat", repeat);
         requirePositive("--workers", workers);
         requirePositive("--keys", keys);
-        requirePositive("--seconds", seconds);
         attach.checkTunnelOptions();
         if (reclaim && attach.isGiven()) {
             throw usageError(

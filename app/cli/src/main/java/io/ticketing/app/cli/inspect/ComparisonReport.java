@@ -2,13 +2,13 @@ package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.base.terminal.TerminalText;
-import io.ticketing.app.operations.analysis.statistics.contention.Totals;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.recording.compare.AlignedState;
 import io.ticketing.app.operations.recording.compare.KeyPair;
 import io.ticketing.app.operations.recording.compare.KeyTotals;
 import io.ticketing.app.operations.recording.compare.RecordingTotals;
+import io.ticketing.app.operations.recording.compare.Totals;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NamedFields;
 import io.ticketing.observer.ReportedKey;

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
             "  dead-holder          A worker crashes with 200 keys that others want.",
             "  orphaned-grant       A grant's reply is lost, and its client retries.",
             "  starvation           Three workers try without waiting and never win.",
-            "  leak                 A program takes 15 keys a second and releases none.",
+            "  leak                 A busy program stops releasing its keys.",
             "  deadlock             Two transfers wait for each other's account.",
             "  slow-client          One of six workers holds a key 60 times as long.",
             "  slowdown             The work of all clients becomes 20 times as slow.",

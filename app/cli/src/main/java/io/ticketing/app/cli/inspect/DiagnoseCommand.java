@@ -6,7 +6,6 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.connection.LinkProblem;
 import io.ticketing.app.cli.base.connection.ObservedTable;
 import io.ticketing.app.cli.base.connection.RelayNotice;
-import io.ticketing.app.cli.base.connection.SavedNames;
 import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.analysis.Assessment;
@@ -23,8 +22,6 @@ import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.recording.history.ServerAssessor;
 import io.ticketing.app.operations.recording.replay.RecordingAssessor;
 import io.ticketing.app.operations.recording.replay.StoreSeeker;
-import io.ticketing.app.operations.settings.AlarmSettings;
-import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
@@ -74,6 +71,9 @@ public final class DiagnoseCommand extends BaseCommand {
                     + " the recording.")
     private @Nullable String at;
 
+    @Mixin
+    private NamesOption names = new NamesOption();
+
     @Option(names = "--json", description = "Print one JSON object for each finding, the most important first.")
     private boolean json;
 
@@ -94,7 +94,7 @@ public final class DiagnoseCommand extends BaseCommand {
         Optional<MomentArgument> moment = Optional.ofNullable(at).map(typed -> new MomentArgument(typed, this));
         Duration age = moment.map(then -> then.age(nowMillis)).orElse(Duration.ZERO);
         Target target = server.observedTarget();
-        NameLookup lookup = server.names();
+        NameLookup lookup = names.orSavedOf(server.target());
         List<Threshold> thresholds = thresholdsOf(server.target());
         try (ServerAssessor assessor = new ServerAssessor(
                 target,
@@ -114,18 +114,20 @@ public final class DiagnoseCommand extends BaseCommand {
                     age.plusMillis(System.currentTimeMillis() - nowMillis),
                     history -> RecordingAssessor.at(
                             history, moment.get().inHistory(history, nowMillis), lookup.declared(), thresholds));
-            return reportMoment(then, lookup);
+            ExitCode result = reportMoment(then, lookup);
+            if (assessor.state().nodes().isCluster()
+                    && then.diagnosis().scope().observationState() != DiagnosisScope.ObservationState.LIVE) {
+                warn("If there was a leader then, it alone has recorded the locks. Its history is missing while it is"
+                        + " down, and is lost in a restart unless it runs with --history DIR.");
+            }
+            return result;
         } catch (IOException | UncheckedIOException unread) {
             return fail(ExitCode.NO_CONNECTION, "--at needs the server's history. " + Problem.from(unread));
         }
     }
 
     private List<Threshold> thresholdsOf(Target target) {
-        Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
-        return settings.flatMap(saved -> SavedThresholds.of(target, saved)).orElseGet(() -> {
-            settings.ifPresent(saved -> warn(saved.path() + " cannot be read, so the default thresholds are used."));
-            return SavedThresholds.of(target, AlarmSettings.DEFAULT);
-        });
+        return SavedThresholds.ofCurrentUser(target, this::warn);
     }
 
     private static boolean isSeen(ConsoleState state) {
@@ -154,7 +156,7 @@ public final class DiagnoseCommand extends BaseCommand {
      */
     private List<String> serverArguments() {
         return spec.commandLine().getParseResult().matchedOptionsSet().stream()
-                .filter(option -> !List.of("--json", "--at").contains(option.longestName()))
+                .filter(option -> !List.of("--json", "--at", NamesOption.NAME).contains(option.longestName()))
                 .flatMap(option -> option.arity().max() == 0
                         ? Stream.of(option.longestName())
                         : option.originalStringValues().stream()
@@ -165,7 +167,7 @@ public final class DiagnoseCommand extends BaseCommand {
     private ExitCode diagnose(Recording recording) {
         recording.requireNodes();
         Target target = StoreSeeker.targetOf(recording);
-        NameLookup lookup = SavedNames.of(target, this::warn);
+        NameLookup lookup = names.orSavedOf(target);
         if (at != null) {
             long nanos = new MomentArgument(at, this).in(recording);
             return reportMoment(
@@ -174,7 +176,7 @@ public final class DiagnoseCommand extends BaseCommand {
         Assessment whole = RecordingAssessor.whole(recording, lookup.declared(), thresholdsOf(target));
         FindingPrinter printer = printer(whole, lookup);
         List<Finding> all = Stream.concat(whole.diagnosis().active().stream(), whole.diagnosis().ended().stream())
-                .sorted(Finding.BY_IMPORTANCE)
+                .sorted(Finding.BY_HARM)
                 .toList();
         printer.printRecordingFindings(all);
         warnIfUnobserved(whole, printer);
@@ -191,7 +193,12 @@ public final class DiagnoseCommand extends BaseCommand {
     }
 
     private FindingPrinter printer(Assessment assessment, NameLookup lookup) {
-        return new FindingPrinter(new Printer(out(), json), assessment, lookup);
+        return new FindingPrinter(
+                new Printer(out(), json),
+                assessment.diagnosis(),
+                assessment.at(),
+                lookup,
+                file == null ? Optional.of(ConsoleLinks.of(server.target())) : Optional.empty());
     }
 
     /** Warns about time that was not observed, so that empty output is not mistaken for a healthy server. */
@@ -202,8 +209,6 @@ public final class DiagnoseCommand extends BaseCommand {
         } else if (json && diagnosis.scope().unobservedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
             warn(printer.scope());
         }
-        if (diagnosis.leftOut() > 0) {
-            warn(diagnosis.leftOut() + " more findings are not listed.");
-        }
+        printer.leftOut().ifPresent(this::warn);
     }
 }

@@ -2,8 +2,6 @@ package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.base.terminal.TerminalText;
-import io.ticketing.app.operations.analysis.Assessment;
-import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -11,22 +9,15 @@ import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
-import io.ticketing.app.operations.settings.names.Service;
-import io.ticketing.observer.ClientAddress;
-import io.ticketing.protocol.Key;
-import java.net.URI;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Prints findings as paragraphs for people, or as one JSON object a line. */
-final class FindingPrinter {
-    private static final int MAX_JSON_KEYS = 100;
+public final class FindingPrinter {
     private static final int MAX_CONTACTS = 3;
     private static final int COLUMNS = 100;
     private static final String INDENT = "  ";
@@ -35,13 +26,22 @@ final class FindingPrinter {
     private final Diagnosis diagnosis;
     private final ClockMapping at;
     private final NameLookup lookup;
+    private final Optional<ConsoleLinks> links;
     private final FindingFormatter formatter;
 
-    FindingPrinter(Printer out, Assessment assessment, NameLookup lookup) {
+    /**
+     * Creates a printer.
+     *
+     * @param at the moment of the diagnosis
+     * @param links empty if the findings are those of a recording, to which no link leads
+     */
+    public FindingPrinter(
+            Printer out, Diagnosis diagnosis, ClockMapping at, NameLookup lookup, Optional<ConsoleLinks> links) {
         this.out = out;
-        this.diagnosis = assessment.diagnosis();
-        this.at = assessment.at();
+        this.diagnosis = diagnosis;
+        this.at = at;
         this.lookup = lookup;
+        this.links = links;
         this.formatter = new FindingFormatter(lookup, at);
     }
 
@@ -51,7 +51,7 @@ final class FindingPrinter {
      * @param commands returns the suggested command lines to print below an active problem; they are not wrapped, so
      *     that they can be copied
      */
-    void printMoment(Function<Finding, List<String>> commands) {
+    public void printMoment(Function<Finding, List<String>> commands) {
         if (out.isJson()) {
             diagnosis.active().forEach(this::printJson);
             diagnosis.ended().stream().sorted(Finding.BY_IMPORTANCE).forEach(this::printJson);
@@ -94,6 +94,13 @@ final class FindingPrinter {
         return formatter.scope(diagnosis.scope());
     }
 
+    /** Returns a sentence about the findings beyond the diagnosis's limit, if there are any. */
+    public Optional<String> leftOut() {
+        return diagnosis.leftOut() == 0
+                ? Optional.empty()
+                : Optional.of(Formats.counted(diagnosis.leftOut(), "more finding") + " could not be listed.");
+    }
+
     private boolean isObserved() {
         return diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
     }
@@ -108,11 +115,17 @@ final class FindingPrinter {
         printParagraph(formatter.summary(finding));
         if (withAdvice) {
             printParagraph((finding.isActive() ? "What to do: " : "") + formatter.advice(finding));
-            contacts(finding)
+            new FindingServices(finding, lookup)
+                    .all()
+                    .limit(MAX_CONTACTS)
                     .forEach(service -> printParagraph("Whom to call: " + service.summary()
                             + service.runbookLink().map(link -> " · " + link).orElse("")));
         }
         out.lines(commands.stream().map(command -> INDENT + INDENT + command));
+        links.filter(_ -> finding.isActive()).ifPresent(link -> {
+            out.line(INDENT + "Where to look:");
+            out.line(INDENT + INDENT + ConsoleLinks.command(link.to(finding, at)));
+        });
         out.line("");
     }
 
@@ -120,79 +133,9 @@ final class FindingPrinter {
         out.lines(TerminalText.wrapped(text, COLUMNS - INDENT.length()).stream().map(INDENT::concat));
     }
 
-    private Stream<Service> contacts(Finding finding) {
-        return Stream.concat(clientServices(finding), keyServices(finding))
-                .distinct()
-                .limit(MAX_CONTACTS);
-    }
-
-    private Stream<Service> clientServices(Finding finding) {
-        return addresses(finding).stream().flatMap(address -> lookup.ofAddress(address).stream());
-    }
-
-    private Stream<Service> keyServices(Finding finding) {
-        return finding.keys().stream().limit(MAX_JSON_KEYS).flatMap(key -> lookup.ofKey(key.text()).stream());
-    }
-
-    private static List<String> addresses(Finding finding) {
-        return finding.clients().stream()
-                .map(ClientSnapshot::address)
-                .filter(address -> !address.isEmpty())
-                .distinct()
-                .toList();
-    }
-
     private void printJson(Finding finding) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("kind", finding.kind().id());
-        object.put("severity", finding.severity().id());
-        object.put("subject", finding.subject());
-        object.put(
-                "clients",
-                finding.clients().stream()
-                        .map(ClientSnapshot::host)
-                        .map(ClientAddress::withoutName)
-                        .distinct()
-                        .toList());
-        object.put(
-                "addresses",
-                addresses(finding).stream().map(ClientAddress::withoutName).toList());
-        object.put("since", time(finding.sinceNanos()));
-        finding.untilNanos().ifPresent(nanos -> object.put("until", time(nanos)));
-        object.put("summary", formatter.summary(finding));
-        object.put("advice", formatter.advice(finding));
-        object.put("evidence", finding.evidence());
-        object.put(
-                "keys",
-                finding.keys().stream().limit(MAX_JSON_KEYS).map(Key::text).toList());
-        if (!lookup.isEmpty()) {
-            putService(object, "keys", keyServices(finding).findFirst());
-            putService(object, "clients", clientServices(finding).findFirst());
-        }
-        object.put(
-                "tokenNames",
-                addresses(finding).stream()
-                        .map(ClientAddress::tokenName)
-                        .filter(name -> !name.isEmpty())
-                        .distinct()
-                        .toList());
+        Map<String, Object> object = new FindingJson(lookup, at).of(finding);
+        links.ifPresent(link -> object.put("link", link.to(finding, at)));
         out.document(object);
-    }
-
-    /**
-     * Adds JSON fields for the application that a key or client belongs to, such as its name and team. The fields are
-     * named as {@link NamedFields} names them in tables.
-     */
-    private static void putService(Map<String, Object> object, String field, Optional<Service> service) {
-        object.put(field + "Service", service.map(Service::name).orElse(""));
-        object.put(field + "Team", service.map(Service::team).orElse(""));
-        object.put(field + "Contact", service.map(Service::contact).orElse(""));
-        object.put(
-                field + "Runbook",
-                service.flatMap(Service::runbookLink).map(URI::toString).orElse(""));
-    }
-
-    private String time(long nanos) {
-        return Instant.ofEpochMilli(at.wallMillisAt(nanos)).toString();
     }
 }

@@ -4,7 +4,7 @@ import io.ticketing.app.operations.recording.history.HistoryOutcome;
 import java.util.Optional;
 
 /** Formats the warning that a command could not use the history of past keys and events that the server stores. */
-final class MissingHistoryWarning {
+public final class MissingHistoryWarning {
     private static final String INSTEAD = "only its current keys and its latest events were examined.";
 
     private MissingHistoryWarning() {}
@@ -13,7 +13,7 @@ final class MissingHistoryWarning {
      * Returns the warning. It is empty if the server's stored history was read, or if the server was unreachable, which
      * the command reports itself.
      */
-    static Optional<String> of(HistoryOutcome history) {
+    public static Optional<String> of(HistoryOutcome history) {
         return switch (history) {
             case HistoryOutcome.Read _, HistoryOutcome.NotReached _ -> Optional.empty();
             case HistoryOutcome.Reading _, HistoryOutcome.Abandoned _ ->

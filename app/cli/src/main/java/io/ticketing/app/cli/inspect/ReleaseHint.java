@@ -1,5 +1,6 @@
 package io.ticketing.app.cli.inspect;
 
+import io.ticketing.app.cli.base.ShellWords;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.state.clients.ClientId;
@@ -9,7 +10,6 @@ import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
  */
 final class ReleaseHint {
     private static final int MAX_COMMANDS = 5;
-    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
 
     private ReleaseHint() {}
 
@@ -74,10 +73,6 @@ final class ReleaseHint {
         } else {
             words.addFirst(shown);
         }
-        return words.stream().map(ReleaseHint::quoted).collect(Collectors.joining(" ", "ticketing force-release ", ""));
-    }
-
-    private static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" ", "ticketing force-release ", ""));
     }
 }

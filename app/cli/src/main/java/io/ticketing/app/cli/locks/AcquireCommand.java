@@ -17,6 +17,7 @@ import io.ticketing.lock.LeaseEstimate;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ticketing acquire job:nightly --wait 10 --lease 60",
             "  ticketing acquire job:nightly --lease 3600 -- ./backup.sh",
+            "  ticketing acquire job:nightly --lease 3600 --stop-before 30 -- ./backup.sh",
             "  token=$$(ticketing acquire order:42) && … && ticketing release order:42 $$token"
         })
 public final class AcquireCommand extends BaseCommand {
@@ -56,6 +58,14 @@ public final class AcquireCommand extends BaseCommand {
             defaultValue = "30",
             description = "How long the lock is held unless it is released, in seconds, from 1 to 65535 (default: 30).")
     private int leaseSeconds;
+
+    @Option(
+            names = "--stop-before",
+            paramLabel = "SECONDS",
+            converter = DurationArgument.Seconds.class,
+            description = "Send SIGTERM to the COMMAND and its processes this many seconds before the lease ends, kill"
+                    + " those that still run just before its end, and exit with code 9 (default: let them run on).")
+    private @Nullable Integer stopBeforeSeconds;
 
     @Option(
             names = "--owner",
@@ -83,6 +93,7 @@ public final class AcquireCommand extends BaseCommand {
     @Override
     protected ExitCode run() throws InterruptedException {
         key = keyArgument.read();
+        StopPlan stopPlan = stopPlan();
         CommandMistakes.ofAcquire(spec.commandLine().getParseResult().originalArgs(), key, command)
                 .forEach(this::warn);
         long asked = owner == null ? new OwnerSource(new SecureRandom()).next() : owner;
@@ -97,7 +108,7 @@ public final class AcquireCommand extends BaseCommand {
             return switch (wait.await(request)) {
                 case LockWait.Held held when command.isEmpty() -> printToken(wait, asked, held.grant(), toldToEnd);
                 case LockWait.Held(AcquireOutcome.Granted grant, LeaseEstimate lease) ->
-                    new GuardedProgram(command, errors(), toldToEnd, lease, leaseSeconds)
+                    new GuardedProgram(command, errors(), toldToEnd, lease, leaseSeconds, stopPlan)
                             .run(grant.fencingToken(), wait::tokenDelivered, () -> release(wait, grant));
                 case LockWait.NotGranted(AcquireOutcome outcome) ->
                     outcomes(json).report(key, asked, outcome);
@@ -112,6 +123,20 @@ public final class AcquireCommand extends BaseCommand {
                 case LockWait.ShutdownRequested(String message) -> fail(ExitCode.UNKNOWN, message);
             };
         }
+    }
+
+    private StopPlan stopPlan() {
+        if (stopBeforeSeconds == null) {
+            return new StopPlan.Never();
+        }
+        if (command.isEmpty()) {
+            throw usageError("--stop-before needs a command to stop. Give one after --, or leave the option out.");
+        }
+        if (stopBeforeSeconds < 1 || stopBeforeSeconds >= leaseSeconds) {
+            throw usageError("--stop-before must be at least 1 s and shorter than the lease of " + leaseSeconds
+                    + " s, but is " + stopBeforeSeconds + " s. Change it, or use a longer --lease.");
+        }
+        return new StopPlan.Before(Duration.ofSeconds(stopBeforeSeconds));
     }
 
     /**

@@ -222,7 +222,8 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
             return notCurrent(observed, token);
         }
         ForceReleaseRun run = new ForceReleaseRun(server, observed, reason, errors());
-        List<SeenLock> lock = List.of(new SeenLock(key, seen.grantedKeys(), token));
+        String address = token == holder.fencingToken() ? holder.address() : "";
+        List<SeenLock> lock = List.of(new SeenLock(key, seen.grantedKeys(), token, address));
         if (!yes && !run.isConfirmed(question(observed, seen, holder), lock)) {
             return fail(ExitCode.DECLINED, "Nothing was released.");
         }

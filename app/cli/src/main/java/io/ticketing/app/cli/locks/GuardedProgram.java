@@ -5,18 +5,18 @@ import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.platform.process.ProcessTree;
 import io.ticketing.lock.LeaseEstimate;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
  * Runs a program while a lock is held. The lock is released only after the program and all processes that it started
- * have exited.
+ * have exited. A {@link StopPlan} can end them before the lease does.
  */
 final class GuardedProgram {
-    private static final long TICK_MILLIS = 200;
+    private static final Duration TICK = Duration.ofMillis(200);
     private static final int TICKS_PER_SECOND = 5;
 
     /**
@@ -30,6 +30,8 @@ final class GuardedProgram {
     private final CompletableFuture<?> shutdownRequested;
     private final LeaseEstimate lease;
     private final int leaseSeconds;
+    private final StopPlan plan;
+    private StopPlan.Step lastStep = StopPlan.Step.RUN;
     private boolean hasWarned;
     private CompletableFuture<?> messages = CompletableFuture.completedFuture(true);
 
@@ -43,12 +45,14 @@ final class GuardedProgram {
             Printer err,
             CompletableFuture<?> shutdownRequested,
             LeaseEstimate lease,
-            int leaseSeconds) {
+            int leaseSeconds,
+            StopPlan plan) {
         this.command = List.copyOf(command);
         this.err = err;
         this.shutdownRequested = shutdownRequested;
         this.lease = lease;
         this.leaseSeconds = leaseSeconds;
+        this.plan = plan;
     }
 
     /**
@@ -64,6 +68,11 @@ final class GuardedProgram {
             err.line("ticketing: Stopped by a signal. No process of " + command.getFirst()
                     + " is running, and the lock is released.");
         }
+        if (!shutdownRequested.isDone() && isStopping()) {
+            err.line("ticketing: " + command.getFirst() + " was stopped, so its work may be incomplete."
+                    + (after == ExitCode.OK ? " The lock is released." : "")
+                    + " If it needs more time, use a longer --lease.");
+        }
         if (!shutdownRequested.isDone() && ran == ExitCode.OK && after != ExitCode.OK) {
             err.line("ticketing: Only the release failed. " + command.getFirst() + " ran and exited with code 0.");
         }
@@ -75,13 +84,20 @@ final class GuardedProgram {
      * it writes to.
      */
     private ExitCode runUntilExit(long token, Runnable onStart) throws InterruptedException {
+        if (dueStep() != StopPlan.Step.RUN) {
+            say(command.getFirst() + " was not started, because less of the lease is left than --stop-before asks for."
+                    + " Try again, or use a longer --lease.");
+            return ExitCode.COMMAND_FAILED;
+        }
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("TICKETING_FENCING_TOKEN", Long.toUnsignedString(token));
         try (ProcessTree tree = ProcessTree.start(builder)) {
             onStart.run();
             awaitProgramOrSignal(tree);
             awaitAll(tree);
-            return outcome(tree.program().exitValue());
+            return isStopping()
+                    ? ExitCode.COMMAND_FAILED
+                    : outcome(tree.program().exitValue());
         } catch (IOException unknown) {
             say("Cannot run " + command.getFirst() + ": " + unknown.getMessage());
             return ExitCode.USAGE;
@@ -106,7 +122,9 @@ final class GuardedProgram {
 
     private void awaitProgramOrSignal(ProcessTree tree) throws InterruptedException {
         for (long tick = 1;
-                !shutdownRequested.isDone() && !tree.program().waitFor(TICK_MILLIS, TimeUnit.MILLISECONDS);
+                !shutdownRequested.isDone()
+                        && dueStep() == StopPlan.Step.RUN
+                        && !tree.program().waitFor(pause());
                 tick++) {
             warnIfLeaseHasEnded();
             // Look for child processes only once a second, because that scans all processes of the machine.
@@ -120,20 +138,53 @@ final class GuardedProgram {
         long ticks = 0;
         for (List<ProcessHandle> left = left(tree); !left.isEmpty(); left = left(tree)) {
             warnIfLeaseHasEnded();
-            if (ticks++ == TICKS_PER_SECOND) {
+            if (ticks++ == TICKS_PER_SECOND && !isStopping()) {
                 say("The lock is kept until all processes that " + command.getFirst()
                         + " started have exited. Waiting for process "
                         + left.getFirst().pid() + ".");
             }
-            Thread.sleep(TICK_MILLIS);
+            Thread.sleep(pause());
         }
     }
 
     private List<ProcessHandle> left(ProcessTree tree) throws InterruptedException {
-        return shutdownRequested.isDone()
-                        || ENDED_BY_SIGNAL.contains(tree.program().exitValue())
-                ? tree.terminate()
-                : tree.running();
+        if (isStopping()) {
+            return stop(tree);
+        }
+        Process program = tree.program();
+        boolean isSignalled =
+                shutdownRequested.isDone() || (!program.isAlive() && ENDED_BY_SIGNAL.contains(program.exitValue()));
+        List<ProcessHandle> left = isSignalled ? tree.terminate() : tree.running();
+        return left.isEmpty() || dueStep() == StopPlan.Step.RUN ? left : stop(tree);
+    }
+
+    /** Takes the step that is due. After a pause of this process, that can be the kill without an earlier SIGTERM. */
+    private List<ProcessHandle> stop(ProcessTree tree) throws InterruptedException {
+        StopPlan.Step step = dueStep();
+        boolean isNew = step != lastStep;
+        List<ProcessHandle> left =
+                step == StopPlan.Step.KILL ? tree.kill() : isNew ? tree.terminateAll() : tree.terminate();
+        if (isNew && !left.isEmpty()) {
+            lastStep = step;
+            say(
+                    step == StopPlan.Step.KILL
+                            ? "The lease leaves no more time. Killing " + command.getFirst() + " and its processes."
+                            : "The lease of " + leaseSeconds + " s is about to end. Stopping " + command.getFirst()
+                                    + " and its processes.");
+        }
+        return left;
+    }
+
+    private boolean isStopping() {
+        return lastStep != StopPlan.Step.RUN;
+    }
+
+    private StopPlan.Step dueStep() {
+        return plan.stepAt(lease.remaining());
+    }
+
+    private Duration pause() {
+        return plan.pauseAt(lease.remaining(), TICK);
     }
 
     private ExitCode outcome(int code) {

@@ -27,6 +27,10 @@ class ApplicationDrillTest {
                     --check true                     | --check needs an application
                     --plan plan.yaml                 | --plan needs an application
                     --seed 1                         | --seed needs an application
+                    --no-faults                      | --no-faults needs an application
+                    --seconds 5 -- app               | --seconds does not apply
+                    --no-faults --seconds 0 -- app   | --seconds must be at least 1
+                    --no-faults --stalls 5 -- app    | --stalls cannot be combined
                     sigkill                          | Unexpected argument: sigkill
                     stray -- app                     | Unexpected argument: stray
                     --fault pause -- app             | --fault does not apply

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.MatrixRow;
 import java.io.IOException;
@@ -70,6 +71,36 @@ class DiagnoseCommandTest {
         Welcome welcome = Welcome.newBuilder().setServerId("s").build();
         recorder.accept(HostPort.DEFAULT, new Signal.Connected(HostPort.DEFAULT, welcome));
         recorder.accept(HostPort.DEFAULT, new Signal.Snapshot(List.of(), 0, nowNanos));
+    }
+
+    @Test
+    void earlierOccurrencesAreListedWithTheirOwnTimes() throws IOException {
+        Path path = folder.resolve("twice.rec");
+        long[] now = {0};
+        HostPort node = HostPort.DEFAULT;
+        try (Recorder recorder =
+                Recorder.create(path, 10_000_000, () -> now[0], () -> Instant.EPOCH.plusNanos(now[0]))) {
+            for (int second = 0; second < 80; second++) {
+                now[0] = second * SECOND;
+                if (second % 40 == 0) {
+                    connect(recorder, now[0]);
+                } else if (second % 40 >= 20) {
+                    recorder.accept(node, new Signal.Lost(node, Problem.of("nobody.listens", node), now[0]));
+                }
+            }
+        }
+
+        String out = new RunningCommand("diagnose", path.toString(), "--json")
+                .assertExitCode(12)
+                .out();
+
+        JsonNode finding = JsonMapper.shared().readTree(out.lines().findFirst().orElseThrow());
+        assertThat(finding.get("since").asString()).isEqualTo("1970-01-01T00:01:00Z");
+        assertThat(finding.at("/evidence/occurrences").asInt()).isEqualTo(2);
+        assertThat(finding.get("earlier")).hasSize(1);
+        assertThat(finding.at("/earlier/0/since").asString()).isEqualTo("1970-01-01T00:00:20Z");
+        assertThat(Instant.parse(finding.at("/earlier/0/until").asString()))
+                .isBetween(Instant.ofEpochSecond(39), Instant.ofEpochSecond(40));
     }
 
     @Test

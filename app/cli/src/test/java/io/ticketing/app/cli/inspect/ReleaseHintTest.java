@@ -33,6 +33,8 @@ class ReleaseHintTest {
                 Optional.empty(),
                 0,
                 OptionalLong.empty(),
+                OptionalLong.empty(),
+                List.of(),
                 0,
                 List.of(),
                 new FindingMessage("", List.of()),

@@ -198,6 +198,45 @@ class AcquireProcessTest {
 
     @Test
     @Tag("clusters")
+    void beforeTheLeaseEndsEachProcessGetsSigtermOnceAndCanCleanUp() throws Exception {
+        Files.writeString(folder.resolve("step"), LISTENER);
+        Process ticketing = stoppingBefore(600, 596, "sh step & trap 'echo tidied; exit 0' TERM; " + WORK)
+                .start();
+        awaitOutput("got TERM");
+        awaitOutput("tidied");
+        assertThat(acquire()).isEqualTo(ExitCode.TIMED_OUT.number());
+        Files.delete(folder.resolve("busy"));
+
+        assertThat(exitOf(ticketing)).isEqualTo(ExitCode.COMMAND_FAILED.number());
+        assertThat(receivedSignals()).containsExactly("TERM");
+        assertThat(output()).contains("was stopped", "The lock is released.").doesNotContain("Killing");
+        assertThat(acquire()).isZero();
+    }
+
+    @Test
+    @Tag("clusters")
+    void processesThatIgnoreSigtermAreKilled() throws Exception {
+        Files.writeString(folder.resolve("step"), "echo $$ >>pids; " + WORK);
+        Process ticketing = stoppingBefore(
+                        5, 2, "trap '' TERM; (sh step &); setsid sh step & sh -c 'sh step; true'; echo next step")
+                .start();
+
+        assertThat(exitOf(ticketing)).isEqualTo(ExitCode.COMMAND_FAILED.number());
+        assertThat(output()).contains("Killing sh").doesNotContain("next step");
+        assertThat(Files.readAllLines(folder.resolve("pids")))
+                .hasSize(3)
+                .allMatch(pid -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
+    }
+
+    @Test
+    @Tag("clusters")
+    void aCommandThatEndsInTimeIsNotStopped() throws Exception {
+        assertThat(exitOf(stoppingBefore(600, 10, "true").start())).isZero();
+        assertThat(output()).doesNotContain("ticketing:");
+    }
+
+    @Test
+    @Tag("clusters")
     void onSigtermWhileQueuedNothingIsRun() throws Exception {
         assertThat(acquire()).isZero();
         Process ticketing = guarding("echo begun").start();
@@ -360,6 +399,14 @@ class AcquireProcessTest {
         return builder.directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("said").toFile());
+    }
+
+    private ProcessBuilder stoppingBefore(int leaseSeconds, int noticeSeconds, String script) {
+        ProcessBuilder builder = guarding(script);
+        List<String> words = builder.command();
+        words.set(words.indexOf("--lease") + 1, String.valueOf(leaseSeconds));
+        words.add(words.indexOf("--"), "--stop-before=" + noticeSeconds);
+        return builder;
     }
 
     private void finishWhileHeld() throws IOException {

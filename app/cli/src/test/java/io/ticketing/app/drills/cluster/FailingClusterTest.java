@@ -58,6 +58,41 @@ final class FailingClusterTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The printed command needs a POSIX shell.")
+    void aKilledNodeServesAgainAfterThePrintedCommand() throws Exception {
+        int port = FreePorts.planOn(WireVersion.V0_4, directory).firstPort();
+        String data = directory.resolve("Ann's data").toString();
+        Process owner = NodeProcessLauncher.with(
+                        List.of("cluster", "--port", Integer.toString(port), "--data-dir", data))
+                .redirectErrorStream(true)
+                .start();
+        try {
+            String killed = restOfLine(owner, "node 1 serves, process ");
+            Path leftOver = Files.createFile(Path.of(data, "start-node-1"));
+            ProcessHandle.of(Long.parseLong(killed)).orElseThrow().destroyForcibly();
+
+            String command = restOfLine(owner, "To start node 1 again, create this file from another terminal: ");
+            assertThat(leftOver).doesNotExist();
+            assertThat(new ProcessBuilder("sh", "-c", command).start().waitFor())
+                    .isZero();
+
+            assertThat(restOfLine(owner, "node 1 serves, process ")).isNotEqualTo(killed);
+        } finally {
+            owner.toHandle().destroy();
+        }
+        assertThat(owner.waitFor()).isZero();
+    }
+
+    private static String restOfLine(Process process, String words) {
+        String line = process.inputReader()
+                .lines()
+                .filter(each -> each.contains(words))
+                .findFirst()
+                .orElseThrow();
+        return line.substring(line.indexOf(words) + words.length());
+    }
+
+    @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a node.")
     void killingTheOwnerLeavesNeitherAPausedNodeNorData() throws Exception {
         int port = FreePorts.planOn(WireVersion.V0_4, directory).firstPort();

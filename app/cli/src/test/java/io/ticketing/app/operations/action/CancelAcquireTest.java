@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.shell.SecondWindowUiTest;
-import io.ticketing.app.console.testing.ConsoleFixture;
-import io.ticketing.app.operations.connection.TcpNetwork;
 import io.ticketing.app.operations.state.QueuePlace;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
@@ -46,13 +44,7 @@ class CancelAcquireTest {
     WireVersion wire;
 
     private final Store store = new Store(System::nanoTime);
-    private final IntentRunner runner = new IntentRunner(
-            store,
-            new TcpNetwork(Optional.empty()),
-            new ConsoleFixture.StubSandbox(),
-            System::nanoTime,
-            AuditTrails.inMemory(),
-            new RequestGuard(false));
+    private final IntentRunner runner = Runners.of(store);
     private volatile ReportedKey seen;
     private TicketingServer server;
     private TicketingClient other;

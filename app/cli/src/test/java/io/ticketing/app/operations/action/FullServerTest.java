@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.connection.TcpNetwork;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.Servers;
@@ -27,7 +25,6 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,13 +41,7 @@ class FullServerTest {
             server.observerAddress().orElseThrow());
     private final TicketingClient holder = Servers.client(server);
     private final Store store = new Store(System::nanoTime);
-    private final IntentRunner runner = new IntentRunner(
-            store,
-            new TcpNetwork(Optional.empty()),
-            new EmbeddedSandbox(_ -> () -> {}),
-            System::nanoTime,
-            AuditTrails.inMemory(),
-            new RequestGuard(false));
+    private final IntentRunner runner = Runners.of(store);
     private final List<Socket> leaked = new ArrayList<>();
 
     @AfterEach

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.connection.TcpNetwork;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
@@ -25,7 +24,6 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.testing.TestPorts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -45,13 +43,7 @@ class IntentRunnerTest {
 
     private final Store store = new Store(System::nanoTime);
     private final List<String> load = new ArrayList<>();
-    private final IntentRunner runner = new IntentRunner(
-            store,
-            new TcpNetwork(Optional.empty()),
-            new EmbeddedSandbox(this::startLoad),
-            System::nanoTime,
-            AuditTrails.inMemory(),
-            new RequestGuard(false));
+    private final IntentRunner runner = Runners.of(store, new EmbeddedSandbox(this::startLoad));
     private final AtomicInteger waiters = new AtomicInteger();
     private final List<TicketingClient> others = new ArrayList<>();
 
@@ -243,13 +235,7 @@ class IntentRunnerTest {
     @Test
     void aSandboxThatCannotStartReportsTheReason() {
         try (Store other = new Store(System::nanoTime);
-                IntentRunner failing = new IntentRunner(
-                        other,
-                        new TcpNetwork(Optional.empty()),
-                        new FailingSandbox(),
-                        System::nanoTime,
-                        AuditTrails.inMemory(),
-                        new RequestGuard(false))) {
+                IntentRunner failing = Runners.of(other, new FailingSandbox())) {
             failing.run(new Intent.StartSandbox(true));
             eventually(() ->
                     assertThat(other.state().link()).isEqualTo(new Link.Refused(Problem.verbatim("No port is free."))));

@@ -3,9 +3,7 @@ package io.ticketing.app.operations.action;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.connection.TcpNetwork;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.Store;
@@ -17,7 +15,6 @@ import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,13 +25,7 @@ class TokensTest {
             new Tokens(ClientToken.of("client-secret"), ObserverToken.of("observer-secret"));
 
     private final Store store = new Store(System::nanoTime);
-    private final IntentRunner runner = new IntentRunner(
-            store,
-            new TcpNetwork(Optional.empty()),
-            new EmbeddedSandbox(_ -> () -> {}),
-            System::nanoTime,
-            AuditTrails.inMemory(),
-            new RequestGuard(false));
+    private final IntentRunner runner = Runners.of(store);
     private TicketingServer server;
 
     @BeforeEach

@@ -1,6 +1,6 @@
 package io.ticketing.app.system.agreement;
 
-import static io.ticketing.app.system.agreement.WaitingClients.seconds;
+import static io.ticketing.app.console.testing.ShownRows.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
@@ -35,6 +35,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -89,9 +90,11 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
         Process first = start(serve);
         observeWaitingClients(wire -> ClientOptions.to(ports.get(wire)));
 
+        long stoppedNanos = System.nanoTime();
         first.destroy();
         first.waitFor();
         start(serve);
+        awaitOutage(stoppedNanos);
 
         assertThoseThatWatchedAgree();
         views.assertServerCounts();
@@ -102,7 +105,9 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
     void afterAHandover() throws Exception {
         LocalCluster cluster = observeCluster();
 
+        long askedNanos = System.nanoTime();
         LeadershipTransfers.forPlan(cluster.plan()).transferFrom(leader());
+        awaitOutage(askedNanos);
 
         assertThoseThatWatchedAgree();
         assertThoseThatComeLaterAgree();
@@ -112,7 +117,9 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
     void afterTheLeaderWasKilledWithItsHistory() throws Exception {
         LocalCluster cluster = observeCluster();
 
+        long killedNanos = System.nanoTime();
         cluster.node(leader()).kill();
+        awaitOutage(killedNanos);
 
         assertThoseThatWatchedAgree();
         RunningCommand keys = command("keys", "--json").assertExitCode(0);
@@ -177,10 +184,16 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
         views = new ShownWaits(console);
     }
 
-    private void assertThoseThatWatchedAgree() {
+    /** Waits until the outage is over. Its length depends on the machine, and the views charge it to no holder. */
+    private void awaitOutage(long beganNanos) {
         await("the outage")
                 .until(() ->
                         !console.window.insights().newest().activity().markers().isEmpty());
+        Duration outage = Duration.ofNanos(System.nanoTime() - beganNanos);
+        holders.keySet().forEach(truth -> truth.excuse(outage));
+    }
+
+    private void assertThoseThatWatchedAgree() {
         await("the start page").untilAsserted(() -> assertThat(startPage())
                 .isInstanceOfSatisfying(ServerStatus.Answered.class, status -> assertThat(status.waiters())
                         .hasValue(4)));
@@ -240,8 +253,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
                     .out();
             assertThat(longestWait(table, truth, holder)).isCloseTo(ages.getFirst(), within(1.9));
         });
-        assertThat(lostSeconds(new RunningCommand("diagnose", recording(), at, "--json"), truth))
-                .isCloseTo(ages.getFirst() + ages.getLast(), within(3.8));
+        truth.assertTotal(lostSeconds(new RunningCommand("diagnose", recording(), at, "--json"), truth), ages);
     }
 
     /** A first long hold with two patient waiters is only a notice, and an outage must not turn it into a warning. */

@@ -1,40 +1,35 @@
 package io.ticketing.app.system.agreement;
 
+import static io.ticketing.app.console.testing.ShownRows.seconds;
 import static io.ticketing.app.console.testing.UiRobot.onFx;
-import static io.ticketing.app.system.agreement.WaitingClients.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.console.kit.Links;
 import io.ticketing.app.console.testing.ConsoleFixture;
+import io.ticketing.app.console.testing.ShownRows;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.console.views.timeline.TimelineView;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import javafx.event.EventType;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.TableCell;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 
 /** Reads the texts of the console's views, and compares them with what two waiting clients experience. */
 record ShownWaits(ConsoleFixture console) {
-    private static final int MAX_BARS = 10;
 
     /** This height on the timeline of a key is within its chart of waiters, at the default text size. */
     private static final double WAITERS_CHART_Y = 85;
@@ -54,18 +49,13 @@ record ShownWaits(ConsoleFixture console) {
         });
         assertBlockers(truth, holder);
         List<String> waiters = victims(truth).map(row -> row.get("WHO")).toList();
-        in("contention", () -> assertThat(rows("contention-table", "SUBJECT", truth))
+        showPattern(truth);
+        in("patterns", () -> assertThat(rows("contention-table", "SUBJECT", truth))
                 .singleElement()
                 .satisfies(row -> {
                     assertThat(row).containsEntry("WAITING", "2");
                     truth.assertLongest(seconds(row.get("LONGEST")));
                 }));
-        in("waitgraph", () -> {
-            List<Map<String, String>> links = rows("wait-table", "KEY", truth);
-            truth.assertAges(links.stream().map(link -> link.get("SINCE")));
-            assertThat(links).extracting(link -> link.get("HOLDER")).containsExactly(holder, holder);
-            assertThat(links).extracting(link -> link.get("WAITER")).containsExactlyInAnyOrderElementsOf(waiters);
-        });
         new UiRobot().interact(() -> console.window.show(Key.of(truth.key)));
         in("keys", () -> {
             truth.assertAges(texts(".waiter-times"));
@@ -78,7 +68,7 @@ record ShownWaits(ConsoleFixture console) {
                         .map(row -> row.get("waited"))));
         showTimeline(truth);
         in("timeline", () -> {
-            List<String> bars = openWaitsInTimeline();
+            List<String> bars = ShownRows.openWaitsInTimeline(console.window);
             truth.assertAges(bars.stream());
             assertThat(bars)
                     .noneMatch(bar -> bar.contains("≥"))
@@ -86,11 +76,9 @@ record ShownWaits(ConsoleFixture console) {
                     .containsExactlyInAnyOrderElementsOf(waiters);
         });
         in("timeline", () -> assertThat(waiterCountsInTimeline()).endsWith(2).allMatch(count -> count <= 2));
-        showLeases();
-        in("patterns", () -> assertThat(rows("leases-table", "PATTERN", truth))
-                .singleElement()
-                .satisfies(
-                        row -> assertThat(row).containsEntry("CLIENTS", String.valueOf(truth.clientsAfterOutage()))));
+        showPattern(truth);
+        in("patterns", () -> assertThat(patternFigures().get("Clients"))
+                .isEqualTo(String.valueOf(truth.clientsAfterOutage())));
         in("overview", () -> {
             Activity charts = console.window.insights().newest().activity();
             truth.assertLongest(charts.waitSeconds().values().getLast());
@@ -104,26 +92,26 @@ record ShownWaits(ConsoleFixture console) {
                 .contains("Waiters|4 of ", "Waiters in the longest queue|2 of "));
     }
 
-    /** Patterns counts a wait when it has ended. */
+    /** Patterns counts a wait when it has ended. A percentile is accurate to a sixteenth, and is then rounded. */
     void assertEndedWait(WaitingClients truth, double waitedSeconds) {
-        showLeases();
-        in("patterns", () -> assertThat(rows("leases-table", "PATTERN", truth))
-                .singleElement()
-                .satisfies(
-                        row -> assertThat(seconds(row.get("WAIT_P99"))).isCloseTo(waitedSeconds, withinPercentage(7))));
+        showPattern(truth);
+        in("patterns", () -> assertThat(seconds(patternFigures().getOrDefault("Wait p99", "")))
+                .isCloseTo(waitedSeconds, within(waitedSeconds / 16 + WaitingClients.TOLERANCE_SECONDS)));
     }
 
     /** Checks the marks of two keys with two waiters each, whose first requests the console has not seen. */
     void assertLowerBounds(WaitingClients truth) {
         in("keys", () -> assertMarks("keys-table", 2));
         in("blocking", () -> assertMarks("blockers-table", 2));
-        in("contention", () -> assertMarks("contention-table", 2));
-        in("waitgraph", () -> assertMarks("wait-table", 4));
+        showPattern(truth);
+        in("patterns", () -> assertMarks("contention-table", 1));
         in("events", () -> assertMarks("events-table", 4));
         new UiRobot().interact(() -> console.window.show(Key.of(truth.key)));
         in("keys", () -> assertThat(texts(".waiter-times")).hasSize(2).allMatch(text -> text.contains("≥")));
         showTimeline(truth);
-        in("timeline", () -> assertThat(openWaitsInTimeline()).hasSize(2).allMatch(bar -> bar.contains("≥")));
+        in("timeline", () -> assertThat(ShownRows.openWaitsInTimeline(console.window))
+                .hasSize(2)
+                .allMatch(bar -> bar.contains("≥")));
     }
 
     private void assertMarks(String table, int count) {
@@ -132,33 +120,18 @@ record ShownWaits(ConsoleFixture console) {
                 .hasSizeGreaterThanOrEqualTo(count);
     }
 
-    private void showLeases() {
-        console.open("patterns");
-        new UiRobot().interact(() -> ((ToggleButton) console.window.lookup("#patterns-leases")).setSelected(true));
+    private void showPattern(WaitingClients truth) {
+        new UiRobot().interact(() -> Links.open(console.window, new Subject.OfPattern(new KeyPattern(truth.key))));
+    }
+
+    private Map<String, String> patternFigures() {
+        return ShownRows.figures(console.window, "pattern-figures");
     }
 
     private void showTimeline(WaitingClients truth) {
         console.open("timeline");
         new UiRobot().interact(() -> ((TimelineView) console.window.lookup(".timeline-view"))
                 .show(new Subject.OfKey(Key.of(truth.key))));
-    }
-
-    /** Steps to the newest bar and back with Shift and the arrow keys, and reads the line below the timeline. */
-    private List<String> openWaitsInTimeline() {
-        return onFx(() -> {
-            Set<String> lines = new HashSet<>();
-            for (KeyCode arrow : List.of(KeyCode.RIGHT, KeyCode.LEFT)) {
-                for (int step = 0; step < MAX_BARS; step++) {
-                    console.window
-                            .lookup("#timeline-canvas")
-                            .fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", arrow, true, false, false, false));
-                    lines.add(timelineSummary());
-                }
-            }
-            return lines.stream()
-                    .filter(line -> line.contains("waited") && line.contains("in progress"))
-                    .toList();
-        });
     }
 
     /** Moves the pointer along the chart of waiters from left to right, and reads the line below the timeline. */
@@ -208,7 +181,6 @@ record ShownWaits(ConsoleFixture console) {
     private void assertBlockers(WaitingClients truth, String holder) {
         console.open("blocking");
         UiRobot robot = new UiRobot();
-        robot.clickOn("Blockers");
         in("blocking", () -> assertThat(rows("blockers-table", "KEYS", truth))
                 .singleElement()
                 .satisfies(row -> {
@@ -244,20 +216,8 @@ record ShownWaits(ConsoleFixture console) {
                 .toList();
     }
 
-    /** Returns the visible rows, each as its texts by the id of their column. */
     private List<Map<String, String>> rows(String table) {
-        return onFx(() -> {
-            Map<Integer, Map<String, String>> rows = new TreeMap<>();
-            for (Node node : console.window.lookupAll("#" + table + " .table-cell")) {
-                if (node instanceof TableCell<?, ?> cell
-                        && !cell.isEmpty()
-                        && cell.getParent().isVisible()) {
-                    rows.computeIfAbsent(cell.getIndex(), _ -> new HashMap<>())
-                            .put(cell.getTableColumn().getId(), cell.getText());
-                }
-            }
-            return List.copyOf(rows.values());
-        });
+        return ShownRows.of(console.window, table);
     }
 
     private Stream<String> texts(String selector) {

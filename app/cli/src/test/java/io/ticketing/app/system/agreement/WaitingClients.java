@@ -3,6 +3,7 @@ package io.ticketing.app.system.agreement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.ticketing.app.console.testing.ShownRows;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.lock.Locks;
 import io.ticketing.protocol.WireVersion;
@@ -12,17 +13,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** One key that a client of the library holds and others wait for. It knows the true ages of the waits. */
 final class WaitingClients implements AutoCloseable {
     /** Views round to seconds, and statistics are computed once a second. */
-    private static final double TOLERANCE_SECONDS = 1.9;
+    static final double TOLERANCE_SECONDS = 1.9;
 
     private static final Duration LONG = Duration.ofMinutes(4);
-    private static final Pattern SHOWN_AGE = Pattern.compile("(?:(\\d+) min )?([\\d.]+) s");
 
     final String key;
     private final ClientOptions options;
@@ -30,6 +28,7 @@ final class WaitingClients implements AutoCloseable {
     private final CompletableFuture<Double> firstGrantSeconds = new CompletableFuture<>();
     private final List<Locks> clients = new ArrayList<>();
     private final List<Long> askedNanos = new ArrayList<>();
+    private double excusedSeconds;
 
     WaitingClients(String key, ClientOptions options) throws InterruptedException {
         this.key = key;
@@ -74,23 +73,26 @@ final class WaitingClients implements AutoCloseable {
         assertThat(seconds).as("the longest wait for %s", key).isCloseTo(ages().getFirst(), within(TOLERANCE_SECONDS));
     }
 
+    /** Notes that the service was down for at most this long. Nobody is blamed for the waiting in that time. */
+    void excuse(Duration outage) {
+        excusedSeconds = outage.toMillis() / 1e3 * askedNanos.size();
+    }
+
     void assertTotal(double seconds) {
+        assertTotal(seconds, ages());
+    }
+
+    void assertTotal(double seconds, List<Double> ages) {
+        double total = ages.stream().reduce(0.0, Double::sum);
         assertThat(seconds)
                 .as("all waiting for %s", key)
-                .isCloseTo(ages().stream().reduce(0.0, Double::sum), within(2 * TOLERANCE_SECONDS));
+                .isBetween(total - excusedSeconds - 2 * TOLERANCE_SECONDS, total + 2 * TOLERANCE_SECONDS);
     }
 
     void assertAges(Stream<String> shown) {
-        assertThat(shown.map(WaitingClients::seconds).sorted(Comparator.reverseOrder()))
+        assertThat(shown.map(ShownRows::seconds).sorted(Comparator.reverseOrder()))
                 .as("the waits for %s", key)
                 .zipSatisfy(ages(), (age, truth) -> assertThat(age).isCloseTo(truth, within(TOLERANCE_SECONDS)));
-    }
-
-    /** Reads the first duration in a text of the window or the terminal. */
-    static double seconds(String shown) {
-        Matcher age = SHOWN_AGE.matcher(shown.replace('\u00a0', ' '));
-        assertThat(age.find()).as("a duration in '%s'", shown).isTrue();
-        return (age.group(1) == null ? 0 : 60 * Integer.parseInt(age.group(1))) + Double.parseDouble(age.group(2));
     }
 
     @Override

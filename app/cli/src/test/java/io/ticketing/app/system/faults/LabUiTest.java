@@ -184,7 +184,7 @@ final class LabUiTest extends ConsoleTestBase {
         choose("fault-pause-" + paused);
         awaitText("#cluster-headline", "Last outage");
         choose("fault-sigkill-" + leader());
-        awaitText("#cluster-headline", "No grant seen for");
+        awaitText("#cluster-headline", "No grant to the test clients for");
         choose("fault-pause-" + paused);
 
         DrillResult result = awaitResult(1);
@@ -245,7 +245,7 @@ final class LabUiTest extends ConsoleTestBase {
         startNodes(5);
         int cut = leader();
         choose("fault-cut-clients-" + cut);
-        awaitText("#cluster-headline", "No grant seen for");
+        awaitText("#cluster-headline", "No grant to the test clients for");
         awaitLane(cut, "Leader");
         choose("fault-cut-clients-" + cut);
         assertThat(awaitResult(1).firstGrantMillis()).isPresent();

@@ -91,11 +91,11 @@ class KeyboardOnlyUiTest extends ConsoleTestBase {
 
         robot.push(KeyCode.CONTROL, KeyCode.N).type(KeyCode.ENTER);
         awaitText("#own-requests", "You are 1st in the queue of stock:sku-1042.");
-        awaitText("#own-key", "You are 1st in the queue of this key.");
+
         CompletableFuture<AcquireOutcome> second = acquire(client, 802);
         CompletableFuture<AcquireOutcome> third = acquire(client, 803);
         client.release(new ReleaseRequest(KEYS, firstToken)).join();
-        awaitText("#own-key", "You hold this key, and 2 are waiting.");
+        awaitText(".holder-facts", "you (");
 
         robot.push(KeyCode.CONTROL, KeyCode.DIGIT1);
         awaitText("#own-requests", "You hold stock:sku-1042, and 2 are waiting.");

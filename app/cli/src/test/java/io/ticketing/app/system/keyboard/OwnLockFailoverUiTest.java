@@ -89,7 +89,7 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
 
         killLeader(cluster, nodes, other);
         CompletableFuture<AcquireOutcome> next = other.acquire(request);
-        awaitText("#own-key", "You hold this key, and 1 is waiting.");
+        awaitText("#own-requests", ", and 1 is waiting.");
         UiRobot.settle();
 
         assertThat(textsOf(".queue")).noneMatch(text -> text.contains("you ("));

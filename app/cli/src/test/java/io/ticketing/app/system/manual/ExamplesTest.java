@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExamplesTest extends ExampleFixture {
     private static final Set<String> CLIENTS =
             Set.of("acquire", "release", "force-release", "keys", "watch", "record", "doctor", "diagnose");
-    private static final Set<String> SERVERS = Set.of("serve", "cluster", "demo", "relay");
+    private static final Set<String> SERVERS = Set.of("serve", "cluster", "demo", "relay", "monitor");
     private static final Set<String> OFFLINE = Set.of("replay", "scenario", "support-bundle");
 
     private static final int DRILL_PORT = TestPorts.first();
@@ -173,6 +173,13 @@ class ExamplesTest extends ExampleFixture {
             set("--server", Integer.toString(port + 1));
             replace("--tls-ca", "cert.pem");
             assertServes("", port);
+        } else if (example.command().equals("monitor")) {
+            set("--server", Integer.toString(port));
+            set("--metrics", Integer.toString(port + 1));
+            Files.writeString(directory.resolve("names.yaml"), "- {service: billing, prefix: 'payment:'}");
+            replace("--names", "names.yaml");
+            Files.writeString(directory.resolve("observer-token"), "secret");
+            assertServes("", port);
         } else if (arguments.contains("--check")) {
             assertSucceeds(variables);
         } else {
@@ -184,7 +191,8 @@ class ExamplesTest extends ExampleFixture {
         Process server = shell.start("exec env " + variables + line());
         try {
             await().atMost(RunningCommand.TIMEOUT)
-                    .until(() -> !server.isAlive() || shell.output().matches("(?s).*(observers on|leads, term).*"));
+                    .until(() -> !server.isAlive()
+                            || shell.output().matches("(?s).*(observers on|leads, term|findings on).*"));
             assertThat(server.isAlive()).as(shell.output()).isTrue();
             assertThat(shell.output()).contains("127.0.0.1:" + port);
             server.destroy();

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("clients")
 class DrillVerdictsTest {
-    private static final String DEFAULT_VARIANTS = "python-correct|python-time-out-as-grant";
+    private static final String DEFAULT_VARIANTS = "python-correct$|python-time-out-as-grant";
 
     private static final List<Variant> VARIANTS = List.of(
             new Variant(PYTHON, "correct", passes()),
@@ -38,6 +38,12 @@ class DrillVerdictsTest {
             new Variant(PYTHON, "first-address", DrillVerdictsTest::needsOneNode),
             new Variant(PYTHON, "nested-correct", passes()),
             new Variant(PYTHON, "nested-missing-release", hasMistake("unreleased-lock")),
+            new Variant(PYTHON, "check-then-write", failsFromLateWrites()),
+            new Variant(PYTHON, "job-correct", passes()),
+            new Variant(PYTHON, "job-dies", hasMistake("keys-abandoned")),
+            new Variant(PYTHON, "read-before-lock", failsWithoutASignOfUnlockedWork()),
+            new Variant(PYTHON, "fenced-write-only", BoxOffice.Setting.SECOND_DRILL, failsAboveTheOldFence()),
+            new Variant(PYTHON, "correct", BoxOffice.Setting.DEAD_NODE, passesAndNamesTheDeadNode()),
             new Variant(JAVA, "correct", passes()),
             new Variant(JAVA, "no-fencing", failsFromLateWrites()),
             new Variant(JAVA, "time-out-as-grant", failsWithSuspect("timed-out")),
@@ -50,10 +56,14 @@ class DrillVerdictsTest {
             new Variant(SHELL, "set-e", hasMistake("worker-ended")),
             new Variant(SHELL, "first-address", DrillVerdictsTest::needsOneNode));
 
-    record Variant(BoxOffice application, String mode, Consumer<Result> expectation) {
+    record Variant(BoxOffice application, String mode, BoxOffice.Setting setting, Consumer<Result> expectation) {
+        Variant(BoxOffice application, String mode, Consumer<Result> expectation) {
+            this(application, mode, BoxOffice.Setting.USUAL, expectation);
+        }
+
         @Override
         public String toString() {
-            return application.name().toLowerCase(Locale.ROOT) + "-" + mode;
+            return application.name().toLowerCase(Locale.ROOT) + "-" + mode + setting.suffix;
         }
     }
 
@@ -61,7 +71,7 @@ class DrillVerdictsTest {
     @MethodSource("chosenVariants")
     void theBuiltInPlanPassesACorrectApplicationAndPointsAtAMistake(Variant variant, @TempDir Path folder)
             throws Exception {
-        Result result = variant.application().drill(variant.mode(), folder);
+        Result result = variant.application().drill(variant.mode(), variant.setting(), folder);
 
         assertThat(result).as("%s", variant).satisfies(variant.expectation());
     }
@@ -100,6 +110,30 @@ class DrillVerdictsTest {
     private static Consumer<Result> failsFromLateWrites() {
         return failsWithSuspect("taken-over")
                 .andThen(result -> assertThat(list(result, "/workPastLease")).isNotEmpty());
+    }
+
+    private static Consumer<Result> passesAndNamesTheDeadNode() {
+        return passes().andThen(result -> assertThat(list(result, "/nodeFailures"))
+                .map(failure -> failure.required("node").asInt())
+                .containsExactly(1));
+    }
+
+    private static Consumer<Result> failsAboveTheOldFence() {
+        return failsFromLateWrites().andThen(result -> assertThat(list(result, "/workPastLease"))
+                .map(work -> Long.parseLong(work.required("token").asString()))
+                .allMatch(token -> token > result.oldFence() && token > 10_000_000_000_000L));
+    }
+
+    private static Consumer<Result> failsWithoutASignOfUnlockedWork() {
+        return endsAs("failed", 11).andThen(result -> {
+            assertThat(list(result, "/application/suspects"))
+                    .map(JsonNode::asString)
+                    .doesNotContain("timed-out", "busy");
+            assertThat(result.report()
+                            .requiredAt("/application/commandWithoutFaults")
+                            .asString())
+                    .contains("--no-faults");
+        });
     }
 
     private static Consumer<Result> failsWithSuspect(String hardship) {

@@ -10,7 +10,6 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -54,7 +53,8 @@ final class Seller implements Callable<Void> {
             Seller seller = new Seller(mode, locks);
             if (mode == Mode.POOL_CORRECT || mode == Mode.POOL_THREAD_DIES) {
                 try (ExecutorService pool = Executors.newFixedThreadPool(POOL_THREADS)) {
-                    pool.invokeAll(Collections.nCopies(POOL_THREADS, seller));
+                    // One thread is always correct, because the drill's stalls would end them all, and the process too.
+                    pool.invokeAll(List.of(seller, new Seller(Mode.POOL_CORRECT, locks)));
                 }
             } else {
                 seller.call();

@@ -14,8 +14,8 @@ final class TickPace {
     /** The interval of new data while the user only watches. Rows that move more often cannot be read. */
     static final long CALM_DATA_NANOS = 500_000_000L;
 
-    /** The interval while the window is minimised, and so the longest delay of a notification. */
-    static final long HIDDEN_NANOS = 1_000_000_000L;
+    /** The interval while the window is minimised or still, and so the longest delay of a notification. */
+    static final long RESTING_NANOS = 1_000_000_000L;
 
     /** How long the highest rate lasts after input, so that results from other threads appear without delay. */
     static final long AFTER_INPUT_NANOS = 1_500_000_000L;
@@ -23,7 +23,12 @@ final class TickPace {
     /** How long a higher rate lasts after a movement or an awaited change. It bridges a few ticks in which nothing moved. */
     static final long AFTER_MOVEMENT_NANOS = 300_000_000L;
 
+    /** A window is still unless it has changed twice within this time, as it does while it counts seconds. */
+    static final long STILL_AFTER_NANOS = 2_500_000_000L;
+
     private boolean isOnScreen = true;
+    private long changedNanos;
+    private long stillFromNanos;
 
     private long hurryEndNanos;
     private long countdownEndNanos;
@@ -31,6 +36,8 @@ final class TickPace {
     TickPace(long nowNanos) {
         hurryEndNanos = nowNanos;
         countdownEndNanos = nowNanos;
+        changedNanos = nowNanos;
+        stillFromNanos = nowNanos + STILL_AFTER_NANOS;
     }
 
     void setOnScreen(boolean next) {
@@ -51,18 +58,29 @@ final class TickPace {
         countdownEndNanos = endNanos;
     }
 
+    /** Notes that the window has been drawn anew. The pulses of one tick count as one change. */
+    void noteChange(long nowNanos) {
+        if (nowNanos - changedNanos >= CALM_NANOS / 2) {
+            stillFromNanos = changedNanos + STILL_AFTER_NANOS;
+            changedNanos = nowNanos;
+        }
+    }
+
     /** Returns the time between two ticks. */
     long intervalNanos(long nowNanos) {
         if (!isOnScreen) {
-            return HIDDEN_NANOS;
+            return RESTING_NANOS;
         }
-        return Math.min(dataIntervalNanos(nowNanos), countdownEndNanos - nowNanos > 0 ? COUNTDOWN_NANOS : CALM_NANOS);
+        long unhurriedNanos = countdownEndNanos - nowNanos > 0
+                ? COUNTDOWN_NANOS
+                : stillFromNanos - nowNanos > 0 ? CALM_NANOS : RESTING_NANOS;
+        return hurryEndNanos - nowNanos > 0 ? SMOOTH_NANOS : unhurriedNanos;
     }
 
     /** Returns the least time between two updates of the data. A countdown needs no new data to move. */
     long dataIntervalNanos(long nowNanos) {
         if (!isOnScreen) {
-            return HIDDEN_NANOS;
+            return RESTING_NANOS;
         }
         return hurryEndNanos - nowNanos > 0 ? SMOOTH_NANOS : CALM_DATA_NANOS;
     }

@@ -33,7 +33,7 @@ public final class Ticker {
     private final List<Runnable> dataListeners = new ArrayList<>();
 
     private boolean isRunning;
-    private long tickedNanos = System.nanoTime() - TickPace.HIDDEN_NANOS;
+    private long tickedNanos = System.nanoTime() - TickPace.RESTING_NANOS;
     private long dataNanos = tickedNanos;
     private long dueNanos;
 
@@ -65,6 +65,12 @@ public final class Ticker {
         });
     }
 
+    /** Returns whether the user only watches the node's window, and nothing in it moves or counts down. */
+    public static boolean isCalm(Node node) {
+        return of(node).filter(ticker -> ticker.pace.intervalNanos(System.nanoTime()) >= TickPace.CALM_NANOS)
+                .isPresent();
+    }
+
     private static Optional<Ticker> of(Node node) {
         return Optional.ofNullable(node.getScene())
                 .map(scene -> (Ticker) scene.getProperties().get(Ticker.class));
@@ -77,6 +83,10 @@ public final class Ticker {
             if (!CROSSINGS.contains(event.getEventType())) {
                 hurry(TickPace.AFTER_INPUT_NANOS);
             }
+        });
+        scene.addPostLayoutPulseListener(() -> {
+            pace.noteChange(System.nanoTime());
+            scheduleIfSooner();
         });
         scene.widthProperty().addListener((_, _, _) -> hurry(TickPace.AFTER_INPUT_NANOS));
         scene.heightProperty().addListener((_, _, _) -> hurry(TickPace.AFTER_INPUT_NANOS));

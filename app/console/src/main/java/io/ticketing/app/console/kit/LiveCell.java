@@ -1,11 +1,16 @@
 package io.ticketing.app.console.kit;
 
+import io.ticketing.app.operations.analysis.client.Subject;
+import java.util.Optional;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.MouseButton;
+import javafx.scene.text.Text;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
@@ -37,6 +42,19 @@ public final class LiveCell<R> extends TableCell<R, R> {
         // Rows have a fixed height and position their cells themselves. A managed cell would ask its row for a layout
         // whenever its text changes, and JavaFX then rebuilds and repaints every row of the table.
         setManaged(false);
+    }
+
+    /** Only the text is the link, so that a click beside it still selects the row. */
+    void linkTo(Function<R, Optional<Subject>> subject) {
+        getStyleClass().add("linked");
+        setOnMouseClicked(event -> {
+            if (event.getButton() == MouseButton.PRIMARY && event.getTarget() instanceof Text && getItem() != null) {
+                subject.apply(getItem()).ifPresent(found -> {
+                    event.consume();
+                    Links.open(this, found);
+                });
+            }
+        });
     }
 
     void renderWith(Renderer<R> next) {

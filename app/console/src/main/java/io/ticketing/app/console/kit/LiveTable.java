@@ -1,5 +1,6 @@
 package io.ticketing.app.console.kit;
 
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.columns.Column;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BiConsumer;
@@ -47,6 +49,7 @@ public class LiveTable<R> extends TableView<R> {
     private final List<TableColumn<R, R>> leaves = new ArrayList<>();
     private final Map<String, Function<LiveCell<R>, LiveCell.Renderer<R>>> renderers = new HashMap<>();
     private final Map<String, BiConsumer<LiveCell<R>, R>> decorations = new HashMap<>();
+    private final Map<String, Function<R, Optional<Subject>>> links = new HashMap<>();
     private final Map<PseudoClass, Predicate<R>> rowStates = new HashMap<>();
     private final LongSupplier nanoTime;
     private final ColumnFitter fitter;
@@ -148,6 +151,10 @@ public class LiveTable<R> extends TableView<R> {
             case CUT_AT_END -> cell.getStyleClass().add(Labels.CUT_AT_END);
         }
         cell.getStyleClass().addAll(column.styles());
+        Function<R, Optional<Subject>> link = links.get(column.id());
+        if (link != null) {
+            cell.linkTo(link);
+        }
         var own = renderers.get(column.id());
         LiveCell.Renderer<R> content = own != null
                 ? own.apply(cell)
@@ -191,6 +198,22 @@ public class LiveTable<R> extends TableView<R> {
     /** Adds something to the text of a column's cells, such as an icon. */
     public final void decorate(String columnId, BiConsumer<LiveCell<R>, R> decoration) {
         decorations.put(columnId, decoration);
+    }
+
+    /**
+     * Lets a click on the text of a column's cell open the details of what it names. Enter follows the link of the first
+     * such column, unless {@link #onOpen} takes that key.
+     */
+    public final void link(String columnId, Function<R, Optional<Subject>> subject) {
+        if (links.isEmpty()) {
+            addEventHandler(KeyEvent.KEY_PRESSED, event -> {
+                R chosen = getSelectionModel().getSelectedItem();
+                if (event.getCode() == KeyCode.ENTER && chosen != null) {
+                    subject.apply(chosen).ifPresent(found -> Links.open(this, found));
+                }
+            });
+        }
+        links.put(columnId, subject);
     }
 
     /** Fills a column's cells with custom content instead of text. The function is called once for each cell. */

@@ -8,14 +8,12 @@ import javafx.scene.control.skin.TableViewSkin;
 import javafx.scene.control.skin.VirtualFlow;
 
 /**
- * The skin of a {@link LiveTable}. When a long table first appears, it adds a few rows in each frame, because creating
+ * The skin of a {@link LiveTable}. When a long table first appears, it adds one row in each frame, because creating
  * and styling a screenful of cells at once would freeze the window.
  */
 final class LiveTableSkin<R> extends TableViewSkin<R> {
     /** A shorter table may need no scroll bar, which would then flash while the rows appear. */
     private static final int LONG_TABLE_ROWS = 200;
-
-    private static final int ROWS_PER_FRAME = 2;
 
     /** The height in pixels for which rows exist or may now be created. */
     private double builtHeight;
@@ -45,7 +43,7 @@ final class LiveTableSkin<R> extends TableViewSkin<R> {
         }
         if (!isStepDue) {
             isStepDue = true;
-            builtHeight += ROWS_PER_FRAME * getSkinnable().getFixedCellSize();
+            builtHeight += getSkinnable().getFixedCellSize();
             isBuilt = builtHeight >= height;
             TableView<R> table = getSkinnable();
             FxBridge.later(() -> {

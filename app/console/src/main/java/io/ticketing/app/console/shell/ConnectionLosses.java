@@ -34,6 +34,9 @@ final class ConnectionLosses {
         /** No data arrives from the server, or from any node of the cluster. */
         record LinkLost(Problem reason) implements Loss {}
 
+        /** The connection is open, but nothing arrives. */
+        record Silence() implements Loss {}
+
         /** Some nodes are observed, but none of them is the leader. */
         record NoLeader(MissingLeader why) implements Loss {}
 
@@ -66,6 +69,7 @@ final class ConnectionLosses {
                 open.remove(Loss.LinkLost.class);
                 open.remove(Loss.NoLeader.class);
             }
+            case Link.Silent _ -> note(Loss.LinkLost.class, new Loss.Silence(), nowNanos);
             case Link.Lost lost -> {
                 open.remove(Loss.NoLeader.class);
                 note(Loss.LinkLost.class, new Loss.LinkLost(lost.reason()), nowNanos);
@@ -76,7 +80,7 @@ final class ConnectionLosses {
                 open.remove(Loss.LinkLost.class);
                 noteNoLeader(new Loss.NoLeader(state.nodes().missingLeader().orElseThrow()), nowNanos);
             }
-            case Link.None _, Link.Connecting _, Link.Silent _, Link.Refused _, Link.Reading _, Link.NoLeader _ -> {}
+            case Link.None _, Link.Connecting _, Link.Refused _, Link.Reading _, Link.NoLeader _ -> {}
         }
     }
 

@@ -2,7 +2,6 @@ package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.pages.connect.ConnectViewModel;
-import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.audit.AuditFile;
@@ -16,6 +15,7 @@ import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -90,8 +90,9 @@ public record ConsoleServices(
     CompletableFuture<Void> saveLastHour(Path file) {
         return switch (recordings) {
             case WindowMode.LiveMode mode ->
-                HistoryRecordings.saveLastHour(
-                        mode.history().map(HistoryViewModel::live).orElse(ConsoleState.EMPTY), file);
+                mode.history()
+                        .map(history -> history.saveLastHour(file))
+                        .orElseGet(() -> HistoryRecordings.saveLastHour(ConsoleState.EMPTY, List.of(), file));
             case WindowMode.ReplayMode past ->
                 HistoryRecordings.copy(past.model().recorded().file(), file);
         };

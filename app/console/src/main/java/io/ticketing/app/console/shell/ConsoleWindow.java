@@ -2,6 +2,7 @@ package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.fx.Ticker;
+import io.ticketing.app.console.kit.Links;
 import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Theming;
@@ -11,6 +12,7 @@ import io.ticketing.app.console.shell.palette.CommandPalette;
 import io.ticketing.app.console.shell.palette.PaletteCommand;
 import io.ticketing.app.console.shell.tour.TourPane;
 import io.ticketing.app.console.status.NoticeLog;
+import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.keys.acquire.OwnRequestsBar;
@@ -26,6 +28,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.support.bundle.SupportBundle;
 import io.ticketing.protocol.Key;
 import java.time.InstantSource;
@@ -52,6 +55,7 @@ public final class ConsoleWindow extends BorderPane {
     private final Texts texts = Texts.forPackageOf(ConsoleWindow.class);
     private final ConsoleServices services;
     private final Views views = new Views();
+    private final ViewContainer container = new ViewContainer(views);
     private final Navigation navigation;
     private final Appearance appearance;
     private final LanguageSwitch languages;
@@ -111,7 +115,7 @@ public final class ConsoleWindow extends BorderPane {
         this.ownRequests = new OwnRequestsBar(navigation.ownRequests(), () -> open("requests"));
         views.openProperty().addListener((_, _, _) -> ownRequests.dismissEnded());
         this.dialogs = dialogs();
-        this.followUps = new ReleaseFollowUps(navigation.keys(), services.names(), notices::show);
+        this.followUps = new ReleaseFollowUps(navigation.keys(), services.names(), notices);
         // The file of service names gets its own thread, because a shared directory may hang and must not block the
         // worker.
         this.names = new NamesViewModel(
@@ -120,11 +124,12 @@ public final class ConsoleWindow extends BorderPane {
                 Executors.newSingleThreadExecutor(
                         Thread.ofVirtual().name("console-names").factory()),
                 services.fx(),
-                problem -> showNotice(Texts.localized(problem)));
+                problem -> notices.warn(Texts.localized(problem)));
         services.names().onDeclared(declared -> services.source().query(query -> query.withDeclared(declared)));
         LiveTable.installNames(this, services.names());
+        Links.follow(this, navigation::navigateTo);
         views.setViews(new ViewFactory(services, navigation, keysPage, dialogs)
-                .createViews(overview, names, this::beginTour, notices::show));
+                .createViews(overview, names, this::beginTour, notices));
         this.tour = new TourPane(services.isReplay() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, noticeLog, dialogs::openExport);
         PaletteCommands commands = new PaletteCommands(views, actions, navigation.keys(), this::windowCommands);
@@ -144,7 +149,7 @@ public final class ConsoleWindow extends BorderPane {
 
     private WindowDialogs dialogs() {
         SupportBundleAction support =
-                new SupportBundleAction(SupportBundle.ofThisProgram(), services.worker(), services.fx(), notices::show);
+                new SupportBundleAction(SupportBundle.ofThisProgram(), services.worker(), services.fx(), notices);
         return new WindowDialogs(
                 this::window,
                 services.settings(),
@@ -193,7 +198,8 @@ public final class ConsoleWindow extends BorderPane {
         }
         setTop(topBar);
         setLeft(new NavigationBar(views, dialogs, palette::open));
-        setCenter(new ViewContainer(views));
+        container.setLoading(services.isReplay());
+        setCenter(container);
         setBottom(new VBox(ownRequests, footer));
         getChildren().add(tour.frame());
     }
@@ -230,6 +236,7 @@ public final class ConsoleWindow extends BorderPane {
         if (!services.isReplay()) {
             services.names().useBuiltIn(state.sandbox() ? DemoService.names() : NameTable.EMPTY);
         }
+        container.setLoading(services.isReplay() && state.link() instanceof Link.None);
         views.accept(frame);
         if (frame.replaceAll() || frame.missedEvents() > 0) {
             services.names().own().noteGap(state);
@@ -283,9 +290,9 @@ public final class ConsoleWindow extends BorderPane {
         tour.tick();
     }
 
-    /** Shows a notice in the status bar. Repeated notices are suppressed. */
-    public void showNotice(String notice) {
-        notices.show(notice);
+    /** Returns what shows notices in the status bar. Repeated notices are suppressed. */
+    public Notifier notifier() {
+        return notices;
     }
 
     /** Shows a notice about an unexpected error, with a button that copies the details. The console keeps running. */

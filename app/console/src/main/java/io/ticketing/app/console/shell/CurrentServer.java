@@ -33,7 +33,7 @@ final class CurrentServer {
         if (prompt.blocksConnection()) {
             views.openConnect();
         } else if (prompt.isNotice()) {
-            notices.show(new PromptFormatter().of(prompt));
+            notices.inform(new PromptFormatter().of(prompt));
         }
     }
 

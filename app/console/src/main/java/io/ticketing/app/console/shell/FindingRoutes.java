@@ -45,7 +45,7 @@ record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel mod
             }
             case NextStep.ShowKeys _ -> views.open(Views.KEYS);
             case NextStep.ShowTimeline(Key key) -> navigation.showTimeline(new Subject.OfKey(key));
-            case NextStep.ShowPattern(KeyPattern pattern) -> navigation.showPattern(pattern);
+            case NextStep.ShowPattern(KeyPattern pattern) -> navigation.navigateTo(new Subject.OfPattern(pattern));
             case NextStep.ShowNodes _ -> views.open("nodes");
             case NextStep.ShowEvents _ -> views.open("events");
             case NextStep.CheckConnection _ -> views.openConnect();

@@ -16,6 +16,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.MissingLeader;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.observer.ObservedHolder;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuItem;
@@ -54,6 +56,7 @@ final class KeyActions {
     private final ReadOnlyStringWrapper clientDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper acquireDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper cancelDisabledReason = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper obstacle = new ReadOnlyStringWrapper("");
     /** Whether the window shows a recording or an earlier state of the server, where no action is possible. */
     private final boolean isReplay;
 
@@ -90,7 +93,21 @@ final class KeyActions {
         releaseDisabledReason.set(held.isEmpty() && !ours ? texts.text("off.notours") : held);
         clientDisabledReason.set(held);
         forceDisabledReason.set(areSeveralSelected() && never.isEmpty() && isLive() ? "" : held);
+        obstacle.set(isReplay ? "" : whyAllDisabled().orElseGet(() -> isLive() ? "" : whyNotLive()));
         dialogs.refresh();
+    }
+
+    /** Returns why no key of a live server can be released, and what would help. It is empty while keys can be. */
+    ObservableValue<String> obstacle() {
+        return obstacle.getReadOnlyProperty();
+    }
+
+    private String whyNotLive() {
+        return texts.text(state.get()
+                .nodes()
+                .missingLeader()
+                .map(missing -> missing instanceof MissingLeader.NoMajority ? "off.majority" : "off.leaderless")
+                .orElse("off.stale"));
     }
 
     private Optional<String> whyAllDisabled() {
@@ -114,7 +131,7 @@ final class KeyActions {
      */
     private String whyNotHeld(Optional<KeyRow> row) {
         if (!isLive()) {
-            return texts.text("off.stale");
+            return whyNotLive();
         }
         if (row.isEmpty()) {
             return texts.text("off.gone");
@@ -268,10 +285,10 @@ final class KeyActions {
     }
 
     List<Node> buttons() {
-        return List.of(forceButton("action-force"));
+        return List.of(acquireButton("details-acquire"), forceButton("action-force"));
     }
 
-    /** Returns a button for a toolbar, below which the acquire form opens. */
+    /** Returns a button at which the acquire form opens. */
     Node acquireButton(String id) {
         Button button = new Button(texts.text("action.acquire"), Icons.of(MaterialDesignL.LOCK_PLUS_OUTLINE));
         button.setId(id);

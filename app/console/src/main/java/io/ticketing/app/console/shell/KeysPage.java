@@ -1,14 +1,15 @@
 package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.fx.Ticker;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.events.EventsView;
 import io.ticketing.app.console.views.events.EventsViewModel;
 import io.ticketing.app.console.views.keys.KeyFilter;
+import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysView;
 import io.ticketing.app.console.views.keys.KeysViewModel;
-import io.ticketing.app.console.views.keys.acquire.OwnKeyPane;
 import io.ticketing.app.console.views.keys.details.DetailsView;
 import io.ticketing.app.console.views.keys.details.DetailsViewModel;
 import io.ticketing.app.operations.action.Intent;
@@ -19,6 +20,8 @@ import io.ticketing.app.operations.settings.Settings.DisplaySettings;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,10 +36,15 @@ import org.controlsfx.control.MasterDetailPane;
  * the JavaFX thread.
  */
 final class KeysPage implements View {
-    // These sizes are in pixels at the default text size.
+    // These least sizes are in pixels at the default text size.
     private static final double DETAILS_WIDTH = 236;
-    private static final double HEIGHT_FOR_EVENTS = 480;
-    private static final double HEIGHT_FOR_EMPTY_EVENTS = 660;
+    private static final double EVENTS_HEIGHT = 180;
+
+    /** Whether the events are open is saved among the dividers, as 1 or 0, which earlier releases keep and ignore. */
+    private static final String EVENTS_OPEN = "eventsOpen";
+
+    /** Just under a second, so that the ticks' jitter does not make the page skip one. */
+    private static final long CALM_REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
     private final SettingsStore settings;
     private final ServerLayouts layouts;
@@ -47,13 +55,15 @@ final class KeysPage implements View {
     private final KeyActions actions;
     private final PinAction pin;
     private final Node acquireButton;
-    private final OwnKeyPane ownKey;
+    private final FollowingEvents following;
+    private final LongSupplier paceNanos;
     private final KeysView keys;
     private final DetailsView details;
     private final MasterDetailPane tables;
     private final MasterDetailPane body;
     private final List<SavedDivider> dividers;
     private boolean awaitsMenu;
+    private long refreshedNanos;
 
     /**
      * Creates the page.
@@ -67,11 +77,15 @@ final class KeysPage implements View {
         this.model = navigation.keys();
         this.events =
                 new EventsViewModel(services.recordings().wall(), services.names(), services.worker(), services.fx());
+        events.setHolders(key -> navigation.keys().row(key).map(KeyRow::holder));
         this.actions = actions;
         this.pin = new PinAction(model, layouts);
         this.acquireButton = actions.acquireButton("keys-acquire");
-        this.ownKey = new OwnKeyPane(navigation.ownRequests());
-        this.keys = new KeysView(model, services::now, columns, navigation.views()::openConnect, acquireButton);
+        this.following = new FollowingEvents(events.filterProperty());
+        this.paceNanos = services.clocks().pace();
+        this.refreshedNanos = paceNanos.getAsLong() - CALM_REFRESH_NANOS;
+        this.keys = new KeysView(
+                model, services::now, columns, navigation.views()::openConnect, acquireButton, navigation.findings());
         this.details = new DetailsView(
                 new DetailsViewModel(
                         model,
@@ -79,8 +93,8 @@ final class KeysPage implements View {
                         wanted -> services.intents().accept(new Intent.WatchQueues(wanted)),
                         services.source()),
                 services.names(),
+                navigation.findings(),
                 services::now,
-                navigation::showTimelineOfSelectedKey,
                 keys::deselect);
         this.eventsPane = new EventsView(events);
         this.tables = Panes.masterDetail(0.7, keys.tableArea(), Side.BOTTOM, eventsPane);
@@ -92,8 +106,9 @@ final class KeysPage implements View {
         keys.setRowActions(Stream.concat(actions.menuItems().stream(), Stream.of(pin.menuItem()))
                 .toList());
         keys.setMultiSelectionAction(actions.buttonForSeveral());
-        navigation.requests().releaseThrough(actions::releaseTyped);
-        details.setActions(ownKey, actions.buttons());
+        details.setActions(pin.button(), navigation::showTimelineOfSelectedKey, actions.buttons(), actions.obstacle());
+        keys.eventsWantedProperty().set(areEventsOpenIn(layouts.now()));
+        keys.sceneProperty().addListener((_, _, _) -> followFilter());
         layouts.add(new ServerLayouts.Part(this::saveTable, this::arrangeTable));
     }
 
@@ -107,17 +122,19 @@ final class KeysPage implements View {
         keys.addEventFilter(ContextMenuEvent.CONTEXT_MENU_REQUESTED, _ -> awaitsMenu = false);
     }
 
-    /** Shows the details while a key is selected, and the events if the window is high enough. */
+    private void followFilter() {
+        following.follow(keys.getScene() != null && keys.eventsWantedProperty().get() ? model.eventSearch() : "");
+    }
+
+    /** Shows the details while a key is selected, and the events if the operator has opened them. */
     private void fitPanes() {
         double ratio = (double) settings.current().comfort().percent() / DisplaySettings.DEFAULT_PERCENT;
-        boolean hasEvents = !events.isEmpty()
-                || !events.filterProperty().get().isEmpty()
-                || events.pausedProperty().get();
-        tables.setShowDetailNode(keys.getHeight() >= ratio * (hasEvents ? HEIGHT_FOR_EVENTS : HEIGHT_FOR_EMPTY_EVENTS));
+        tables.setShowDetailNode(keys.eventsWantedProperty().get());
         if (!awaitsMenu) {
             body.setShowDetailNode(model.selectedKeyProperty().get() != null);
         }
-        // The pane clears this minimum whenever it opens the details.
+        // A pane clears this minimum whenever it opens its detail.
+        eventsPane.setMinHeight(Math.min(ratio * EVENTS_HEIGHT, tables.getHeight() / 2));
         details.setMinWidth(ratio * DETAILS_WIDTH);
         dividers.forEach(SavedDivider::place);
     }
@@ -128,13 +145,19 @@ final class KeysPage implements View {
      */
     private Layout saveTable(Layout layout) {
         KeyFilter now = model.ownFilter();
-        return layout.with(
-                layouts.profile().isPresent()
-                        ? new Layout.Filter(now.text(), now.contendedOnly(), now.expiredOnly(), now.oursOnly())
-                        : Layout.Filter.NONE);
+        return layout.withSplit(EVENTS_OPEN, keys.eventsWantedProperty().get() ? 1 : 0)
+                .with(
+                        layouts.profile().isPresent()
+                                ? new Layout.Filter(now.text(), now.contendedOnly(), now.expiredOnly(), now.oursOnly())
+                                : Layout.Filter.NONE);
+    }
+
+    private static boolean areEventsOpenIn(Layout layout) {
+        return layout.splits().getOrDefault(EVENTS_OPEN, 0.0) > 0;
     }
 
     private void arrangeTable(Layout layout) {
+        keys.eventsWantedProperty().set(areEventsOpenIn(layout));
         Layout.Filter filter = layout.filter();
         keys.arrange(columns);
         keys.narrow(new KeyFilter(filter.text(), filter.contended(), filter.expired(), filter.ours()));
@@ -147,11 +170,23 @@ final class KeysPage implements View {
 
     @Override
     public void tick(long nowNanos) {
+        if (!isRefreshDue()) {
+            return;
+        }
+        followFilter();
         fitPanes();
         keys.tick(nowNanos);
         eventsPane.tick(nowNanos);
         details.tick(nowNanos);
-        ownKey.tick(nowNanos);
+        pin.refresh();
+    }
+
+    /** Each refresh of a busy table costs a layout and a repaint, and one a second is enough for somebody who only watches. */
+    private boolean isRefreshDue() {
+        long now = paceNanos.getAsLong();
+        boolean isDue = !Ticker.isCalm(keys) || now - refreshedNanos >= CALM_REFRESH_NANOS;
+        refreshedNanos = isDue ? now : refreshedNanos;
+        return isDue;
     }
 
     /**
@@ -164,9 +199,11 @@ final class KeysPage implements View {
         model.showOnly(title, keys);
     }
 
-    /** Pauses or resumes the event list. */
+    /** Pauses or resumes the events below the table, if they are open. */
     void pauseEvents() {
-        events.pausedProperty().set(!events.pausedProperty().get());
+        if (keys.eventsWantedProperty().get()) {
+            events.pausedProperty().set(!events.pausedProperty().get());
+        }
     }
 
     /** Returns the root node of the page. */

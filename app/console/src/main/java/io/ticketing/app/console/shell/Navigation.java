@@ -1,12 +1,11 @@
 package io.ticketing.app.console.shell;
 
-import io.ticketing.app.console.views.actions.requests.RequestsView;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
+import io.ticketing.app.console.views.contention.accounts.AccountsViewModel;
+import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.keys.acquire.AcquirePopOver;
 import io.ticketing.app.console.views.keys.acquire.OwnRequests;
-import io.ticketing.app.console.views.patterns.PatternsView;
-import io.ticketing.app.console.views.patterns.PatternsViewModel;
 import io.ticketing.app.console.views.timeline.TimelineView;
 import io.ticketing.app.console.views.timeline.TimelineViewModel;
 import io.ticketing.app.operations.action.Intent;
@@ -23,16 +22,18 @@ import java.util.Optional;
 /** Navigates from an item in one view to the view that shows more about it. Use it only on the JavaFX thread. */
 record Navigation(
         Views views,
+        CurrentFindings findings,
         KeysViewModel keys,
         NodesViewModel nodes,
         TimelineView timeline,
-        PatternsView patterns,
-        RequestsView requests,
+        AccountsViewModel accounts,
         AcquirePopOver acquireForm,
         OwnRequests ownRequests,
         ConsoleServices services) {
     /** Creates the navigation, together with the models and views that it navigates to. */
     static Navigation create(Views views, ConsoleServices services) {
+        CurrentFindings findings =
+                new CurrentFindings(services.source(), services.alarms(), services.names(), services::now);
         KeysViewModel keys = new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx());
         TimelineView timeline = new TimelineView(
                 new TimelineViewModel(services.source(), services::now),
@@ -42,23 +43,12 @@ record Navigation(
                 () -> views.open(Views.KEYS));
         return new Navigation(
                 views,
+                findings,
                 keys,
                 new NodesViewModel(
                         node -> services.intents().accept(new Intent.ShowReplica(node)), services.isReplay()),
                 timeline,
-                new PatternsView(
-                        new PatternsViewModel(services.source(), services.names()),
-                        services.clocks(),
-                        pattern -> {
-                            keys.showOnly(pattern.shown(), pattern::matches);
-                            views.open(Views.KEYS);
-                        },
-                        client -> {
-                            timeline.show(client);
-                            views.open("timeline");
-                        },
-                        views::openConnect),
-                new RequestsView(services.intents(), services.names()),
+                new AccountsViewModel(services.source(), findings::diagnosis, services.names()),
                 new AcquirePopOver(
                         keys,
                         services.names(),
@@ -70,12 +60,22 @@ record Navigation(
                 services);
     }
 
+    /** Opens the details of a key, a pattern or a host. An owner or a connection has only its timeline. */
     void navigateTo(Subject subject) {
-        if (subject instanceof Subject.OfKey(Key key)) {
-            keys.reveal(key);
-            views.open(Views.KEYS);
-        } else {
-            showTimeline(subject);
+        switch (subject) {
+            case Subject.OfKey(Key key) -> {
+                keys.reveal(key);
+                views.open(Views.KEYS);
+            }
+            case Subject.OfPattern pattern -> {
+                accounts.reveal(pattern);
+                views.open("patterns");
+            }
+            case Subject.OfAddress host -> {
+                accounts.reveal(host);
+                views.open("clients");
+            }
+            case Subject.OfOwner _, Subject.OfConnection _ -> showTimeline(subject);
         }
     }
 
@@ -98,7 +98,7 @@ record Navigation(
             case AlarmSubject.OfKey(Key key) -> navigateTo(new Subject.OfKey(key));
             case AlarmSubject.OfNode(HostPort client) -> showNode(client);
             case AlarmSubject.OfServer _ ->
-                views.open(alarm.threshold() instanceof Threshold.LeaderChanges ? "nodes" : "contention");
+                views.open(alarm.threshold() instanceof Threshold.LeaderChanges ? "nodes" : "patterns");
         }
     }
 
@@ -115,10 +115,10 @@ record Navigation(
         views.open("timeline");
     }
 
-    /** Opens the Patterns view and selects the given pattern. */
-    void showPattern(KeyPattern pattern) {
-        views.open("patterns");
-        patterns.show(pattern);
+    /** Opens the Keys view with only the keys of a pattern. */
+    void showKeysOf(KeyPattern pattern) {
+        keys.showOnly(pattern.shown(), pattern::matches);
+        views.open(Views.KEYS);
     }
 
     /** Opens the timeline of the selected key. Does nothing if no key is selected. */
@@ -133,8 +133,7 @@ record Navigation(
     void leaveServer() {
         keys.leaveServer();
         timeline.clear();
-        patterns.clear();
-        requests.clearForm();
+        accounts.clear();
         acquireForm.close();
     }
 }

@@ -3,7 +3,9 @@ package io.ticketing.app.console.shell;
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.status.LinkFormatter;
 import io.ticketing.app.console.status.NoticeLog;
+import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.platform.desktop.DesktopNotifier;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -11,6 +13,7 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.LeaderChange;
 import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.MissingLeader;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.RequestEntry;
@@ -27,7 +30,7 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which changes of the connection, the cluster and the user's requests deserve a notice, and words it. */
-final class Notices {
+final class Notices implements Notifier {
     /**
      * The maximum time for which the notice about a finished request waits for details, such as the next holder. A
      * reply often arrives just before the state and the events that show its consequences.
@@ -44,6 +47,9 @@ final class Notices {
     private @Nullable Window owner;
     private DesktopNotifier desktop = DesktopNotifier.NONE;
     private ConsoleState before = ConsoleState.EMPTY;
+
+    /** Whether a notice has said that the data may be out of date, and none has taken that back. */
+    private boolean owesRecovery;
 
     Notices(LongSupplier nanoTime, NameLookup lookup, NoticeLog log, Supplier<Map<HostPort, Problem>> exitReasons) {
         this.formatter = new RequestStatusFormatter(lookup);
@@ -65,6 +71,7 @@ final class Notices {
         refusalNotice(before.link(), now.link());
         clusterNotices(before.nodes(), now.nodes());
         now.requests().forEach(entry -> requestNotice(before.requests(), entry));
+        recoveryNotice(now);
         before = now;
         losses.update(now, nanoTime.getAsLong());
         tick(nanoTime.getAsLong());
@@ -75,7 +82,10 @@ final class Notices {
      * out.
      */
     void tick(long nowNanos) {
-        losses.due(nowNanos).forEach(loss -> show(describe(loss)));
+        for (ConnectionLosses.Loss loss : losses.due(nowNanos)) {
+            show(severityOf(loss), describe(loss));
+            owesRecovery |= !(loss instanceof ConnectionLosses.Loss.NodeLost);
+        }
         if (heldBack.isEmpty()) {
             return;
         }
@@ -83,7 +93,9 @@ final class Notices {
                 .filter(entry -> isReadyToShow(entry, nowNanos))
                 .forEach(entry -> {
                     heldBack.remove(entry.id());
-                    show(texts.text("notice.request", formatter.subjectOf(entry), formatter.of(entry.status())));
+                    show(
+                            entry.status().isFailure() ? Severity.WARNING : Severity.NOTICE,
+                            texts.text("notice.request", formatter.subjectOf(entry), formatter.of(entry.status())));
                 });
     }
 
@@ -92,14 +104,30 @@ final class Notices {
         return until != null && (!entry.status().isIncomplete() || nowNanos - until >= 0);
     }
 
+    private void recoveryNotice(ConsoleState now) {
+        owesRecovery &= now.target().equals(before.target());
+        if (owesRecovery && now.link().isLive()) {
+            owesRecovery = false;
+            inform(texts.text("notice.link.back"));
+        }
+    }
+
     private void refusalNotice(Link was, Link is) {
         if (is instanceof Link.Refused refused && !(was instanceof Link.Refused)) {
-            show(texts.text("notice.link.refused", refused.problem()));
+            warn(texts.text("notice.link.refused", refused.problem()));
         }
+    }
+
+    /** Only a lost majority shows that no client is served. Any other loss may be this console's alone. */
+    private static Severity severityOf(ConnectionLosses.Loss loss) {
+        return loss instanceof ConnectionLosses.Loss.NoLeader(MissingLeader.NoMajority _)
+                ? Severity.CRITICAL
+                : Severity.WARNING;
     }
 
     private String describe(ConnectionLosses.Loss loss) {
         return switch (loss) {
+            case ConnectionLosses.Loss.Silence _ -> texts.text("notice.link.silent");
             case ConnectionLosses.Loss.LinkLost lost -> texts.text("notice.link.lost", lost.reason());
             case ConnectionLosses.Loss.NoLeader none ->
                 texts.text("notice.leaderless", none.why().problem());
@@ -125,11 +153,13 @@ final class Notices {
                 .firstUnacknowledged()
                 .filter(found -> !was.divergences().all().contains(found))
                 .ifPresent(found -> show(
+                        Severity.CRITICAL,
                         texts.text("notice.differ", NodeState.nameOf(found.one()), NodeState.nameOf(found.other()))));
     }
 
     private void showLeaderChange(LeaderChange change) {
-        show(texts.text(
+        owesRecovery = false;
+        inform(texts.text(
                 change.hasTerm() ? "notice.leader" : "notice.leader.relay",
                 NodeState.nameOf(change.to()),
                 Formats.unsigned(change.term())));
@@ -137,13 +167,15 @@ final class Notices {
 
     private void requestNotice(List<RequestEntry> earlier, RequestEntry entry) {
         boolean wasRunning = earlier.stream().anyMatch(known -> known.id() == entry.id() && known.isRunning());
-        if (wasRunning && !entry.isRunning()) {
+        // A lock that the console holds is announced by its bar.
+        if (wasRunning && !entry.isRunning() && !entry.isHeld()) {
             heldBack.put(entry.id(), nanoTime.getAsLong() + MAX_REQUEST_DELAY_NANOS);
         }
     }
 
-    void show(String text) {
-        logs().forEach(each -> each.add(text));
+    @Override
+    public void show(Severity severity, String text) {
+        logs().forEach(each -> each.add(severity, text));
     }
 
     /** Shows a notice about an unexpected error, with details that the user can copy. */
@@ -160,13 +192,13 @@ final class Notices {
     }
 
     /** Shows a notice in the window if it has the focus, and otherwise as a desktop notification. */
-    void showInWindowOrOnDesktop(String text) {
+    void showInWindowOrOnDesktop(Severity severity, String text) {
         Window over = owner;
         if (over == null || (over.isFocused() && !(over instanceof Stage stage && stage.isIconified()))) {
-            show(text);
+            show(severity, text);
         } else {
             String title = before.target().map(new LinkFormatter()::name).orElseGet(() -> texts.text("notice.title"));
-            desktop.show(title, text, () -> show(text));
+            desktop.show(title, text, () -> show(severity, text));
         }
     }
 }

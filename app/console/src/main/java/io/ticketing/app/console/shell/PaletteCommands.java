@@ -64,12 +64,17 @@ final class PaletteCommands {
 
     /** Searches for matching keys asynchronously, because there may be a million. */
     void offerKeys(String typed, Consumer<List<PaletteCommand>> answer) {
-        keys.search(typed, MAX_KEYS, found -> answer.accept(commandsFor(found)));
+        keys.search(typed, MAX_KEYS, found -> answer.accept(commandsFor(typed, found)));
     }
 
-    private List<PaletteCommand> commandsFor(KeySearch.Result found) {
+    private List<PaletteCommand> commandsFor(String typed, KeySearch.Result found) {
         List<PaletteCommand> offered =
                 new ArrayList<>(found.best().stream().map(this::goTo).toList());
+        String name = KeyText.ofField(typed.strip());
+        if (Key.problemOf(name).isEmpty() && !found.best().contains(Key.of(name))) {
+            // The name may be mistyped, so it comes last and is not called free.
+            offered.add(goTo(Key.of(name), texts.text("palette.unseen")));
+        }
         if (found.omitted() > 0) {
             offered.add(new PaletteCommand(
                     texts.text("palette.more", Formats.count(found.omitted())),
@@ -81,7 +86,14 @@ final class PaletteCommands {
     }
 
     private PaletteCommand goTo(Key key) {
-        return PaletteCommand.forKey(KeyText.escaped(key), () -> {
+        boolean isFree = keys.state().link().isLive()
+                && keys.areAllKeysKnown()
+                && keys.row(key).isEmpty();
+        return goTo(key, isFree ? texts.text("palette.free") : "");
+    }
+
+    private PaletteCommand goTo(Key key, String note) {
+        return PaletteCommand.forKey(KeyText.escaped(key), note, () -> {
             views.open(Views.KEYS);
             keys.reveal(key);
         });

@@ -22,9 +22,12 @@ record SavedServerCommands(ConnectViewModel servers, Consumer<Profile> openInNew
                 .toList();
     }
 
+    private static String pathOf(Profile server) {
+        return server.folder().isBlank() ? server.name() : String.join(" / ", server.folder(), server.name());
+    }
+
     private static Stream<PaletteCommand> commands(List<Profile> saved, String title, Consumer<Profile> open) {
         return saved.stream()
-                .map(server -> new PaletteCommand(
-                        TEXTS.text(title, SavedServerItems.pathOf(server)), "", () -> open.accept(server)));
+                .map(server -> new PaletteCommand(TEXTS.text(title, pathOf(server)), "", () -> open.accept(server)));
     }
 }

@@ -1,9 +1,8 @@
 package io.ticketing.app.console.shell;
 
+import io.ticketing.app.console.pages.start.StartView;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.Texts;
-import java.util.ArrayList;
-import java.util.List;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -17,23 +16,24 @@ final class ServerMenu extends MenuButton {
 
     ServerMenu(ConsoleServices services, Views views) {
         setId("server-menu");
-        Views.IN_SERVER_MENU.forEach(id -> add(id, "feature." + id, () -> views.open(id)));
+        add(Views.START, "menu.saved", () -> showSavedServers(views));
+        Views.IN_SERVER_MENU.stream()
+                .filter(id -> !id.equals(Views.START))
+                .forEach(id -> add(id, "feature." + id, () -> views.open(id)));
         getItems().add(new SeparatorMenuItem());
         add("sandbox-load", "sandbox.load", () -> services.switchServer(new Intent.StartSandbox(true)));
         add("sandbox-quiet", "sandbox.quiet", () -> services.switchServer(new Intent.StartSandbox(false)));
         add("cluster", "sandbox.cluster", () -> services.switchServer(new Intent.StartLocalCluster()));
         getItems().add(new SeparatorMenuItem());
         add("disconnect", "palette.disconnect", () -> services.switchServer(new Intent.Disconnect()));
-        List<MenuItem> fixed = List.copyOf(getItems());
-        SavedServerItems saved = new SavedServerItems(services.servers()::open);
-        services.servers().profilesProperty().subscribe(profiles -> {
-            List<MenuItem> items = new ArrayList<>(saved.of(profiles));
-            if (!items.isEmpty()) {
-                items.add(new SeparatorMenuItem());
-            }
-            items.addAll(fixed);
-            getItems().setAll(items);
-        });
+    }
+
+    /** Opens the list of saved servers, even if the start page last showed its introduction. */
+    static void showSavedServers(Views views) {
+        views.open(Views.START);
+        if (views.named(Views.START).orElseThrow().view() instanceof StartView start) {
+            start.showServers();
+        }
     }
 
     private void add(String id, String name, Runnable action) {

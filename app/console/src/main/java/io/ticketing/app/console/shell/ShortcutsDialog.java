@@ -43,7 +43,7 @@ final class ShortcutsDialog {
                         "window",
                         Line.of("filter", Shortcut.FIND),
                         Line.of("palette", Shortcut.PALETTE),
-                        new Line("view", List.of(KeyNames.of(Shortcut.ofView(0)) + "…9")),
+                        new Line("view", List.of(KeyNames.of(Shortcut.ofView(0)) + "…8")),
                         Line.of("acquire", Shortcut.ACQUIRE),
                         Line.of("export", Shortcut.EXPORT),
                         Line.of("theme", Shortcut.THEME),

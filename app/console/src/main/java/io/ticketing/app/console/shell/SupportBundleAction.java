@@ -1,12 +1,12 @@
 package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.kit.FileDialog;
+import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.support.bundle.SupportBundle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ final class SupportBundleAction {
     private final SupportBundle bundle;
     private final Executor worker;
     private final Executor fx;
-    private final Consumer<String> showNotice;
+    private final Notifier notifier;
 
     /**
      * Creates the command.
@@ -27,11 +27,11 @@ final class SupportBundleAction {
      * @param worker writes the file
      * @param fx runs tasks on the JavaFX thread
      */
-    SupportBundleAction(SupportBundle bundle, Executor worker, Executor fx, Consumer<String> showNotice) {
+    SupportBundleAction(SupportBundle bundle, Executor worker, Executor fx, Notifier notifier) {
         this.bundle = bundle;
         this.worker = worker;
         this.fx = fx;
-        this.showNotice = showNotice;
+        this.notifier = notifier;
     }
 
     /** Opens a file chooser over the given window, and writes the bundle to the chosen file. */
@@ -42,17 +42,12 @@ final class SupportBundleAction {
     /** Writes the bundle and overwrites an existing file, which the file chooser has already asked about. */
     void writeTo(Path file) {
         worker.execute(() -> {
-            String words = written(file);
-            fx.execute(() -> showNotice.accept(words));
+            try {
+                bundle.replace(file);
+                fx.execute(() -> notifier.inform(texts.text("support.written", file)));
+            } catch (IOException failed) {
+                fx.execute(() -> notifier.warn(texts.text("support.failed", file, failed)));
+            }
         });
-    }
-
-    private String written(Path file) {
-        try {
-            bundle.replace(file);
-            return texts.text("support.written", file);
-        } catch (IOException failed) {
-            return texts.text("support.failed", file, failed);
-        }
     }
 }

@@ -7,8 +7,8 @@ import io.ticketing.app.console.pages.recordings.ReplayBar;
 import io.ticketing.app.console.shell.help.HelpDialog;
 import io.ticketing.app.console.status.ConnectionBar;
 import io.ticketing.app.console.status.RelayBanner;
-import io.ticketing.app.console.views.blocking.waitgraph.WaitBadge;
 import io.ticketing.app.console.views.cluster.nodes.DivergenceBanner;
+import io.ticketing.app.console.views.contention.waits.WaitBadge;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -41,9 +41,9 @@ final class TopBar extends VBox {
      */
     TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
         this.replay = services.recordings() instanceof WindowMode.ReplayMode mode
-                ? Optional.of(new ReplayBar(mode.model(), mode.history(), services.source()))
+                ? Optional.of(new ReplayBar(mode.model(), mode.history(), services.source(), services.names()))
                 : Optional.empty();
-        this.waits = new WaitBadge(services.source(), () -> views.open("waitgraph"));
+        this.waits = new WaitBadge(services.source(), () -> views.open("blockers"));
 
         this.historyControls = services.recordings()
                 .history()
@@ -95,7 +95,7 @@ final class TopBar extends VBox {
     void tick(ConsoleState state, OverviewSnapshot overview, long nowNanos) {
         replay.ifPresent(ReplayBar::tick);
         historyControls.ifPresent(HistoryControls::tick);
-        bar.show(state, nowNanos);
+        bar.show(state, overview.isServiceDown(), nowNanos);
         bar.showCounts(overview.state());
         waits.tick();
     }

@@ -2,21 +2,30 @@ package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.kit.Theming;
 import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.pages.connect.ConnectView;
+import io.ticketing.app.console.pages.connect.ProfileFiles;
 import io.ticketing.app.console.pages.names.NamesView;
 import io.ticketing.app.console.pages.names.NamesViewModel;
 import io.ticketing.app.console.pages.recordings.ComparisonView;
 import io.ticketing.app.console.pages.recordings.RecordingsView;
+import io.ticketing.app.console.pages.start.ServerActions;
 import io.ticketing.app.console.pages.start.StartView;
+import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.console.views.actions.ActionsView;
-import io.ticketing.app.console.views.actions.audit.AuditView;
-import io.ticketing.app.console.views.actions.audit.AuditViewModel;
-import io.ticketing.app.console.views.blocking.BlockingRoutes;
-import io.ticketing.app.console.views.blocking.BlockingView;
+import io.ticketing.app.console.views.actions.ActionsViewModel;
 import io.ticketing.app.console.views.cluster.ClusterView;
+import io.ticketing.app.console.views.contention.ContentionView;
+import io.ticketing.app.console.views.contention.accounts.AccountsViewModel;
+import io.ticketing.app.console.views.contention.accounts.ClientsTab;
+import io.ticketing.app.console.views.contention.accounts.PatternsTab;
+import io.ticketing.app.console.views.contention.blockers.BlockerActions;
+import io.ticketing.app.console.views.contention.blockers.BlockersTab;
+import io.ticketing.app.console.views.contention.routes.ContentionRoutes;
 import io.ticketing.app.console.views.events.EventTabs;
 import io.ticketing.app.console.views.events.EventsViewModel;
 import io.ticketing.app.console.views.events.RecordedEventsView;
+import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.learn.LearnView;
 import io.ticketing.app.console.views.overview.OverviewView;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
@@ -31,7 +40,6 @@ import io.ticketing.app.operations.settings.names.NamedFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import javafx.scene.Node;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -67,13 +75,12 @@ final class ViewFactory {
      * Call it once.
      */
     List<ViewEntry> createViews(
-            OverviewViewModel overview, NamesViewModel names, Runnable beginTour, Consumer<String> say) {
+            OverviewViewModel overview, NamesViewModel names, Runnable beginTour, Notifier notifier) {
         Runnable connect = navigation.views()::openConnect;
 
-        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, names, say));
+        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, names, notifier));
         add("keys", MaterialDesignK.KEY_VARIANT, keysPage.view(), keysPage);
-        add("patterns", MaterialDesignA.ASTERISK, navigation.patterns());
-        add("blocking", MaterialDesignL.LOCK_CLOCK, blocking(connect));
+        add("contention", MaterialDesignL.LOCK_CLOCK, contention(connect));
 
         add("timeline", MaterialDesignC.CHART_TIMELINE, navigation.timeline());
         if (services.isReplay()) {
@@ -92,8 +99,8 @@ final class ViewFactory {
                         services.stopLocalCluster(),
                         connect));
 
-        if (!services.isReplay()) {
-            add("actions", MaterialDesignS.SWAP_HORIZONTAL, actions());
+        if (services.recordings() instanceof WindowMode.LiveMode mode) {
+            add("actions", MaterialDesignS.SWAP_HORIZONTAL, actions(mode));
         }
 
         add(
@@ -115,7 +122,8 @@ final class ViewFactory {
 
     private void addLiveOnlyViews(WindowMode.LiveMode mode, NamesViewModel names, Runnable beginTour) {
         add("recordings", MaterialDesignR.RECORD_REC, new RecordingsView(mode.model()));
-        ConnectView connect = new ConnectView(services.servers(), services.intents(), services.worker(), services.fx());
+        ConnectView connect = new ConnectView(
+                services.servers(), services.intents(), () -> ServerMenu.showSavedServers(navigation.views()));
 
         add("connect", MaterialDesignL.LAN_CONNECT, connect);
         add("names", MaterialDesignA.ACCOUNT, new NamesView(names));
@@ -125,22 +133,31 @@ final class ViewFactory {
                 MaterialDesignH.HOME,
                 new StartView(
                         services.settings().current(),
-                        services.servers(),
+                        new ServerActions(
+                                services.servers(),
+                                connect,
+                                navigation.views()::openConnect,
+                                new ProfileFiles(services.servers(), services.worker(), services.fx())),
                         mode.start(),
                         demo,
-                        navigation.views()::openConnect,
                         beginTour));
     }
 
-    private ActionsView actions() {
-        AuditViewModel audit = new AuditViewModel(services.audit(), services.worker(), services.fx());
+    private ActionsView actions(WindowMode.LiveMode mode) {
         return new ActionsView(
-                navigation.requests(),
-                new AuditView(audit, dialogs::openExport),
-                keysPage.actions().acquireButton("actions-acquire"));
+                new ActionsViewModel(
+                        services.audit(),
+                        mode.auditIds(),
+                        services.names(),
+                        services::now,
+                        services.worker(),
+                        services.fx()),
+                services.intents(),
+                keysPage.actions().acquireButton("actions-acquire"),
+                keysPage.actions()::releaseTyped);
     }
 
-    private OverviewView overview(OverviewViewModel model, NamesViewModel names, Consumer<String> say) {
+    private OverviewView overview(OverviewViewModel model, NamesViewModel names, Notifier notifier) {
         return new OverviewView(
                 model,
                 new AlarmsView(
@@ -157,7 +174,7 @@ final class ViewFactory {
                                 services.source(),
                                 services.audit(),
                                 services::saveLastHour),
-                        say),
+                        notifier),
                 new FindingRoutes(navigation, keysPage, model, services.isReplay())
                         .destinations(dialogs::openThresholds, names),
                 (scene, percent) ->
@@ -165,15 +182,22 @@ final class ViewFactory {
                 services.clocks().pace());
     }
 
-    private BlockingView blocking(Runnable connect) {
-        BlockingRoutes routes = new BlockingRoutes(
-                navigation::navigateTo,
+    private ContentionView contention(Runnable connect) {
+        ContentionRoutes routes = new ContentionRoutes(navigation::showKeysOf, navigation::showTimeline, connect);
+        BlockerActions actions = new BlockerActions(
                 (key, atNanos) -> navigation.showAt(Optional.of(key), atNanos),
                 services.isReplay() ? Optional.empty() : Optional.of(keysPage.actions()::forceReleaseOf),
                 services.isReplay() ? Optional.empty() : Optional.of(keysPage.actions()::forceReleaseClientOf),
-                services.intents()::accept,
-                connect);
-        return new BlockingView(services.source(), services.names(), services.clocks(), services::now, routes);
+                services.intents()::accept);
+        AccountsViewModel accounts = navigation.accounts();
+        CurrentFindings findings = navigation.findings();
+        WindowClocks clocks = services.clocks();
+        return new ContentionView(
+                accounts,
+                services.source(),
+                new BlockersTab(services.source(), findings, services.names(), clocks, services::now, routes, actions),
+                new PatternsTab(accounts, findings, clocks, routes),
+                new ClientsTab(accounts, findings, clocks, routes));
     }
 
     private EventTabs eventTabs() {

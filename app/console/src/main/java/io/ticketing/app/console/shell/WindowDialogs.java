@@ -2,7 +2,6 @@ package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.shell.export.ExportDialog;
 import io.ticketing.app.console.shell.preferences.PreferencesDialog;
-import io.ticketing.app.console.views.overview.alarms.ThresholdsDialog;
 import io.ticketing.app.console.views.overview.alarms.ThresholdsForm;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
@@ -37,7 +36,7 @@ record WindowDialogs(
     }
 
     void openThresholds() {
-        ThresholdsDialog.show(owner.get(), thresholds);
+        openSettings(PreferencesDialog.Page.THRESHOLDS);
     }
 
     void openSupport() {
@@ -55,7 +54,11 @@ record WindowDialogs(
     }
 
     void openPreferences() {
-        PreferencesDialog.show(owner.get(), settings.current(), this::changeSettings);
+        openSettings(PreferencesDialog.Page.APPEARANCE);
+    }
+
+    private void openSettings(PreferencesDialog.Page page) {
+        PreferencesDialog.show(owner.get(), page, settings.current(), this::changeSettings, thresholds);
     }
 
     private void changeSettings(UnaryOperator<Settings> change) {

@@ -4,13 +4,23 @@ import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.pages.recordings.RecordingsViewModel;
 import io.ticketing.app.console.pages.recordings.ReplayViewModel;
 import io.ticketing.app.console.pages.start.StartServices;
+import io.ticketing.app.operations.state.RequestEntry;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Determines whether a window shows live data or a recording, and gives it the matching models. */
 public sealed interface WindowMode {
-    /** The window shows live data. It can record that data and open recordings. */
-    record LiveMode(RecordingsViewModel model, Optional<HistoryViewModel> history, StartServices start)
+    /**
+     * The window shows live data. It can record that data and open recordings.
+     *
+     * @param auditIds returns the id that a request of this window has in the audit file
+     */
+    record LiveMode(
+            RecordingsViewModel model,
+            Optional<HistoryViewModel> history,
+            StartServices start,
+            Function<RequestEntry, String> auditIds)
             implements WindowMode {}
 
     /**

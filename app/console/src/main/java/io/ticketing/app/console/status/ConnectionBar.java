@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -44,8 +45,11 @@ public final class ConnectionBar extends VBox {
      */
     private static final double MIN_WIDE_EMS = 74;
 
+    private static final PseudoClass DOWN = PseudoClass.getPseudoClass("down");
+
     private final Texts texts = Texts.forPackageOf(ConnectionBar.class);
     private final LinkFormatter formatter = new LinkFormatter();
+    private final SteadyLink steady = new SteadyLink();
     private final FontIcon sign = Icons.of(MaterialDesignC.CIRCLE_OUTLINE, "link-sign");
     private final Region stripe = new Region();
     private final Labeled who;
@@ -118,8 +122,12 @@ public final class ConnectionBar extends VBox {
         isReplay = past;
     }
 
-    /** Shows the state at the given time. */
-    public void show(ConsoleState state, long nowNanos) {
+    /**
+     * Shows the state at the given time.
+     *
+     * @param isServiceDown whether the diagnosis has found that no client is served
+     */
+    public void show(ConsoleState state, boolean isServiceDown, long nowNanos) {
         boolean isNarrow = state.target().isPresent()
                 && getWidth() > 0
                 && getWidth() < MIN_WIDE_EMS * statistics.getFont().getSize();
@@ -127,8 +135,11 @@ public final class ConnectionBar extends VBox {
             arrange(isNarrow);
         }
         who.setText(formatter.server(state));
-        link.setText(formatter.status(state, isReplay, nowNanos));
-        showSign(state.link());
+        Link shown = steady.follow(state);
+        link.setText(
+                shown instanceof Link.Lost lost ? formatter.loss(lost) : formatter.status(state, isReplay, nowNanos));
+        showSign(shown, shown.isLive() && state.nodes().missing() > 0);
+        pseudoClassStateChanged(DOWN, isServiceDown);
     }
 
     /** Shows the chips of the given server. */
@@ -160,8 +171,10 @@ public final class ConnectionBar extends VBox {
     }
 
     /** Shows a different icon for each connection status, so that color is not the only cue. */
-    private void showSign(Link now) {
-        String name = "link-" + now.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+    private void showSign(Link now, boolean lacksNodes) {
+        String name = lacksNodes
+                ? "link-weakened"
+                : "link-" + now.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         if (name.equals(signClass)) {
             return;
         }
@@ -170,7 +183,7 @@ public final class ConnectionBar extends VBox {
         signClass = name;
         sign.setIconCode(
                 switch (now) {
-                    case Link.Live _ -> MaterialDesignC.CHECK_CIRCLE;
+                    case Link.Live _ -> lacksNodes ? MaterialDesignA.ALERT : MaterialDesignC.CHECK_CIRCLE;
                     case Link.None _, Link.Connecting _, Link.Reading _ -> MaterialDesignC.CIRCLE_OUTLINE;
                     case Link.Silent _, Link.NoLeader _ -> MaterialDesignA.ALERT;
                     case Link.Lost _ -> MaterialDesignL.LAN_DISCONNECT;

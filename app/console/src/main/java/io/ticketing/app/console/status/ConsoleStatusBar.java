@@ -4,6 +4,8 @@ import io.ticketing.app.console.kit.FocusTooltip;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.operations.state.ConsoleState;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -18,11 +20,16 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
  * details of the connection in a tooltip.
  */
 public final class ConsoleStatusBar extends StatusBar {
+    /** The rate of a busy server differs every second, and each new text would make the window draw itself. */
+    private static final long RATE_STEP_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final StatusFormatter formatter = new StatusFormatter();
     private final Label warning = Labels.uncut("", "warning-text");
     private final Label summary = Labels.of("", Labels.CUT_AT_END);
     private final Tooltip details = FocusTooltip.install(summary);
     private ConsoleState shown = ConsoleState.EMPTY;
+    private List<Object> outline = List.of();
+    private long shownNanos;
 
     /** Creates an empty bar with the line of notices at its start and the button at its end. */
     public ConsoleStatusBar(Node notices, Node button) {
@@ -53,7 +60,17 @@ public final class ConsoleStatusBar extends StatusBar {
     /** Shows the state at the given time. */
     public void show(ConsoleState state, long nowNanos) {
         shown = state;
-        summary.setText(formatter.summary(state, nowNanos));
+        List<Object> next = List.of(
+                formatter.age(state, nowNanos),
+                state.link(),
+                Math.round(state.facts().changesPerSecond()) == 0,
+                Math.floorDiv(nowNanos, RATE_STEP_NANOS));
+        // A paused replay shows its moment exactly.
+        if (!next.equals(outline) || nowNanos == shownNanos) {
+            summary.setText(formatter.summary(state, nowNanos));
+        }
+        outline = next;
+        shownNanos = nowNanos;
         warning.setText(formatter.warning(state));
         if (details.isShowing()) {
             details.setText(formatter.details(state));

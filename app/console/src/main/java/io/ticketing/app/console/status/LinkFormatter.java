@@ -30,17 +30,27 @@ public final class LinkFormatter {
         if (state.target().isEmpty()) {
             return "";
         }
+        if (isReplay && state.link() instanceof Link.None) {
+            return texts.text("link.past");
+        }
         String link = isReplay && state.link().isLive() ? texts.text("link.past") : link(state, nowNanos);
         return state.link().isLive() || state.link() instanceof Link.Reading
                 ? String.join(StatusFormatter.SEPARATOR, link, nodes(state))
                 : link;
     }
 
+    /** Describes a lost connection without the countdown to the next attempt. */
+    String loss(Link.Lost lost) {
+        return lost.isHistoryGap() ? Texts.localized(lost.reason()) : texts.text("link.retrying", lost.reason());
+    }
+
     private String nodes(ConsoleState state) {
-        int nodes = state.nodes().all().size();
         if (!state.nodes().isCluster()) {
             return texts.text("single");
         }
+        int all = state.nodes().all().size();
+        int missing = state.nodes().missing();
+        String nodes = missing == 0 ? texts.text("nodes", all) : texts.text("nodes.some", all - missing, all);
         return state.nodes()
                 .leader()
                 .map(leader -> texts.text(

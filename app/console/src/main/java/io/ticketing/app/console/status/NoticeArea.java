@@ -6,12 +6,13 @@ import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.SeverityStyles;
 import io.ticketing.app.console.status.NoticeLog.Notice;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.Optional;
 import javafx.beans.Observable;
-import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -24,7 +25,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 
@@ -33,11 +33,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
  * can open a list above that bar, which has the recent notices in full. Use this class only on the JavaFX thread.
  */
 public final class NoticeArea {
-    private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
 
     private final Texts texts = Texts.forPackageOf(NoticeArea.class);
     private final NoticeLog log;
-    private final ToggleButton toggle = new ToggleButton("", Icons.of(MaterialDesignB.BELL_OUTLINE));
+    private final FontIcon bell = Icons.of(MaterialDesignB.BELL_OUTLINE);
+    private final ToggleButton toggle = new ToggleButton("", bell);
     private final FontIcon icon = Icons.of(MaterialDesignI.INFORMATION);
     private final Button current = Buttons.of("notice", "", toggle::fire);
     private final Button copy = Buttons.of("notice-copy", texts.text("notice.copy"), this::copyCurrent);
@@ -52,6 +52,7 @@ public final class NoticeArea {
         log.current().subscribe(this::showCurrent);
         log.recent().addListener((Observable _) -> fillList());
         log.unread().subscribe(this::showUnread);
+        log.current().subscribe(this::showUnread);
         toggle.selectedProperty().subscribe(this::fillList);
     }
 
@@ -101,12 +102,12 @@ public final class NoticeArea {
     }
 
     private void showCurrent(Optional<Notice> notice) {
-        boolean isError = notice.flatMap(Notice::errorDetails).isPresent();
+        Severity severity = notice.map(Notice::severity).orElse(Severity.NOTICE);
         current.setText(notice.map(shown -> shown.text().replaceAll("\\R", " ")).orElse(""));
         current.setVisible(notice.isPresent());
-        current.pseudoClassStateChanged(ERROR, isError);
-        icon.setIconCode(isError ? MaterialDesignA.ALERT_CIRCLE : MaterialDesignI.INFORMATION);
-        copy.setVisible(isError);
+        SeverityStyles.mark(current, severity);
+        icon.setIconCode(SeverityStyles.icon(severity));
+        copy.setVisible(notice.flatMap(Notice::errorDetails).isPresent());
     }
 
     private void copyCurrent() {
@@ -118,6 +119,9 @@ public final class NoticeArea {
             log.markRead();
         }
         toggle.setText(log.unread().get() == 0 ? "" : Formats.count(log.unread().get()));
+        SeverityStyles.mark(toggle, log.gravestUnread());
+        bell.setIconCode(
+                log.gravestUnread() == Severity.NOTICE ? MaterialDesignB.BELL_OUTLINE : MaterialDesignB.BELL_ALERT);
     }
 
     private void fillList() {
@@ -133,6 +137,9 @@ public final class NoticeArea {
 
     private Node row(Notice notice) {
         Label text = Labels.paragraph(notice.text());
+        text.setGraphic(Icons.of(
+                SeverityStyles.icon(notice.severity()),
+                "finding-" + notice.severity().id()));
         HBox.setHgrow(text, Priority.ALWAYS);
         HBox row = new HBox(12, Labels.uncut(Formats.clockTime(notice.at().toEpochMilli()), "muted"), text);
         notice.errorDetails()

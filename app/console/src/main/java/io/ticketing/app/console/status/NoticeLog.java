@@ -1,8 +1,10 @@
 package io.ticketing.app.console.status;
 
+import io.ticketing.app.operations.analysis.findings.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +39,7 @@ public final class NoticeLog {
      *
      * @param errorDetails for an unexpected error, the text to copy into a bug report
      */
-    record Notice(Instant at, String text, Optional<String> errorDetails) {}
+    record Notice(Instant at, Severity severity, String text, Optional<String> errorDetails) {}
 
     public NoticeLog(LongSupplier nanoTime, InstantSource wall) {
         this.nanoTime = nanoTime;
@@ -45,13 +47,13 @@ public final class NoticeLog {
     }
 
     /** Adds a notice, unless the same text was added a moment ago. */
-    public void add(String text) {
-        add(new Notice(wall.instant(), text, Optional.empty()), CURRENT_FOR);
+    public void add(Severity severity, String text) {
+        add(new Notice(wall.instant(), severity, text, Optional.empty()), CURRENT_FOR);
     }
 
     /** Adds a notice about an unexpected error. It stays current long enough for the user to copy the details. */
     public void addError(String text, String details) {
-        add(new Notice(wall.instant(), text, Optional.of(details)), ERROR_CURRENT_FOR);
+        add(new Notice(wall.instant(), Severity.CRITICAL, text, Optional.of(details)), ERROR_CURRENT_FOR);
     }
 
     private void add(Notice notice, Duration currentFor) {
@@ -87,6 +89,15 @@ public final class NoticeLog {
 
     ObservableValue<Optional<Notice>> current() {
         return current.getReadOnlyProperty();
+    }
+
+    /** Returns the severity of the gravest unread notice, which a harmless one may have replaced in the status bar. */
+    Severity gravestUnread() {
+        return recent.stream()
+                .limit(unread.get())
+                .map(Notice::severity)
+                .min(Comparator.naturalOrder())
+                .orElse(Severity.NOTICE);
     }
 
     /** Returns how many notices were added since the user last saw the list. */

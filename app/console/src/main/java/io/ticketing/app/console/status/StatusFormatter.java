@@ -24,14 +24,8 @@ final class StatusFormatter {
 
     /** Returns the age of the data and the rate of changes. The rate is left out while no data arrives. */
     String summary(ConsoleState state, long nowNanos) {
-        if (state.facts().asOfNanos() == 0) {
-            return state.target().isEmpty() ? "" : texts.text("age.none");
-        }
-        long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNanos - asOfNanos(state));
-        String age = seconds < FRESH_SECONDS
-                ? texts.text("age.fresh", Formats.duration(Duration.ofSeconds(FRESH_SECONDS)))
-                : texts.text("age", Formats.seconds(TimeUnit.SECONDS.toNanos(seconds)));
-        return state.link().isLive()
+        String age = age(state, nowNanos);
+        return state.link().isLive() && state.facts().asOfNanos() != 0
                 ? String.join(
                         SEPARATOR,
                         age,
@@ -39,6 +33,16 @@ final class StatusFormatter {
                                 "changes",
                                 Formats.count(Math.round(state.facts().changesPerSecond()))))
                 : age;
+    }
+
+    String age(ConsoleState state, long nowNanos) {
+        if (state.facts().asOfNanos() == 0) {
+            return state.target().isEmpty() ? "" : texts.text("age.none");
+        }
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNanos - asOfNanos(state));
+        return seconds < FRESH_SECONDS
+                ? texts.text("age.fresh", Formats.duration(Duration.ofSeconds(FRESH_SECONDS)))
+                : texts.text("age", Formats.seconds(TimeUnit.SECONDS.toNanos(seconds)));
     }
 
     private static long asOfNanos(ConsoleState state) {

@@ -59,13 +59,13 @@ class CutKeysUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void theBarAndTheCardsOfOwnRequestsShowWhereTheKeysDiffer() {
+    void theBarAndTheTableOfOwnRequestsShowWhereTheKeysDiffer() {
         acquire(KEY, 1);
         acquire(OTHER_KEY, 2);
         awaitDistinctCuts("#own-requests");
 
         console.open("requests");
-        awaitDistinctCuts(".request-card");
+        awaitDistinctCuts("#actions-table");
     }
 
     @Test

@@ -98,7 +98,7 @@ class LanguageUiTest extends ConsoleTestBase {
                 .isEqualTo(Key.of("stock:A"));
         assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(1);
         await().untilAsserted(() ->
-                assertThat(onFx(() -> ShownTexts.of(console.window))).contains("1234567", "1 von 2"));
+                assertThat(onFx(() -> ShownTexts.of(console.window))).contains("1234567", "1 gefunden"));
     }
 
     /** Each view is opened in English first, so that it has displayed the texts that it must then translate. */

@@ -43,6 +43,7 @@ class LongNumbersUiTest extends ConsoleTestBase {
         awaitFullNumberIn(".keys-table");
         asyncFx(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")))
                 .get();
+        robot.clickOn("#keys-events");
         awaitFullNumberIn(".events-table");
         awaitFullNumberIn(".holder-facts");
         awaitFullNumberIn(".key-events");
@@ -82,7 +83,7 @@ class LongNumbersUiTest extends ConsoleTestBase {
     @Test
     void aClickShowsALongNoticeInFullWithinTheWindowsWidth() throws Exception {
         String notice = "The settings file is damaged. ".repeat(7) + NUMBER;
-        asyncFx(() -> console.window.showNotice(notice)).get();
+        asyncFx(() -> console.window.notifier().inform(notice)).get();
         robot.clickOn("#notice");
         Node bar = robot.lookup("#notices").query();
         await().until(asked(() -> showsNumber(bar)));

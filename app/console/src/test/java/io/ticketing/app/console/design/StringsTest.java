@@ -32,8 +32,6 @@ class StringsTest {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d+}");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2,}");
     private static final int WORDS_OF_A_SENTENCE = 3;
-    private static final Pattern LITERAL = Pattern.compile("\"([a-z][A-Za-z0-9.]*)\"");
-
     private static final Pattern ONE_AS_PLURAL = Pattern.compile(
             "\\b1 (keys|events|rows|lines|grants|waiters|connections|alarms|entries|Ereignisse|Zeilen|Vergaben|Verbindungen)\\b");
 
@@ -48,16 +46,38 @@ class StringsTest {
     @ParameterizedTest
     @MethodSource("bundles")
     void everyStringIsUsed(Path bundle) throws IOException {
-        String code = codeBeside(bundle);
-        TreeSet<String> unused = new TreeSet<>();
-        for (String name : names(bundle)) {
-            if (!isUsed(name, code)) {
-                unused.add(name);
-            }
-        }
-        assertThat(unused)
+        StringUses uses =
+                new StringUses(codeBeside(bundle), ComputedNames::sourcesOf, ComputedNames.of(bundle.getParent()));
+
+        assertThat(names(bundle).stream().filter(name -> !uses.isUsed(name)))
                 .as("strings that nothing in %s asks for", bundle.getParent())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "title, true",
+        "kind.HELD, true",
+        "kind.held, true",
+        "kind.HELD.hint, true",
+        "planted, false",
+        "commented, false",
+        "kind.PLANTED, false",
+        "kind.HELD.planted, false",
+        "planted.hint, false",
+        "column.title, false",
+        "title.text, false"
+    })
+    void aPlantedStringIsUnusedEvenIfItsPrefixOrSuffixIsALiteral(String name, boolean isUsed) {
+        String code =
+                """
+                // text("commented")
+                void show(Kind kind) { text("title"); text("kind." + kind); text("kind." + kind + ".hint"); }
+                """;
+        StringUses uses = new StringUses(
+                code, type -> type.equals("Kind") ? List.of("enum Kind { HELD, FREE }") : List.of(), List.of());
+
+        assertThat(uses.isUsed(name)).isEqualTo(isUsed);
     }
 
     @ParameterizedTest
@@ -178,29 +198,6 @@ class StringsTest {
 
     private static Path german(Path bundle) {
         return bundle.resolveSibling(bundle.getFileName().toString().replace(".", "_de."));
-    }
-
-    /**
-     * Returns whether the code uses a string, either by its full name or by a literal that a value is appended to, as
-     * in "kind." + kind.
-     */
-    private static boolean isUsed(String name, String code) {
-        // A column's title is looked up by the column's id, and the two strings of an empty view by their common
-        // prefix.
-        if (code.contains("\"" + name + "\"")
-                || code.contains("\"" + name.replaceFirst("^column\\.|\\.(title|text)$", "") + "\"")) {
-            return true;
-        }
-        for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
-            String stem = name.substring(0, dot);
-            String rest = name.substring(dot);
-            boolean built = code.contains("\"" + stem + ".\"") || code.contains("\"" + rest + "\"");
-            if (built) {
-                return true;
-            }
-        }
-        return LITERAL.matcher(code).results().anyMatch(literal -> literal.group(1)
-                .equals(name));
     }
 
     private static Set<String> names(Path bundle) throws IOException {

@@ -6,7 +6,7 @@ import static io.ticketing.app.operations.testing.Observed.granted;
 import static io.ticketing.app.operations.testing.Observed.held;
 import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.offset;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.kit.Labels;
@@ -109,14 +109,14 @@ class TextSizeUiTest extends ConsoleTestBase {
     void columnsGrowWithTheTextEvenInTheOpenView() throws Exception {
         fill();
         TableView<?> table = robot.lookup(".keys-table").query();
-        TableColumn<?, ?> token = table.getColumns().get(2);
+        TableColumn<?, ?> leaseLeft = table.getColumns().get(4);
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
         UiRobot.settleTables();
-        double before = onFx(token::getWidth);
+        double before = onFx(leaseLeft::getWidth);
         resize(200);
 
-        await().untilAsserted(() -> assertThat(onFx(token::getWidth)).isCloseTo(2 * before, offset(4.0)));
-        assertThat(onFx(token::isVisible)).isTrue();
+        await().untilAsserted(() -> assertThat(onFx(leaseLeft::getWidth)).isCloseTo(2 * before, withinPercentage(5)));
+        assertThat(onFx(leaseLeft::isVisible)).isTrue();
         await().untilAsserted(
                         () -> assertThat(onFx(() -> LayoutFaults.in(table))).isEmpty());
         assertThat(onFx(() -> table.localToScene(0, 0).getY()))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Takes screenshots of the diagnostic views: each pane of the Blocking view, the details of a key, and timelines. */
+/** Takes screenshots of the diagnostic views: each tab of the Contention view, the details of a key, and timelines. */
 @Tag("pictures")
 class InsightScreenshotsTest extends ConsoleTestBase {
 
@@ -57,7 +57,7 @@ class InsightScreenshotsTest extends ConsoleTestBase {
         console.connectAndAwaitKeys();
         LeasedServer.play(console);
         open("patterns");
-        robot.clickOn("#patterns-leases");
+
         await().until(() -> isShown(robot, "The lease is too short."));
         take("patterns");
         open("timeline");
@@ -130,14 +130,12 @@ class InsightScreenshotsTest extends ConsoleTestBase {
     }
 
     private void showOtherParts() throws Exception {
-        open("contention");
-        take("contention");
-        open("waitgraph");
-        await().until(() ->
-                robot.lookup("#fairness-verdict").queryLabeled().getText().startsWith("Waiters were served in order"));
-        take("waitgraph");
-        robot.clickOn("#waits-picture");
-        take("waitgraph-picture");
+        open("patterns");
+        await().until(() -> robot.lookup("#contention-table").query().isVisible());
+        take("contention-patterns");
+        open("clients");
+        await().until(() -> robot.lookup("#client-finding").query().isVisible());
+        take("contention-clients");
     }
 
     private void take(String name) throws Exception {

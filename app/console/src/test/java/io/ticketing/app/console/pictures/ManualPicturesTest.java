@@ -114,6 +114,7 @@ class ManualPicturesTest extends ConsoleTestBase {
         Instant whileStuck = Instant.now().minusSeconds(2);
 
         open("overview");
+        press(cardOf(STUCK.text()).lookup("#finding-open"));
         press(cardOf(STUCK.text()).lookup("#finding-keys"));
         robot.interact(() -> window().show(STUCK));
         frame();
@@ -135,6 +136,8 @@ class ManualPicturesTest extends ConsoleTestBase {
         await().until(() -> robot.lookup(".past").tryQuery().isPresent());
         robot.interact(() -> window().show(STUCK));
         awaitText("refund:batch");
+        await().atMost(PATIENCE)
+                .until(() -> robot.lookup(".replay-finding").tryQuery().isPresent());
         take("going-back-light");
         switchTheme();
         take("going-back-dark");
@@ -172,9 +175,9 @@ class ManualPicturesTest extends ConsoleTestBase {
         robot.type(KeyCode.ESCAPE);
         robot.interact(() -> window().switchLanguage(Language.ENGLISH));
         open("blocking");
-        take("blocking-light");
+        take("contention-light");
         switchTheme();
-        take("blocking-dark");
+        take("contention-dark");
         open("overview");
         robot.clickOn("#overview-wall");
         await().until(() -> shows(robot.lookup("#wall").query(), STUCK.text()));
@@ -189,6 +192,7 @@ class ManualPicturesTest extends ConsoleTestBase {
         await().atMost(PATIENCE).until(() -> robot.lookup("#findings-standing .finding-card")
                 .tryQuery()
                 .isPresent());
+        press(robot.lookup("#findings-standing #finding-open").query());
         press(robot.lookup("#findings-standing #finding-keys").query());
         await().until(() ->
                 !robot.lookup(".keys-table").queryTableView().getItems().isEmpty());
@@ -196,7 +200,6 @@ class ManualPicturesTest extends ConsoleTestBase {
         robot.clickOn("#details-timeline").clickOn("#timeline-zoom-in").clickOn("#timeline-zoom-in");
         take("timeline-light");
         open("patterns");
-        robot.clickOn("#patterns-leases");
         awaitText("The lease is too short.");
         take("patterns-light");
         open("events");

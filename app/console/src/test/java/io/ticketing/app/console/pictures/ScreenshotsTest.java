@@ -45,7 +45,6 @@ class ScreenshotsTest extends ConsoleTestBase {
         take("events-" + suffix);
         open("requests");
         robot.clickOn("#actions-acquire").write("mine:1").clickOn("#acquire-button");
-        robot.clickOn("#release-key").write("a b");
         UiRobot.settle();
         take("requests-" + suffix);
         open("rows");
@@ -70,7 +69,7 @@ class ScreenshotsTest extends ConsoleTestBase {
         robot.type(KeyCode.ESCAPE);
         open("audit");
         await().until(() ->
-                !robot.lookup("#audit-table").queryTableView().getItems().isEmpty());
+                !robot.lookup("#actions-table").queryTableView().getItems().isEmpty());
         take("audit-" + suffix);
         open("keys");
         console.network.send(new Signal.Silent(System.nanoTime()));

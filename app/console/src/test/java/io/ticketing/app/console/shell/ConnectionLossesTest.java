@@ -43,6 +43,17 @@ class ConnectionLossesTest {
     }
 
     @Test
+    void aFrozenServerIsOneNoticeEvenIfItsConnectionBreaksLater() {
+        single(KEYS);
+        single(new Signal.Silent(nowNanos));
+        passMillis(10_000);
+        single(lost("No answer."));
+        passMillis(10_000);
+
+        assertThat(reportedLosses).containsExactly(new Loss.Silence());
+    }
+
+    @Test
     void anHourWithoutNetworkIsOneNoticeHoweverManyAttemptsFail() {
         single(KEYS);
         for (int attempt = 1; attempt < 300; attempt++) {
@@ -137,6 +148,24 @@ class ConnectionLossesTest {
         assertThat(NoticeTexts.of(log))
                 .contains("n2 has exited: The disk is full.")
                 .anyMatch(text -> text.startsWith("The connection to n1 was lost"));
+    }
+
+    @Test
+    void onlyAReportedLossIsFollowedByANoticeThatTheServerIsBack() {
+        NoticeLog log = new NoticeLog(() -> nowNanos, InstantSource.system());
+        Notices notices = new Notices(() -> nowNanos, NameTable.EMPTY, log, Map::of);
+        single(KEYS);
+        for (int silentMillis : List.of(300, 15_000)) {
+            assertThat(NoticeTexts.of(log)).isEmpty();
+            single(new Signal.Silent(nowNanos));
+            notices.accept(Frame.unchanged(steps.state()));
+            passMillis(silentMillis);
+            notices.tick(nowNanos);
+            single(KEYS);
+            notices.accept(Frame.unchanged(steps.state()));
+        }
+
+        assertThat(NoticeTexts.of(log)).hasSize(2).contains("The server answers again.");
     }
 
     private void single(Signal signal) {

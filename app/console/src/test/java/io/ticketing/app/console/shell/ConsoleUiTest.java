@@ -143,8 +143,6 @@ class ConsoleUiTest extends ConsoleTestBase {
                 .clickOn("#acquire-button");
 
         await().until(() -> isShown(robot, "granted with token 99"));
-        assertThat(robot.lookup(".request-bytes .label").queryAll()).isEmpty();
-        robot.clickOn("Bytes");
         await().until(() -> robot.lookup(".request-bytes .label").tryQuery().isPresent());
         assertThat(network.acquires).singleElement().satisfies(request -> {
             assertThat(request.keys()).isEqualTo(KeySet.of(Key.of("mine:1")));
@@ -196,6 +194,8 @@ class ConsoleUiTest extends ConsoleTestBase {
         await().until(() -> !network.releases.isEmpty());
         network.change(held("order:1", 13, System.nanoTime() + 600 * SECOND));
         robot.clickOn("#rail-actions");
+        await().until(() -> isShown(robot, "token not current"));
+        robot.clickOn("token not current");
 
         await().until(() -> isShown(robot, "not released: 10.0.3.13:4000 holds the key with token 13"));
     }
@@ -243,6 +243,7 @@ class ConsoleUiTest extends ConsoleTestBase {
     @Test
     void pausingFreezesTheEventList() {
         showKeys();
+        robot.clickOn("#keys-events");
         network.script(Observed.granted(1, "order:1", 1));
         await().until(() -> isShown(robot, "granted"));
         robot.clickOn("#pause-events");

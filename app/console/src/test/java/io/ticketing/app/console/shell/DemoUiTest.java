@@ -55,11 +55,12 @@ class DemoUiTest extends ConsoleTestBase {
         console.open("patterns");
         await().untilAsserted(() -> assertThat(textsOf("#patterns-table")).contains("cart:*"));
         Screenshots.take("demo-patterns", console.window);
-        robot.clickOn("#patterns-filter").write("user");
+        robot.clickOn("#contention-filter").write("user");
         await().untilAsserted(() -> assertThat(textsOf("#patterns-table")).contains("user:*:profile"));
         console.open("overview");
 
-        robot.interact(() -> ((Button) console.window.lookup("#findings-ended #finding-back")).fire());
+        robot.interact(() -> ((Hyperlink) console.window.lookup("#findings-ended #finding-open")).fire());
+        robot.interact(() -> ((Button) console.window.lookup("#findings-ended #finding-step")).fire());
 
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(textsOf(".past #findings-standing"))
                 .anyMatch(text -> text.contains("has held ledger:main")));
@@ -86,9 +87,9 @@ class DemoUiTest extends ConsoleTestBase {
                 () -> robot.lookup("#overview-alarms").queryAs(Hyperlink.class).fire());
         assertFits("demo-alarms-german", ".overview");
 
-        robot.clickOn("#overview-thresholds");
-        assertFits("demo-thresholds-german", "#thresholds");
-        robot.clickOn("#thresholds-close").clickOn("#overview-wall");
+        robot.clickOn("#rail-preferences").clickOn("#preferences-page-thresholds");
+        assertFits("demo-thresholds-german", "#preferences");
+        robot.clickOn("#preferences-close").clickOn("#overview-wall");
         await().untilAsserted(() -> assertThat(textsOf("#wall")).contains("Überlasteter Schlüssel"));
         assertFits("demo-wall-german", "#wall");
     }

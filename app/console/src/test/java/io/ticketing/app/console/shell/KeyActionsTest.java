@@ -11,8 +11,10 @@ import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.FakeInsights;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.Steps;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import javafx.scene.Node;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,23 @@ class KeyActionsTest {
         actions.release();
 
         assertThat(intents).singleElement().isInstanceOf(Intent.Release.class);
+    }
+
+    @Test
+    void withoutAMajorityTheReasonSaysToStartTheNodes() {
+        assertThat(actions.obstacle().getValue()).isEmpty();
+        Target cluster = ClusterObservations.cluster();
+        steps.reduce(new Action.TargetChosen(cluster, false));
+        BiConsumer<Integer, Signal> node = (slot, signal) ->
+                steps.reduce(new Action.Observed(cluster, ClusterObservations.observer(slot), signal));
+        node.accept(1, ClusterObservations.connected(1));
+        node.accept(1, ClusterObservations.statisticsSignal(ClusterObservations.follows(-1, 6, 10), SECOND));
+        node.accept(0, ClusterObservations.lost(0, SECOND));
+        node.accept(2, ClusterObservations.lost(2, SECOND));
+        actions.refresh();
+
+        assertThat(actions.obstacle().getValue()).contains("without a majority", "Start the nodes");
+        assertThat(whyOff()).contains(actions.obstacle().getValue());
     }
 
     /** The displayed state may be out of date, but acquiring does not depend on it. */

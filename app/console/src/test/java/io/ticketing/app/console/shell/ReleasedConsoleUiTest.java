@@ -57,7 +57,7 @@ class ReleasedConsoleUiTest extends ConsoleTestBase {
         console.open("keys");
         await("the filter").until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
 
-        robot.clickOn("order:1");
+        robot.clickOn("#keys-events").clickOn("order:1");
         TableView<?> table = robot.lookup(".keys-table").query();
         await().untilAsserted(() ->
                 assertThat(table.getColumns().getFirst().getWidth()).isBetween(274.0, 276.0));
@@ -65,6 +65,7 @@ class ReleasedConsoleUiTest extends ConsoleTestBase {
                 .contains("ADDRESS", "TOKEN", "REMAINING", "WAITERS")
                 .doesNotContain("CONNECTION");
         await().untilAsserted(() -> assertThat(robot.lookup(".split-pane").<SplitPane>queryAll())
+                .allMatch(split -> split.getItems().size() == 2)
                 .extracting(split -> Math.round(100 * split.getDividerPositions()[0]))
                 .containsExactlyInAnyOrder(55L, 62L));
     }
@@ -74,7 +75,7 @@ class ReleasedConsoleUiTest extends ConsoleTestBase {
         robot.push(KeyCode.CONTROL, KeyCode.K).write("show drill").type(KeyCode.ENTER);
         assertThat(openOnRail()).isEqualTo("Cluster");
         robot.push(KeyCode.CONTROL, KeyCode.K).write("show audit").type(KeyCode.ENTER);
-        assertThat(robot.lookup(".audit-view").query().isVisible()).isTrue();
+        assertThat(openOnRail()).isEqualTo("Actions");
     }
 
     private String openOnRail() {

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SupportBundleActionTest {
     private final List<String> notices = new ArrayList<>();
-    private final SupportBundleAction action =
-            new SupportBundleAction(SupportBundle.ofThisProgram(), Runnable::run, Runnable::run, notices::add);
+    private final SupportBundleAction action = new SupportBundleAction(
+            SupportBundle.ofThisProgram(), Runnable::run, Runnable::run, (_, text) -> notices.add(text));
 
     @TempDir
     private Path folder;

@@ -127,15 +127,23 @@ class TypingUiTest extends ConsoleTestBase {
         console.open("blocking");
         await().until(() -> onFx(() ->
                 !robot.lookup("#blockers-table").queryTableView().getItems().isEmpty()));
+        console.open("actions");
+        await().until(() -> onFx(() -> robot.lookup("#actions-table")
+                        .queryTableView()
+                        .getItems()
+                        .size())
+                == 2);
 
         typeEverywhere("keys", AWAITED);
+        // The links of this tab lead to another tab, so it is opened again for each control.
+        typeEverywhere("blockers", HELD);
         console.viewIds().forEach(view -> typeEverywhere(view, HELD));
 
         assertThat(String.join("\n", visited))
-                .contains("keys-acquire", "own-key", "own-requests", "finding-step", "blocker-release-own")
+                .contains("keys-acquire", "details-acquire", "own-requests", "finding-step", "blocker-release-own")
                 .contains(
-                        "request-list",
-                        "release-token",
+                        "request-release",
+                        "actions-release",
                         "server-menu",
                         "connect-address",
                         "class-open",
@@ -157,6 +165,11 @@ class TypingUiTest extends ConsoleTestBase {
         refresh();
         if (console.window.lookup("#blockers-table") instanceof TableView<?> blockers) {
             blockers.getSelectionModel().selectFirst();
+            refresh();
+        }
+        if (console.window.lookup("#actions-table") instanceof TableView<?> actions) {
+            // The held lock is the older of the two requests.
+            actions.getSelectionModel().selectLast();
             refresh();
         }
         // Toggles come last, because they show other parts of the view.
@@ -222,7 +235,9 @@ class TypingUiTest extends ConsoleTestBase {
             robot.interact(() -> Keystrokes.type(command + "\n\n \n\033"));
         }
         console.open("actions");
-        robot.clickOn("#release-key").interact(() -> Keystrokes.type(HELD + "\t" + token + "\n\t \n"));
+        robot.clickOn("#actions-release").interact(() -> Keystrokes.type(HELD + "\t" + token + "\n"));
+        robot.interact(() -> robot.lookup("#release-button").query().requestFocus());
+        robot.interact(() -> Keystrokes.type(" \n"));
 
         assertThat(robot.lookup("#typing-hint").queryAll()).isNotEmpty();
         assertNothingWasSent();
@@ -235,7 +250,10 @@ class TypingUiTest extends ConsoleTestBase {
         await().until(() -> console.network.releases.size() == 1);
 
         select(AWAITED);
-        robot.interact(() -> robot.lookup("#own-key .own-action").query().requestFocus());
+        robot.interact(() -> robot.from(robot.lookup("#own-requests"))
+                .lookup("Cancel")
+                .query()
+                .requestFocus());
         robot.push(KeyCode.CONTROL, KeyCode.ENTER);
         await().until(() -> console.network.unanswered.getFirst().isDone());
     }
@@ -263,6 +281,7 @@ class TypingUiTest extends ConsoleTestBase {
     @Test
     void controlFLeadsToTheFilterOrTheSearchInEveryView() {
         List<String> fields = new ArrayList<>();
+        console.open("patterns");
         for (String view : console.viewIds()) {
             console.open(view);
             robot.push(KeyCode.CONTROL, KeyCode.F).interact(() -> Keystrokes.type("warehouse"));
@@ -272,7 +291,7 @@ class TypingUiTest extends ConsoleTestBase {
             robot.interact(field::clear).type(KeyCode.ESCAPE);
         }
         assertThat(fields)
-                .contains("keys key-filter", "patterns patterns-filter", "events event-filter")
+                .contains("keys key-filter", "contention contention-filter", "events event-filter")
                 .contains("timeline timeline-subject", "overview palette-typed");
     }
 

@@ -46,23 +46,14 @@ class WindowFrameUiTest extends ConsoleTestBase {
     @Test
     void controlAndADigitFollowTheSidebar() {
         List<String> opened = new ArrayList<>();
-        for (int digit = 1; digit <= 9; digit++) {
+        for (int digit = 1; digit <= 8; digit++) {
             robot.push(KeyCode.CONTROL, KeyCode.valueOf("DIGIT" + digit));
             opened.add(
                     robot.lookup(".rail .toggle-button:selected").queryLabeled().getText());
         }
 
         assertThat(opened)
-                .containsExactly(
-                        "Overview",
-                        "Keys",
-                        "Patterns",
-                        "Blocking",
-                        "Timeline",
-                        "Events",
-                        "Cluster",
-                        "Actions",
-                        "Learn");
+                .containsExactly("Overview", "Keys", "Contention", "Timeline", "Events", "Cluster", "Actions", "Learn");
         assertThat(onFx(() -> ShownTexts.of(console.window.getLeft()))).containsSubsequence(opened);
     }
 
@@ -171,7 +162,7 @@ class WindowFrameUiTest extends ConsoleTestBase {
         console.network.send(new Signal.RoundTrip(420_000, 900_000));
         robot.interact(() -> {
             console.window.switchLanguage(Language.GERMAN);
-            console.window.showNotice("Die Einstellungen wurden nicht gespeichert. ".repeat(5));
+            console.window.notifier().inform("Die Einstellungen wurden nicht gespeichert. ".repeat(5));
         });
         await().until(() -> robot.lookup("#status-warning").query().isVisible());
         robot.clickOn("#notices-toggle");

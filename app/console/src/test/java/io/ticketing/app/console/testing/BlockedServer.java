@@ -21,6 +21,9 @@ import javafx.scene.control.TableCell;
 public final class BlockedServer {
     public static final String HOT = "payment:settle";
 
+    /** A client with one thread, which holds one key while it waits for the hot one. */
+    private static final int NESTING = 600;
+
     private BlockedServer() {}
 
     public static void play(ConsoleFixture console) {
@@ -28,7 +31,7 @@ public final class BlockedServer {
         locks.hold(7, HOT)
                 .hold(2, "report:daily")
                 .disconnect("report:daily")
-                .hold(210, "ledger:eu")
+                .hold(NESTING, "ledger:eu")
                 .hold(3, "stock:A")
                 .after(1)
                 .hold(4, "stock:B");
@@ -42,7 +45,7 @@ public final class BlockedServer {
                 default -> {}
             }
             if (second >= 40) {
-                locks.queue(200 + 10 * (second % 40) + second / 40, HOT);
+                locks.queue(second == 40 ? NESTING : 200 + 10 * (second % 40) + second / 40, HOT);
             }
             String passing = (second % 60 < 35 ? "order:" : "user:") + second;
             locks.hold(5, passing).queue(6, passing).after(1).release(passing).release(passing);
@@ -68,17 +71,12 @@ public final class BlockedServer {
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
     }
 
-    /**
-     * Waits until the Blocking view has processed the events. The number 5 then appears twice: for the requests that
-     * the worst holder blocks indirectly, which only events reveal, and for the same five requests, which another
-     * holder blocks directly.
-     */
+    /** Waits until the tab Blockers shows the five requests that the worst holder blocks indirectly, which only events reveal. */
     public static void awaitInBlocking(UiRobot robot) {
         await().until(() ->
                 robot.lookup((Node node) -> node instanceof TableCell<?, ?> cell && "5".equals(cell.getText()))
-                                        .queryAll()
-                                        .size()
-                                >= 2
+                                .tryQuery()
+                                .isPresent()
                         && robot.lookup("#cycle-release")
                                 .tryQuery()
                                 .filter(Node::isVisible)

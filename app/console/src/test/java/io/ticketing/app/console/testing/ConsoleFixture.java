@@ -119,8 +119,7 @@ public final class ConsoleFixture {
     public List<String> viewIds() {
         Stream<String> onRail = UiRobot.onFx(() -> window.lookupAll(".rail .toggle-button")).stream()
                 .map(button -> button.getId().substring("rail-".length()));
-        List<String> ids = Stream.concat(onRail, Stream.concat(Stream.of("audit"), ServerMenuViews.IDS.stream()))
-                .toList();
+        List<String> ids = Stream.concat(onRail, ServerMenuViews.IDS.stream()).toList();
         assertThat(ids).contains("overview", "keys", "learn");
         return ids;
     }

@@ -3,22 +3,23 @@ package io.ticketing.app.drills.application;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeaderWatch;
 import io.ticketing.app.drills.cluster.LocalCluster;
-import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.LocalFaults;
 import io.ticketing.app.drills.faults.clients.ApplicationClients;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.plans.FaultPlan;
-import io.ticketing.app.drills.plans.NodeControl;
 import io.ticketing.app.drills.plans.PlanClock;
 import io.ticketing.app.drills.plans.PlanPlayer;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.plans.PlayedPlan;
+import io.ticketing.app.drills.run.RoleLog;
+import io.ticketing.app.drills.run.RoleSpan;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.history.Verdict;
 import io.ticketing.observer.ObserverToken;
-import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -28,11 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Runs the user's application against a local cluster, plays a plan's faults, and runs the user's check. */
 public final class ApplicationDrill {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Request request;
     private final LocalCluster cluster;
@@ -45,18 +48,24 @@ public final class ApplicationDrill {
      * @param planName the plan's file, or "built-in"
      * @param command the application's program and its arguments
      * @param check a command line for the shell
+     * @param leadTime how long the application runs before the plan is played
+     * @param drillLine the start of a command line that runs a drill with the same cluster and check
      */
-    public record Request(String planName, FaultPlan plan, long seed, List<String> command, Optional<String> check) {
+    public record Request(
+            String planName,
+            FaultPlan plan,
+            long seed,
+            List<String> command,
+            Optional<String> check,
+            Duration leadTime,
+            String drillLine) {
         public Request {
             command = List.copyOf(command);
         }
 
         /** Returns the cluster's configuration with the election timeout and the network that the plan needs. */
         public ClusterPlan appliedTo(ClusterPlan cluster) {
-            ClusterPlan timed = cluster.withTls(
-                    cluster.tls(),
-                    Stream.concat(cluster.nodeFlags().stream(), plan.nodeFlags().stream())
-                            .toList());
+            ClusterPlan timed = cluster.withNodeFlags(plan.nodeFlags());
             return hasNodeFault(Fault::isCut) ? timed.withCuts() : timed;
         }
 
@@ -77,8 +86,8 @@ public final class ApplicationDrill {
         /** Called when a fault is over, or was given up. */
         void onFault(PlayedFault fault);
 
-        /** Called after the application has ended, for each node that is down although no fault stopped it. */
-        void onNodeFailure(Problem failure);
+        /** Called when a node has failed although no fault hit it. */
+        void onAccident(NodeAccident accident);
 
         /** Called before the check starts. */
         void onCheck();
@@ -102,19 +111,27 @@ public final class ApplicationDrill {
             cluster.useFaultyDisks();
         }
         cluster.start();
-        cluster.awaitCaughtUp(token, CATCH_UP_TIMEOUT);
-        RoleLog roles = new RoleLog();
+        int leader = cluster.awaitCaughtUp(token, CATCH_UP_TIMEOUT);
+        RoleLog roles = new RoleLog(cluster.plan().size());
         ServiceHistory history = new ServiceHistory();
         try (LeaderWatch _ = LeaderWatch.open(
                         cluster.plan().observers(), token, cluster.plan().tls(), roles);
                 ApplicationClients clients = ApplicationClients.open(cluster.plan(), history)) {
-            return run(clients, roles, history);
+            return run(clients, leaderLast(clients.addresses(), leader), roles, history);
         }
     }
 
-    private ApplicationRun run(ApplicationClients clients, RoleLog roles, ServiceHistory history)
+    /** A client that tries only its first address must not get through by luck. */
+    static String leaderLast(List<HostPort> addresses, int leader) {
+        return IntStream.rangeClosed(1, addresses.size())
+                .mapToObj(step ->
+                        addresses.get((leader + step) % addresses.size()).toString())
+                .collect(Collectors.joining(","));
+    }
+
+    private ApplicationRun run(ApplicationClients clients, String addresses, RoleLog roles, ServiceHistory history)
             throws IOException, InterruptedException {
-        String addresses = clients.addressList();
+        DrillNodes nodes = new DrillNodes(cluster, faults, roles, progress::onAccident);
         Map<String, String> variables = Map.of(
                 "TICKETING_SERVERS",
                 addresses,
@@ -125,13 +142,16 @@ public final class ApplicationDrill {
         long startNanos = System.nanoTime();
         try (UserProgram application = start(variables)) {
             clients.allowPausing(application.handle());
+            while (application.isRunning()
+                    && !nodes.isBroken()
+                    && System.nanoTime() - startNanos < request.leadTime().toNanos()) {
+                application.await(POLL);
+                nodes.tend();
+            }
             PlayedPlan played = new PlanPlayer(
                             request.plan(),
                             request.seed(),
-                            NodeControl.of(
-                                    faults,
-                                    () -> roles.leaderAt(System.nanoTime()),
-                                    () -> roles.runningAt(System.nanoTime())),
+                            nodes,
                             clients.control(),
                             PlanClock.SYSTEM,
                             application::isRunning,
@@ -141,23 +161,27 @@ public final class ApplicationDrill {
             ClientActivity activity = clients.activity();
             long endNanos = System.nanoTime();
             CommandResult command = application.finish();
-            cluster.plan().slots().forEach(slot -> cluster.node(slot)
-                    .failure()
-                    .map(NodeFailure::problem)
-                    .ifPresent(progress::onNodeFailure));
-            // The arguments are evaluated in order, so the locks that the check takes are not part of the record.
+            // The locks that the check takes are not part of the record.
+            List<RoleSpan> spans = roles.spans();
+            Verdict historyCheck = history.check();
+            nodes.tend();
+            Optional<CommandResult> check = check(variables);
+            nodes.tend();
             return new ApplicationRun(
-                    new ApplicationRun.Setup(request.planName(), request.plan(), request.seed(), roles.version()),
+                    new ApplicationRun.Setup(
+                            request.planName(), request.plan(), request.seed(), roles.version(), request.drillLine()),
                     startedAt,
                     startNanos,
                     endNanos,
                     played.faults(),
                     played.rollCalls(),
-                    roles.spans(),
+                    played.patterns(),
+                    spans,
+                    nodes.accidents(),
                     activity,
-                    history.check(),
+                    historyCheck,
                     command,
-                    check(variables));
+                    check);
         }
     }
 

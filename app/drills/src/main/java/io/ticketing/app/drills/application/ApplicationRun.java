@@ -3,9 +3,12 @@ package io.ticketing.app.drills.application;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.plans.FaultPlan;
+import io.ticketing.app.drills.plans.PatternCoverage;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.plans.RollCall;
 import io.ticketing.app.drills.results.DrillVerdict;
+import io.ticketing.app.drills.run.NodeRole;
+import io.ticketing.app.drills.run.RoleSpan;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
 import java.time.Instant;
@@ -19,7 +22,8 @@ import java.util.function.IntPredicate;
  * @param startedAt the wall time at {@code startNanos}, when the application's command was started
  * @param endNanos when the command ended or was stopped
  * @param faults the plan's faults in their order, including those that hit nothing
- * @param roles the nodes' roles, from a {@link RoleLog}
+ * @param roles the nodes' roles over time
+ * @param accidents the failures of nodes that no fault caused, in their order
  * @param historyCheck the result of {@link ServiceHistory#check}
  * @param check the result of the user's check; empty if the user gave none
  */
@@ -30,7 +34,9 @@ public record ApplicationRun(
         long endNanos,
         List<PlayedFault> faults,
         List<RollCall> rollCalls,
+        List<PatternCoverage> patterns,
         List<RoleSpan> roles,
+        List<NodeAccident> accidents,
         ClientActivity activity,
         Verdict historyCheck,
         CommandResult command,
@@ -38,7 +44,9 @@ public record ApplicationRun(
     public ApplicationRun {
         faults = List.copyOf(faults);
         rollCalls = List.copyOf(rollCalls);
+        patterns = List.copyOf(patterns);
         roles = List.copyOf(roles);
+        accidents = List.copyOf(accidents);
     }
 
     /**
@@ -46,8 +54,9 @@ public record ApplicationRun(
      *
      * @param planName the plan's file, or "built-in"
      * @param version the version of the nodes
+     * @param drillLine the start of a command line that runs a drill with the same cluster and check
      */
-    public record Setup(String planName, FaultPlan plan, long seed, String version) {}
+    public record Setup(String planName, FaultPlan plan, long seed, String version, String drillLine) {}
 
     /** Returns the verdict on the lock service, which is unchecked if no client asked for a lock. */
     public DrillVerdict serviceVerdict() {
@@ -60,6 +69,38 @@ public record ApplicationRun(
 
     /** Returns the verdict on the application, which passes only if its data is right and all its workers came back. */
     public ApplicationVerdict applicationVerdict() {
+        return isSpoiltByAccident() ? ApplicationVerdict.UNCHECKED : verdictDespiteAccidents();
+    }
+
+    /** Returns whether what went wrong may follow from the accident of a node. No accident excuses wrong data. */
+    boolean isSpoiltByAccident() {
+        if (firstAccident().isEmpty() || !mistakes().isEmpty()) {
+            return false;
+        }
+        if (activity.grants() > 0 && hasFailedCheck()) {
+            return false;
+        }
+        return switch (verdictDespiteAccidents()) {
+            case PASSED, AT_RISK, NO_RISK_SEEN ->
+                accidents.stream().anyMatch(accident -> !accident.isRestarted() && accident.atNanos() <= endNanos);
+            case FAILED, UNCHECKED, INCOMPLETE, NOT_EXERCISED -> true;
+        };
+    }
+
+    private Optional<NodeAccident> firstAccident() {
+        return accidents.stream().findFirst().filter(accident -> accident.atNanos() <= endNanos);
+    }
+
+    boolean hasFailedCheck() {
+        return check.filter(CommandResult::hasFailed).isPresent();
+    }
+
+    /** Returns whether any fault was injected, even one that hit nothing. */
+    boolean hadFaults() {
+        return faults.stream().anyMatch(fault -> fault.startNanos().isPresent());
+    }
+
+    private ApplicationVerdict verdictDespiteAccidents() {
         if (activity.acquires() == 0) {
             return ApplicationVerdict.NOT_EXERCISED;
         }
@@ -78,7 +119,7 @@ public record ApplicationRun(
         if (command.hasFailed()
                 || hasEndedEarly()
                 || hasStalled()
-                || !mistakes().isEmpty()
+                || !new MistakeSearch(this).all().isEmpty()
                 || new Survival(this).isCutShort()
                 || hasMissedItsKeys()) {
             return ApplicationVerdict.INCOMPLETE;
@@ -130,15 +171,27 @@ public record ApplicationRun(
     /** Returns for how much of a period one of these nodes led. */
     long ledNanos(IntPredicate nodes, long fromNanos, long toNanos) {
         long sum = roles.stream()
-                .filter(span -> span.role() == RoleSpan.NodeRole.LEADER && nodes.test(span.node()))
+                .filter(span -> span.role() == NodeRole.LEADER && nodes.test(span.node()))
                 .mapToLong(
                         span -> Math.max(0, Math.min(toNanos, span.toNanos()) - Math.max(fromNanos, span.fromNanos())))
                 .sum();
         return Math.min(sum, toNanos - fromNanos);
     }
 
+    /** Returns the mistakes. After the accident of a node, only the workers that were missed before it count. */
     List<Mistake> mistakes() {
-        return new MistakeSearch(this).all();
+        return new MistakeSearch(this)
+                .all().stream()
+                        .filter(mistake ->
+                                firstAccident().stream().allMatch(accident -> showedBefore(mistake, accident)))
+                        .toList();
+    }
+
+    private boolean showedBefore(Mistake mistake, NodeAccident accident) {
+        return rollCalls.reversed().stream()
+                .filter(call -> call.hadLeader() && call.untilNanos() < accident.atNanos())
+                .limit(1)
+                .anyMatch(call -> mistake.client().stream().anyMatch(call.absent()::contains));
     }
 
     /** Returns the worse of the two verdicts, which decides the exit code. A risk alone does not fail a run. */

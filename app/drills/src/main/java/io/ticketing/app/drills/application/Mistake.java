@@ -18,6 +18,7 @@ record Mistake(Kind kind, OptionalInt client, Optional<PlayedFault> after, Strin
         WORKER_ENDED,
         WORKER_STUCK,
         FEWER_THREADS,
+        KEYS_ABANDONED,
         UNRELEASED_LOCK
     }
 }

@@ -4,6 +4,8 @@ import io.ticketing.app.drills.application.Mistake.Kind;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
+import io.ticketing.app.drills.plans.PatternCoverage;
+import io.ticketing.app.drills.plans.PatternUse;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.plans.RollCall;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -30,9 +33,13 @@ record MistakeSearch(ApplicationRun run) {
             " Give the client all addresses in TICKETING_SERVERS, and let it try each.";
 
     List<Mistake> all() {
-        return onlyOneNode().map(List::of).orElseGet(() -> Stream.concat(
+        return onlyOneNode().map(List::of).orElseGet(() -> Stream.of(
                         run.activity().clients().stream().flatMap(client -> ofWorker(client).stream()),
+                        run.patterns().stream()
+                                .filter(PatternCoverage::isAbandoned)
+                                .map(this::abandoned),
                         UnreleasedLocks.in(run).stream().map(this::unreleased))
+                .flatMap(Function.identity())
                 .sorted(Comparator.comparingInt(
                         mistake -> mistake.after().map(run.faults()::indexOf).orElse(Integer.MAX_VALUE)))
                 .toList());
@@ -154,6 +161,22 @@ record MistakeSearch(ApplicationRun run) {
                 RunFormatter.name(client) + " had " + levels.before()
                         + " requests or locks open at once before the faults, and at most " + levels.after()
                         + " afterwards. Some of its threads have probably ended or hang.");
+    }
+
+    private Mistake abandoned(PatternCoverage keys) {
+        PatternUse use = keys.use();
+        Optional<PlayedFault> after = run.faults().reversed().stream()
+                .filter(fault -> fault.startNanos().orElse(Long.MAX_VALUE) <= use.lastAskedNanos() + MOMENT_NANOS
+                        && fault.client().stream().allMatch(use.clients()::contains))
+                .findFirst();
+        return new Mistake(
+                Kind.KEYS_ABANDONED,
+                OptionalInt.empty(),
+                after,
+                "Nobody asked for " + use.pattern().shown() + " again" + afterText(after)
+                        + ". It was asked for regularly until " + new RunFormatter(run).at(use.lastAskedNanos())
+                        + ". Look for a job or a thread that an error has ended. If that work had simply run out, let"
+                        + " it go on until the drill stops it.");
     }
 
     private Mistake unreleased(UnreleasedLocks locks) {

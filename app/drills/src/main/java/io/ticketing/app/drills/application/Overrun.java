@@ -31,20 +31,13 @@ record Overrun(Client client, Hold hold, long untilNanos) {
         for (Client client : activity.clients()) {
             Map<Key, NavigableSet<Long>> acquires = acquiresOfUnreleasedKeys(client);
             for (Hold hold : client.holds()) {
-                if (hold.outlastedLease() || wasTakenOverAlive(hold)) {
+                if (hold.outlastedLease() || hold.takeover().isPresent()) {
                     overruns.add(new Overrun(client, hold, endOfWork(acquires, hold, endNanos)));
                 }
             }
         }
         overruns.sort(Comparator.comparingLong(overrun -> overrun.hold.leaseEndNanos()));
         return overruns;
-    }
-
-    /** A process that has ended does no more work, so the loss of its lock is harmless. */
-    private static boolean wasTakenOverAlive(Hold hold) {
-        return hold.takeover()
-                .filter(takeover -> takeover.atNanos() < hold.goneNanos().orElse(Long.MAX_VALUE))
-                .isPresent();
     }
 
     private static Map<Key, NavigableSet<Long>> acquiresOfUnreleasedKeys(Client client) {

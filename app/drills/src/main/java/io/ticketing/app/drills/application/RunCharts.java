@@ -3,6 +3,8 @@ package io.ticketing.app.drills.application;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.app.drills.run.NodeRole;
+import io.ticketing.app.drills.run.RoleSpan;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.DrawingElement;
@@ -162,12 +164,12 @@ record RunCharts(ApplicationRun run) {
         long knownUntil = axis.fromNanos();
         for (RoleSpan span : run.roles()) {
             if (span.node() == node && axis.shows(span.fromNanos(), span.toNanos())) {
-                silence(builder, axis.x(knownUntil), axis.x(span.fromNanos()), y);
+                role(builder, NodeRole.UNSEEN, axis.x(knownUntil), axis.x(span.fromNanos()), y);
                 role(builder, span.role(), axis.x(span.fromNanos()), axis.x(span.toNanos()), y);
                 knownUntil = span.toNanos();
             }
         }
-        silence(builder, axis.x(knownUntil), RIGHT, y);
+        role(builder, NodeRole.UNSEEN, axis.x(knownUntil), RIGHT, y);
         List<FaultMarks.Mark> marks = run.faults().stream()
                 .filter(fault -> fault.slot().equals(OptionalInt.of(node)))
                 .map(fault -> new FaultMarks.Mark(
@@ -178,17 +180,17 @@ record RunCharts(ApplicationRun run) {
         new FaultMarks(builder, axis).draw(marks, y, y + BAR);
     }
 
-    private static void silence(DrawingBuilder builder, double from, double to, double y) {
-        if (to - from > 2) {
-            builder.hatch(from, y, to - from, BAR, ThemeColour.TEXT);
-        }
-    }
-
-    private static void role(DrawingBuilder builder, RoleSpan.NodeRole role, double from, double to, double y) {
+    private static void role(DrawingBuilder builder, NodeRole role, double from, double to, double y) {
         switch (role) {
             case LEADER -> builder.box(from, y, to - from, BAR, ThemeColour.HELD, 0.45);
             case FOLLOWER -> builder.box(from, y, to - from, BAR, ThemeColour.TRACK);
             case CANDIDATE -> builder.box(from, y, to - from, BAR, ThemeColour.WAITING, 0.6);
+            case AWAY, UNSEEN -> {
+                if (to - from > 2) {
+                    builder.hatch(from, y, to - from, BAR, ThemeColour.TEXT);
+                }
+                return;
+            }
         }
         String word = role.name().toLowerCase(Locale.ROOT);
         if (builder.widthOf(word) + EM < to - from) {

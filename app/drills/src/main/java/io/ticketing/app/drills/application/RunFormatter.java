@@ -5,11 +5,15 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.LostGrant;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Takeover;
+import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.plans.FaultPlan;
+import io.ticketing.app.drills.plans.PlanWriter;
+import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
 import io.ticketing.protocol.Key;
@@ -20,6 +24,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -36,6 +42,13 @@ record RunFormatter(ApplicationRun run) {
             + " the fault. It includes the client's own work and its usual wait behind other clients. Times are"
             + " counted from the start of the application. The drill waits for each worker to be served again, and counts"
             + " only the time in which the cluster has a leader against it.";
+
+    static final String ACCIDENTS = "Nodes that failed by themselves";
+    static final String WITHOUT_FAULTS = "Does the check also fail without any fault?";
+    static final String RESET_FIRST = "Reset your data, and then run:";
+
+    /** A shorter run without faults would say too little. */
+    private static final long MIN_CALM_SECONDS = 30;
 
     private static final int MAX_NAMED = 10;
     private static final Pattern UNPRINTABLE = Pattern.compile("\\e\\[[\\d;?]*\\p{Alpha}|[\\p{C}&&[^\\n\\t]]");
@@ -107,6 +120,33 @@ record RunFormatter(ApplicationRun run) {
         return run.mistakes().stream().map(Mistake::sentence).toList();
     }
 
+    List<String> accidents() {
+        return run.accidents().stream().map(this::sentence).toList();
+    }
+
+    List<String> accidentsWithOutput() {
+        return run.accidents().stream()
+                .map(accident -> sentence(accident)
+                        + (accident.output().isEmpty() ? "" : " Its last output was: " + printable(accident.output())))
+                .toList();
+    }
+
+    String sentence(NodeAccident accident) {
+        return accident.sentence(" at " + at(accident.atNanos()));
+    }
+
+    /** Returns the command line for an equally long run without faults, if the check failed in a disturbed run. */
+    Optional<String> lineWithoutFaults() {
+        if (run.applicationVerdict() != ApplicationVerdict.FAILED
+                || !run.hasFailedCheck()
+                || (!run.hadFaults() && run.accidents().isEmpty())) {
+            return Optional.empty();
+        }
+        long seconds = Math.max(MIN_CALM_SECONDS, TimeUnit.NANOSECONDS.toSeconds(run.endNanos() - run.startNanos()));
+        return Optional.of(printable(run.setup().drillLine() + " --no-faults --seconds " + seconds + " -- "
+                + run.command().command()));
+    }
+
     /** Returns a sentence for each hardship that has happened, with the clients that it reached. */
     List<String> hardships() {
         return new Survival(run)
@@ -154,8 +194,25 @@ record RunFormatter(ApplicationRun run) {
         return from.equals(to) ? "at " + from : from + " to " + to;
     }
 
-    /** Returns why the fault was not exercised, or else its slowest recovery. */
+    /** Returns what the fault was aimed at, and why it was not exercised or else its slowest recovery. */
     String outcome(PlayedFault fault) {
+        return aim(fault.planned()) + result(fault);
+    }
+
+    /** Returns what a plan needs to play the fault again, beyond its name. */
+    private static String aim(PlannedFault planned) {
+        String keys = planned.event()
+                .flatMap(ClientEvent::keys)
+                .map(KeyPattern::shown)
+                .orElse("");
+        String moment = planned.action() instanceof PlannedFault.OnClient action
+                        && action.moment().isPresent()
+                ? " at " + PlanWriter.percent(action.moment().getAsDouble())
+                : "";
+        return keys.isEmpty() && moment.isEmpty() ? "" : (keys + moment).strip() + "; ";
+    }
+
+    private String result(PlayedFault fault) {
         return fault.notExercised()
                 .map(reason -> "not exercised: " + printable(reason.toString()))
                 .orElseGet(() -> Recovery.allFrom(fault, run).stream()

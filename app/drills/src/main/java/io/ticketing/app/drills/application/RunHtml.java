@@ -58,7 +58,9 @@ public final class RunHtml {
             formatter.setup().forEach(this::setupRow);
             setupRow("started", Formats.zonedDateTime(run.startedAt()));
         });
+        section(RunFormatter.ACCIDENTS, formatter.accidentsWithOutput());
         section("Mistakes of the application", formatter.mistakes());
+        patterns();
         overview();
         violations();
         section("What the clients experienced", formatter.hardships());
@@ -94,6 +96,19 @@ public final class RunHtml {
             html.text("th", name);
             html.text("td", value);
         });
+    }
+
+    private void patterns() {
+        if (run.patterns().isEmpty()) {
+            return;
+        }
+        CoverageFormatter coverage = new CoverageFormatter(run);
+        html.text("h2", "What the keys went through");
+        table(CoverageFormatter.TITLES, () -> coverage.rows()
+                .forEach(row -> html.within("tr", () -> row.forEach(cell -> html.text("td", cell)))));
+        html.text(
+                "p class=note",
+                ("A stall has overlapped if its key got a second holder. " + coverage.beyondRows()).strip());
     }
 
     private void overview() {
@@ -138,6 +153,10 @@ public final class RunHtml {
             html.text("span", RunFormatter.ending(check) + ".");
         });
         output(check);
+        formatter.lineWithoutFaults().ifPresent(line -> {
+            html.text("p", RunFormatter.WITHOUT_FAULTS + " " + RunFormatter.RESET_FIRST);
+            html.text("pre", line);
+        });
     }
 
     private void output(CommandResult result) {

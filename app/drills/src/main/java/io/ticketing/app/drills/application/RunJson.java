@@ -5,12 +5,14 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.LostGrant;
 import io.ticketing.app.drills.faults.clients.Hardship;
 import io.ticketing.app.drills.plans.FaultPlan;
+import io.ticketing.app.drills.plans.PatternCoverage;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.history.Violation;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
@@ -55,6 +57,14 @@ public final class RunJson {
         ArrayNode overruns = document.putArray("workPastLease");
         run.overruns().forEach(overrun -> overrun(overrun, overruns.addObject()));
         clients();
+        ArrayNode accidents = document.putArray("nodeFailures");
+        run.accidents().forEach(accident -> accidents
+                .addObject()
+                .put("node", accident.node())
+                .put("atMillis", at(accident.atNanos()))
+                .put("restarted", accident.isRestarted())
+                .put("sentence", formatter.sentence(accident))
+                .put("output", accident.output()));
         ArrayNode roles = document.putArray("roles");
         run.roles().forEach(span -> roles.addObject()
                 .put("node", span.node())
@@ -87,6 +97,26 @@ public final class RunJson {
                         survival.otherNodes().stream().map(node -> "loss-of-" + NodeState.nameOf(node)))
                 .forEachOrdered(json.putArray("untested")::add);
         survival.suspects().stream().map(RunJson::label).forEachOrdered(json.putArray("suspects")::add);
+        json.put("commandWithoutFaults", formatter.lineWithoutFaults().orElse(null));
+        ArrayNode patterns = json.putArray("patterns");
+        run.patterns().forEach(keys -> pattern(keys, patterns.addObject()));
+    }
+
+    private void pattern(PatternCoverage keys, ObjectNode json) {
+        json.put("pattern", keys.use().pattern().text())
+                .put("acquires", keys.use().acquires())
+                .put("lastAskedMillis", at(keys.use().lastAskedNanos()))
+                .put("rhythm", label(keys.use().rhythm()))
+                .put("inUse", keys.isInUse())
+                .put("abandoned", keys.isAbandoned())
+                .put("leftOut", keys.isLeftOut())
+                .put("workMillis", keys.use().work().map(Duration::toMillis).orElse(null))
+                .put("stalls", keys.stalls())
+                .put(
+                        "widestWindowMillis",
+                        keys.widestWindow().map(Duration::toMillis).orElse(null));
+        keys.overlaps().stream().map(Duration::toMillis).forEachOrdered(json.putArray("overlapsMillis")::add);
+        CoverageFormatter.faultLabels(keys).forEach(json.putArray("faults")::add);
     }
 
     private void service(ObjectNode service) {

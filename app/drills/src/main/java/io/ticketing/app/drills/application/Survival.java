@@ -2,24 +2,17 @@ package io.ticketing.app.drills.application;
 
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
-import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
-import io.ticketing.app.drills.faults.clients.ClientExperience.Occurrences;
 import io.ticketing.app.drills.faults.clients.Hardship;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What an application has been through in a run, and what it was spared. */
 record Survival(ApplicationRun run) {
-    /** Shorter work cannot be told from the time that a client needs to ask again. */
-    private static final long MIN_WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
     List<Hardship> met() {
         return Stream.of(Hardship.values())
                 .filter(hardship -> !run.activity().whoMet(hardship).isEmpty())
@@ -80,37 +73,14 @@ record Survival(ApplicationRun run) {
     /** Returns the hardships at which two clients may have worked at once, if the check has failed. */
     List<Hardship> suspects() {
         return met().stream()
-                .filter(_ -> run.check().filter(CommandResult::hasFailed).isPresent())
+                .filter(_ -> run.hasFailedCheck())
                 .filter(hardship -> switch (hardship) {
                     case TAKEN_OVER -> true;
                     case TIMED_OUT, BUSY ->
                         run.activity().whoMet(hardship).stream()
-                                .anyMatch(client -> hadTimeToWorkAfter(hardship, client));
+                                .anyMatch(client -> new Rests(client).suggestWorkAfter(hardship));
                     case BROKEN_CONNECTION, LEASE_ENDED, RELEASE_REFUSED, LOST_REPLY -> false;
                 })
                 .toList();
-    }
-
-    private static boolean hadTimeToWorkAfter(Hardship refusal, Client client) {
-        long[] work = client.holds().stream()
-                .flatMapToLong(hold -> hold.releasedNanos().stream().map(end -> end - hold.receivedNanos()))
-                .sorted()
-                .toArray();
-        if (work.length == 0) {
-            return false;
-        }
-        long workNanos = Math.max(MIN_WORK_NANOS, work[work.length / 2] * 4 / 5);
-        Occurrences times =
-                Objects.requireNonNull(client.experience().hardships().get(refusal));
-        WaitOutcome outcome = refusal == Hardship.BUSY ? WaitOutcome.REFUSED : WaitOutcome.TIMED_OUT;
-        List<Wait> waits = client.waits();
-        return IntStream.range(0, waits.size() - 1)
-                .filter(index -> waits.get(index).outcome() == outcome)
-                .anyMatch(index -> {
-                    long endNanos = waits.get(index).endNanos().orElseThrow();
-                    return endNanos >= times.firstNanos()
-                            && endNanos <= times.lastNanos()
-                            && waits.get(index + 1).startNanos() - endNanos >= workNanos;
-                });
     }
 }

@@ -6,7 +6,9 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternDetector;
+import io.ticketing.app.drills.run.NodeRole;
+import io.ticketing.app.drills.run.RoleSpan;
+import io.ticketing.app.operations.analysis.grouping.PatternDetector;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +77,7 @@ record UnreleasedLocks(Client client, List<Hold> holds) {
         }
         long untilNanos = fromNanos;
         for (RoleSpan span : run.roles()) {
-            if (span.role() == RoleSpan.NodeRole.LEADER && span.fromNanos() <= fromNanos) {
+            if (span.role() == NodeRole.LEADER && span.fromNanos() <= fromNanos) {
                 untilNanos = Math.max(untilNanos, span.toNanos());
             }
         }
@@ -114,9 +116,21 @@ record UnreleasedLocks(Client client, List<Hold> holds) {
         Map<LockKind, Habit> habits = new HashMap<>();
         for (Client client : run.activity().clients()) {
             for (Hold hold : client.holds()) {
-                habits.merge(kindOf.apply(hold), Habit.of(hold, calmUntil(client, hold, run)), Habit::plus);
+                // A client that is refused again and again can forget more locks in a moment than it releases in the
+                // whole run.
+                if (hold.releasedNanos().isPresent() || !isDuringRefusals(hold, run)) {
+                    habits.merge(kindOf.apply(hold), Habit.of(hold, calmUntil(client, hold, run)), Habit::plus);
+                }
             }
         }
         return hold -> habits.getOrDefault(kindOf.apply(hold), new Habit(0, 0));
+    }
+
+    private static boolean isDuringRefusals(Hold hold, ApplicationRun run) {
+        return run.faults().stream()
+                .anyMatch(fault -> fault.planned().action() instanceof PlannedFault.OnClient action
+                        && action.fault().refusesAcquires()
+                        && fault.startNanos().orElse(Long.MAX_VALUE) <= hold.receivedNanos()
+                        && hold.receivedNanos() <= fault.endNanos().orElseThrow());
     }
 }

@@ -10,11 +10,34 @@ import java.util.List;
 record VerdictReason(ApplicationRun run) {
     private static final String ADD_A_CHECK = " Pass --check COMMAND to test the application's data.";
 
+    private static final String NO_FAULT =
+            " No fault was injected, so the run shows only that the usual work did no harm.";
+
     String text() {
+        return (run.isSpoiltByAccident() ? whySpoilt() : finding() + accident()).strip();
+    }
+
+    private String whySpoilt() {
+        return accident() + " The run did not end well, but that may follow from the node's failure, so the application"
+                + " is not judged. " + (check() + crash()).strip()
+                + (run.check().isPresent() || !crash().isEmpty() ? " " : "")
+                + "Make sure that the machine has enough memory and disk space, and repeat the drill.";
+    }
+
+    private String accident() {
+        List<String> accidents = new RunFormatter(run).accidents();
+        return accidents.isEmpty()
+                ? ""
+                : " " + accidents.getLast()
+                        + (accidents.size() > 1 ? " Nodes failed " + times(accidents.size()) + " in all." : "");
+    }
+
+    private String finding() {
         String reason =
                 switch (run.applicationVerdict()) {
-                    case PASSED -> check() + survival();
-                    case FAILED -> check() + crash() + overrunSummary() + suspects() + firstMistake();
+                    case PASSED -> check() + (run.hadFaults() ? survival() : NO_FAULT);
+                    case FAILED ->
+                        check() + crash() + overrunSummary() + suspects() + firstMistake() + partOfTheFaults();
                     case UNCHECKED ->
                         check()
                                 + crash()
@@ -43,7 +66,9 @@ record VerdictReason(ApplicationRun run) {
     private String survival() {
         Survival survival = new Survival(run);
         List<String> met = names(survival.met(), survival.lostNodes(), "and");
-        return (met.isEmpty() ? "" : " The application survived " + listed(met, "and") + ".") + untested();
+        return (met.isEmpty() ? "" : " The application survived " + listed(met, "and") + ".")
+                + untested()
+                + new CoverageFormatter(run).limits();
     }
 
     private String untested() {
@@ -96,8 +121,18 @@ record VerdictReason(ApplicationRun run) {
                 + (refusals.isEmpty()
                         ? ""
                         : " After " + listed(refusals, "and after")
-                                + ", a client was silent for long enough to do its work. Make sure that it does not work"
-                                + " without the lock.");
+                                + ", a client rested longer than usual, by about the time of its work. Unless that is"
+                                + " its back-off, make sure that it does not work without the lock.");
+    }
+
+    /** Says what part the faults can have had in a failed check. */
+    private String partOfTheFaults() {
+        if (!run.hasFailedCheck()) {
+            return "";
+        }
+        return new RunFormatter(run).lineWithoutFaults().isPresent()
+                ? " The report has the command that shows whether the check also fails without any fault."
+                : " No fault was injected, so look at the usual work, at the check, and at data from earlier runs.";
     }
 
     private String firstMistake() {

@@ -50,6 +50,11 @@ final class CaughtUpCheck implements LeaderWatch.Listener {
         return caughtUp.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** Returns the leader, once all nodes have caught up. */
+    synchronized int leader() {
+        return leader.orElseThrow();
+    }
+
     synchronized boolean isCaughtUp() {
         return leader.isPresent() && IntStream.range(0, size).allMatch(this::hasCaughtUp);
     }

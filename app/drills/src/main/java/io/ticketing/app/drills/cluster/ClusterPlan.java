@@ -80,6 +80,11 @@ public record ClusterPlan(
         return new ClusterPlan(size, wires, firstPort, directory, fingerprint, choice, flags, cuttable, options);
     }
 
+    /** Returns a copy in which every node also gets these arguments. */
+    public ClusterPlan withNodeFlags(List<String> more) {
+        return withTls(tls, Stream.concat(nodeFlags.stream(), more.stream()).toList());
+    }
+
     /** Returns a copy in which traffic goes through proxies, so that it can be cut. */
     public ClusterPlan withCuts() {
         return new ClusterPlan(size, wires, firstPort, directory, fingerprint, tls, nodeFlags, true, options);
@@ -192,9 +197,6 @@ public record ClusterPlan(
                 new ArrayList<>(List.of("serve", "--self", client(slot).toString()));
         peers().forEach(list -> arguments.addAll(List.of("--peers", list)));
         arguments.addAll(List.of("--data-dir", directory.resolve("node-" + slot).toString(), "--stop-with-stdin"));
-        // Small fencing tokens are easier to read aloud. They are safe here, because a local cluster is never restored
-        // from a backup.
-        arguments.add("--consecutive-tokens");
         if (cuttable || !options.equals(Listener.Options.SPECIFICATION)) {
             for (WireVersion spoken : wires) {
                 Listener.Options own = spoken == WireVersion.V0_3 ? options : Listener.Options.SPECIFICATION;

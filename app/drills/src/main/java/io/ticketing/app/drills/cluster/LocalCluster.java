@@ -119,11 +119,11 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until all nodes follow one leader and have caught up with it.
+     * Waits until all nodes follow one leader and have caught up with it, and returns the leader's slot.
      *
      * @throws IOException with a message for the user, on timeout or as soon as a node has failed
      */
-    public void awaitCaughtUp(ObserverToken token, Duration patience) throws IOException, InterruptedException {
+    public int awaitCaughtUp(ObserverToken token, Duration patience) throws IOException, InterruptedException {
         CaughtUpCheck check = new CaughtUpCheck(plan.size());
         try (LeaderWatch _ = LeaderWatch.open(plan.observers(), token, plan.tls(), check)) {
             long startNanos = System.nanoTime();
@@ -140,6 +140,7 @@ public final class LocalCluster implements AutoCloseable {
                             node(check.firstMissing()).lastOutput()));
                 }
             }
+            return check.leader();
         }
     }
 

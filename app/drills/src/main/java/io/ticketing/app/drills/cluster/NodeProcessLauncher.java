@@ -60,6 +60,7 @@ final class NodeProcessLauncher {
                     ServerSettings.RAFT_VIA,
                     ServerSettings.DATA_DIRECTORY,
                     ServerSettings.CLIENT_TOKENS_DIRECTORY,
+                    ServerSettings.CONSECUTIVE_TOKENS,
                     ServerSettings.HISTORY,
                     ServerSettings.METRICS)
             .map(Setting::variable)

@@ -105,10 +105,18 @@ final class ClientIncidents {
         }
     }
 
+    /** Releases its keys at first, because keys that were never released could as well be held for long work. */
     static void leak(StoryRun play) throws IOException {
         Worker forgetful = play.worker(DemoService.ORDER_API, 0);
         AtomicInteger orders = new AtomicInteger(100_000);
-        play.repeat(0, 65, () -> forgetful.acquire("order:" + orders.incrementAndGet(), 5, HOUR));
+        AtomicBoolean releases = new AtomicBoolean(true);
+        play.after(3 * CALM_SECONDS, () -> releases.set(false));
+        play.repeat(0, 65, () -> {
+            Optional<ReleaseRequest> held = forgetful.acquire("order:" + orders.incrementAndGet(), 5, HOUR);
+            if (held.isPresent() && releases.get()) {
+                forgetful.release(held.get());
+            }
+        });
     }
 
     static void deadlock(StoryRun play) throws IOException {

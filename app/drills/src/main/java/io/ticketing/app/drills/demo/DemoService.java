@@ -6,7 +6,10 @@ import io.ticketing.app.operations.settings.names.Service;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The services that the demo's clients belong to. Each has its own range of loopback addresses. */
+/**
+ * The services that the demo's clients belong to. Each has its own range of loopback addresses. Those of the {@link
+ * PaymentsStory} also own a key prefix, because all its clients have the same address.
+ */
 public enum DemoService {
     WEB_SHOP("Storefront"),
     BILLING("Payments"),
@@ -16,7 +19,7 @@ public enum DemoService {
     FULFILMENT("Logistics"),
     REPORTING("Data"),
     ORDER_API("Logistics"),
-    TRANSFERS("Payments"),
+    TRANSFERS("Ledger", "account:"),
     MAILER("Platform"),
     IMPORTER("Data"),
     NOTIFIER("Platform"),
@@ -24,19 +27,27 @@ public enum DemoService {
     SEARCH_INDEXER("Data"),
     MEDIA("Storefront"),
     DISPATCHER("Logistics"),
-    WEBHOOKS("Payments");
+    WEBHOOKS("Payments"),
+    SETTLEMENT("Payments", "payment:"),
+    REFUNDS("Payments", "refund:");
 
     private static final int FIRST_HOST = 10;
     private static final NameTable NAMES =
             new NameTable(Stream.of(values()).map(DemoService::row).toList());
 
     private final String team;
+    private final String keyPrefix;
 
     DemoService(String team) {
-        this.team = team;
+        this(team, "");
     }
 
-    /** Returns the service names of the demo's client addresses. They exist only in memory. */
+    DemoService(String team, String keyPrefix) {
+        this.team = team;
+        this.keyPrefix = keyPrefix;
+    }
+
+    /** Returns the service names of the demo's client addresses and keys. They exist only in memory. */
     public static NameTable names() {
         return NAMES;
     }
@@ -44,7 +55,7 @@ public enum DemoService {
     private NameRow row() {
         String service = name().toLowerCase(Locale.ROOT).replace('_', '-');
         String channel = "#" + team.toLowerCase(Locale.ROOT) + "-on-call";
-        return new NameRow("", network() + "0/24", new Service(service, "Team " + team, channel, ""));
+        return new NameRow(keyPrefix, network() + "0/24", new Service(service, "Team " + team, channel, ""));
     }
 
     /** Returns the IP address of one of this service's machines, which are numbered from 0. */

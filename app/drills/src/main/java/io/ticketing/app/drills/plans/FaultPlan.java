@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param seed the seed of the random choices; without one, each run picks its own
  * @param isThorough whether the plan waits for the workers after each fault, and goes on after its last fault until
  *     the application has met each hardship and the loss of each node
+ * @param stalls at how many moments of the work under each pattern of keys a thorough plan pauses a holder
  */
 public record FaultPlan(
         int nodes,
@@ -21,7 +22,13 @@ public record FaultPlan(
         Optional<ElectionTimeout> electionTimeout,
         OptionalLong seed,
         boolean isThorough,
+        int stalls,
         List<PlannedFault> faults) {
+    /** So many stalls find every window that is a tenth of the work, in about 40 s with a lease of 3 s. */
+    public static final int DEFAULT_STALLS = 10;
+
+    public static final int MAX_STALLS = 100;
+
     public FaultPlan {
         faults = List.copyOf(faults);
     }
@@ -31,7 +38,7 @@ public record FaultPlan(
 
     /** Returns a plan with the default election timeout and no seed. */
     public static FaultPlan of(int nodes, WireVersion wire, List<PlannedFault> faults) {
-        return new FaultPlan(nodes, wire, Optional.empty(), OptionalLong.empty(), false, faults);
+        return new FaultPlan(nodes, wire, Optional.empty(), OptionalLong.empty(), false, DEFAULT_STALLS, faults);
     }
 
     /** Returns the arguments that each node needs for this plan. */

@@ -13,12 +13,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads one entry of a plan's list of faults. */
 final class FaultReader {
-    private static final List<String> NAMES = List.of("fault", "node", "client", "at", "after", "on", "within", "for");
+    private static final List<String> NAMES =
+            List.of("fault", "node", "client", "at", "after", "on", "within", "for", "moment");
     private static final List<Fault> NODE_FAULTS = Arrays.stream(Fault.values())
             .filter(fault -> fault != Fault.BY_HAND)
             .toList();
@@ -28,6 +31,7 @@ final class FaultReader {
             .toList();
     private static final Duration MAX_TIME = Duration.ofHours(24);
     private static final int MAX_CLIENT = 200;
+    private static final Pattern PERCENT = Pattern.compile("(\\d{1,2}(?:[.,]\\d+)?)\\h*%");
 
     private final YamlFields fields;
     private final int nodes;
@@ -82,7 +86,17 @@ final class FaultReader {
                         fault,
                         fields.number("client", 1, MAX_CLIENT).stream()
                                 .mapToInt(Math::toIntExact)
+                                .findFirst(),
+                        fields.parsed("moment", AppProblem.of("plan.is.moment"), FaultReader::share).stream()
+                                .mapToDouble(Double::doubleValue)
                                 .findFirst()));
+    }
+
+    private static Optional<Double> share(String text) {
+        Matcher percent = PERCENT.matcher(text);
+        return percent.matches()
+                ? Optional.of(Double.parseDouble(percent.group(1).replace(',', '.')) / 100)
+                : Optional.empty();
     }
 
     private PlannedFault.Start start() {
@@ -113,6 +127,9 @@ final class FaultReader {
         String label = planned.label();
         if (!planned.action().hasDuration()) {
             refuse("for", AppProblem.of("plan.instant", label));
+        }
+        if (!label.equals(ClientFault.PAUSE.label())) {
+            refuse("moment", AppProblem.of("plan.nomoment", label));
         }
         switch (planned.action()) {
             case PlannedFault.OnNode onNode -> {

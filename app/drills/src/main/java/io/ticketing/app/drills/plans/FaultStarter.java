@@ -52,7 +52,7 @@ final class FaultStarter {
             }
         }
         if (!playback.applicationRuns()) {
-            playback.skip(planned, AppProblem.of("plan.ended"));
+            playback.skip(planned, playback.whyEnded());
             return;
         }
         switch (planned.action()) {
@@ -64,7 +64,8 @@ final class FaultStarter {
     private void playOnClient(PlannedFault planned, PlannedFault.OnClient action)
             throws IOException, InterruptedException {
         Duration patience = patience(planned);
-        int id = clients.inject(new FaultOrder(action.fault(), action.client(), planned.event(), planned.duration()));
+        int id = clients.inject(
+                new FaultOrder(action.fault(), action.client(), planned.event(), planned.duration(), action.moment()));
         if (!playback.await(() -> clients.fault(id).state() != InjectedFault.State.WAITING, patience)) {
             clients.undo(id);
         }
@@ -72,9 +73,11 @@ final class FaultStarter {
         if (fault.hit()) {
             playback.start(new ActiveFault.OfClient(planned, id, clients));
         } else {
-            playback.skip(
-                    planned,
-                    fault.obstacle().orElseGet(() -> missed(AppProblem.of("plan.noevent", PlanWriter.text(patience)))));
+            // The user cannot edit a fault that a thorough plan has added.
+            Problem reason = plan.faults().contains(planned)
+                    ? AppProblem.of("plan.noevent", PlanWriter.text(patience))
+                    : AppProblem.of("plan.norequest", PlanWriter.text(patience));
+            playback.skip(planned, fault.obstacle().orElseGet(() -> missed(reason)));
         }
     }
 
@@ -157,6 +160,6 @@ final class FaultStarter {
     }
 
     private Problem missed(Problem reason) {
-        return playback.applicationRuns() ? reason : AppProblem.of("plan.ended");
+        return playback.applicationRuns() ? reason : playback.whyEnded();
     }
 }

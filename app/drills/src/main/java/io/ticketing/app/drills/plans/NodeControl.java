@@ -1,11 +1,8 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
-import io.ticketing.app.drills.faults.LocalFaults;
 import java.io.IOException;
 import java.util.OptionalInt;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 
 /** The nodes into which a {@link PlanPlayer} injects faults. */
 public interface NodeControl {
@@ -20,28 +17,11 @@ public interface NodeControl {
 
     void undo(Fault fault, int slot) throws IOException, InterruptedException;
 
-    /** Returns the nodes of a local cluster. */
-    static NodeControl of(LocalFaults faults, Supplier<OptionalInt> leader, IntSupplier running) {
-        return new NodeControl() {
-            @Override
-            public int running() {
-                return running.getAsInt();
-            }
+    /** Looks after nodes that have failed by themselves. The player calls it all the time while it waits. */
+    default void tend() throws InterruptedException {}
 
-            @Override
-            public OptionalInt leader() {
-                return leader.get();
-            }
-
-            @Override
-            public long inject(Fault fault, int slot) throws IOException {
-                return faults.inject(fault, slot).atNanos();
-            }
-
-            @Override
-            public void undo(Fault fault, int slot) throws IOException, InterruptedException {
-                faults.undo(fault, slot);
-            }
-        };
+    /** Returns whether a node is down for good, which ends the plan. */
+    default boolean isBroken() {
+        return false;
     }
 }

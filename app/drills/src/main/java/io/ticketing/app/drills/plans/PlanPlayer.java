@@ -1,12 +1,11 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientControl;
-import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.Hardship;
 import io.ticketing.app.operations.platform.words.AppProblem;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -32,8 +31,8 @@ public final class PlanPlayer {
     /** A killed node counts as running until its reports are missed. Another kill before then would cost the majority. */
     private static final Duration UNTIL_MISSED = Duration.ofSeconds(1);
 
-    /** The wait for a key is short, because the application may have needed it only at its start. */
-    private static final Duration SPARED_KEY_PATIENCE = Duration.ofSeconds(10);
+    /** The application runs for at least this long before its keys are taken to be known. */
+    private static final Duration LEARNING = Duration.ofSeconds(15);
 
     private final FaultPlan plan;
     private final NodeControl nodes;
@@ -41,7 +40,11 @@ public final class PlanPlayer {
     private final Playback playback;
     private final FaultStarter starter;
     private final Roster roster;
+    private final PatternUses uses;
+    private final PatternRounds rounds;
+    private List<PatternCoverage> patterns = List.of();
     private long originNanos;
+    private boolean owesRollCall;
 
     /**
      * Creates a player.
@@ -63,6 +66,8 @@ public final class PlanPlayer {
         this.playback = new Playback(nodes, clock, applicationRuns, progress);
         this.starter = new FaultStarter(plan, new Random(seed), nodes, clients, playback);
         this.roster = new Roster(clients, playback, starter::defaultPatience);
+        this.uses = new PatternUses(clients, playback);
+        this.rounds = new PatternRounds(plan, clients, playback, uses);
     }
 
     /**
@@ -78,7 +83,7 @@ public final class PlanPlayer {
         } else {
             plan.faults().forEach(fault -> playback.skip(fault, AppProblem.of("plan.unused")));
         }
-        return new PlayedPlan(playback.played(), roster.calls());
+        return new PlayedPlan(playback.played(), roster.calls(), patterns);
     }
 
     private void playFaults() throws IOException, InterruptedException {
@@ -86,7 +91,9 @@ public final class PlanPlayer {
             play(fault);
         }
         if (plan.isThorough()) {
-            timeOutSparedKeys();
+            playback.pass(LEARNING.minusNanos(playback.nanos() - originNanos));
+            rounds.play(this::playOnPattern, starter::defaultPatience);
+            callAfterStalls();
             for (Hardship hardship : Hardship.values()) {
                 bringAbout(hardship);
             }
@@ -94,7 +101,15 @@ public final class PlanPlayer {
         }
         playback.awaitQuiet();
         playback.endAll();
+        long quietNanos = playback.nanos();
         roster.callAtTheEnd();
+        List<PatternUse> used = uses.refresh();
+        List<PatternUse> abandoned = roster.awaitKeys(used, quietNanos);
+        ClientActivity activity = clients.activity();
+        patterns = used.stream()
+                .map(use ->
+                        PatternCoverage.of(use, activity, quietNanos, rounds.hasLeftOut(use), abandoned.contains(use)))
+                .toList();
     }
 
     private void play(PlannedFault fault) throws IOException, InterruptedException {
@@ -107,19 +122,33 @@ public final class PlanPlayer {
         if (plan.isThorough()) {
             playback.awaitQuiet();
             roster.call(OptionalInt.empty());
+            var _ = uses.refresh();
         }
     }
 
-    private void timeOutSparedKeys() throws IOException, InterruptedException {
-        for (KeyPattern keys : SparedKeys.in(clients.activity())) {
-            if (!roster.hasStandstill()) {
-                play(new PlannedFault(
-                        new PlannedFault.OnClient(ClientFault.TIME_OUT, OptionalInt.empty()),
-                        PlannedFault.Start.NEXT,
-                        Optional.of(new ClientEvent(1, ClientEvent.Kind.ACQUIRE, Optional.of(keys))),
-                        Optional.of(SPARED_KEY_PATIENCE),
-                        Optional.empty()));
-            }
+    /** Stalls follow each other without a roll call, which would add much to their time. */
+    private boolean playOnPattern(PlannedFault fault) throws IOException, InterruptedException {
+        boolean isStall = fault.label().equals(ClientFault.PAUSE.label());
+        if (!isStall) {
+            callAfterStalls();
+        }
+        if (roster.hasStandstill()) {
+            return false;
+        }
+        if (isStall) {
+            starter.play(fault, originNanos);
+            playback.awaitQuiet();
+            owesRollCall = true;
+        } else {
+            play(fault);
+        }
+        return playback.applicationRuns();
+    }
+
+    private void callAfterStalls() throws IOException, InterruptedException {
+        if (owesRollCall) {
+            owesRollCall = false;
+            roster.call(OptionalInt.empty());
         }
     }
 

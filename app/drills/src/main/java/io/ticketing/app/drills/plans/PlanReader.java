@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** Parses a plan's YAML file strictly, and reports each problem with its line. See {@code docs/fault-plans.md}. */
 public final class PlanReader {
     private static final List<String> NAMES =
-            List.of("nodes", "wire", "election-timeout", "seed", "thorough", "faults");
+            List.of("nodes", "wire", "election-timeout", "seed", "thorough", "stalls", "faults");
     private static final String BUILT_IN = "built-in.yaml";
     private static final int MAX_BYTES = 256 * 1_024;
     private static final int MAX_FAULTS = 500;
@@ -85,12 +85,18 @@ public final class PlanReader {
         YamlFields fields = YamlFields.of(root, problems);
         fields.allowOnly(NAMES);
         int nodes = Integer.parseInt(fields.word("nodes", List.of("3", "5")));
+        boolean isThorough =
+                List.of("true", "yes").contains(fields.word("thorough", List.of("false", "true", "no", "yes")));
+        if (fields.has("stalls") && !isThorough) {
+            fields.problem("stalls", AppProblem.of("plan.stalls"));
+        }
         return Optional.of(new FaultPlan(
                 nodes,
                 fields.word("wire", List.of("0.3", "0.4")).equals("0.3") ? WireVersion.V0_3 : WireVersion.V0_4,
                 fields.parsed("election-timeout", AppProblem.of("plan.is.election"), PlanReader::electionTimeout),
                 fields.number("seed", Long.MIN_VALUE, Long.MAX_VALUE),
-                List.of("true", "yes").contains(fields.word("thorough", List.of("false", "true", "no", "yes"))),
+                isThorough,
+                (int) fields.number("stalls", 1, FaultPlan.MAX_STALLS, FaultPlan.DEFAULT_STALLS),
                 faults(fields, nodes)));
     }
 

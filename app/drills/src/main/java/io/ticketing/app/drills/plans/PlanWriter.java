@@ -20,6 +20,9 @@ public final class PlanWriter {
         if (plan.isThorough()) {
             lines.add("thorough: true");
         }
+        if (plan.stalls() != FaultPlan.DEFAULT_STALLS) {
+            lines.add("stalls: " + plan.stalls());
+        }
         lines.add(plan.faults().isEmpty() ? "faults: []" : "faults:");
         plan.faults().forEach(fault -> lines.add("  - " + String.join("\n    ", fields(fault))));
         return String.join("\n", lines) + "\n";
@@ -29,7 +32,10 @@ public final class PlanWriter {
         List<String> fields = new ArrayList<>(List.of("fault: " + fault.label()));
         switch (fault.action()) {
             case PlannedFault.OnNode onNode -> fields.add("node: " + text(onNode.node()));
-            case PlannedFault.OnClient onClient -> onClient.client().ifPresent(id -> fields.add("client: " + id));
+            case PlannedFault.OnClient onClient -> {
+                onClient.client().ifPresent(id -> fields.add("client: " + id));
+                onClient.moment().ifPresent(share -> fields.add("moment: " + percent(share)));
+            }
         }
         switch (fault.start()) {
             case PlannedFault.At at -> fields.add("at: " + text(at.time()));
@@ -46,6 +52,13 @@ public final class PlanWriter {
                 .filter(_ -> fault.action().hasDuration())
                 .ifPresent(duration -> fields.add("for: " + text(duration)));
         return fields;
+    }
+
+    /** Formats the moment of a pause, such as 87.5%. */
+    public static String percent(double share) {
+        return BigDecimal.valueOf(Math.round(1_000 * share), 1)
+                        .stripTrailingZeros()
+                        .toPlainString() + "%";
     }
 
     private static String text(NodeChoice node) {

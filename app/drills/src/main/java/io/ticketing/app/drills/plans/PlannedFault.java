@@ -5,6 +5,7 @@ import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
 /**
@@ -34,8 +35,17 @@ public record PlannedFault(
     /** A fault of a node. */
     public record OnNode(Fault fault, NodeChoice node) implements Action {}
 
-    /** A fault of the client with this id or, without an id, of the client to which the event happens. */
-    public record OnClient(ClientFault fault, OptionalInt client) implements Action {}
+    /**
+     * A fault of the client with this id or, without an id, of the client to which the event happens.
+     *
+     * @param moment for a pause, the share of the usual work after which it begins, from 0 to 1
+     */
+    public record OnClient(ClientFault fault, OptionalInt client, OptionalDouble moment) implements Action {
+        /** Creates a fault without a moment. */
+        public OnClient(ClientFault fault, OptionalInt client) {
+            this(fault, client, OptionalDouble.empty());
+        }
+    }
 
     /** When a fault's turn comes. */
     public sealed interface Start {

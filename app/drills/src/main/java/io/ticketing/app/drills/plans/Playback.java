@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,8 +48,13 @@ final class Playback {
         return ledNanos;
     }
 
+    /** Returns whether the application still runs, on a cluster that can play the rest of the plan. */
     boolean applicationRuns() {
-        return applicationRuns.getAsBoolean();
+        return applicationRuns.getAsBoolean() && !nodes.isBroken();
+    }
+
+    Problem whyEnded() {
+        return nodes.isBroken() ? AppProblem.of("plan.broken") : AppProblem.of("plan.ended");
     }
 
     /** Returns the leader. One that was halted a moment ago has not been missed yet, and does not count. */
@@ -89,6 +95,7 @@ final class Playback {
     boolean await(BooleanSupplier condition, Duration patience) throws IOException, InterruptedException {
         long deadlineNanos = nanos() + patience.toNanos();
         while (true) {
+            nodes.tend();
             end(fault -> fault.isDue(nanos()), active);
             if (condition.getAsBoolean()) {
                 return true;

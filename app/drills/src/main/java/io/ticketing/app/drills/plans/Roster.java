@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.plans;
 
+import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientControl;
 import io.ticketing.app.drills.faults.clients.ClientEvent;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,9 @@ final class Roster {
 
     /** Many applications sleep for up to 30 s after an error. */
     private static final Duration BACK_OFF_PATIENCE = Duration.ofSeconds(35);
+
+    /** Keys that are asked for at random times seldom rest for this many times as long as they ever have. */
+    private static final int IDLE_FACTOR = 3;
 
     /** A node that keeps a request for this long has queued it. */
     private static final long QUEUED_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -93,6 +98,35 @@ final class Roster {
             playback.pass(SETTLING);
             calls.add(callEverybody());
         }
+    }
+
+    /**
+     * Waits until the keys in regular use have been used since this instant, and returns those that were not. It does not
+     * wait for the keys of workers that are missing anyway.
+     */
+    List<PatternUse> awaitKeys(List<PatternUse> used, long sinceNanos) throws IOException, InterruptedException {
+        RollCall last = calls.getLast();
+        List<PatternUse> missing = used.stream()
+                .filter(use -> use.isRegular() && !last.absent().containsAll(use.clients()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        long startNanos = playback.ledNanos();
+        long deadlineNanos = playback.nanos() + Playback.MAX_OUTAGE.toNanos();
+        while (last.hadLeader() && playback.applicationRuns()) {
+            ClientActivity activity = clients.activity();
+            missing.removeIf(use -> use.isInUseSince(sinceNanos, activity));
+            Duration patience = missing.stream()
+                    .map(use -> BACK_OFF_PATIENCE.plus(use.longestIdle().multipliedBy(IDLE_FACTOR)))
+                    .max(Comparator.naturalOrder())
+                    .orElse(Duration.ZERO);
+            if (hasPassed(patience, startNanos)) {
+                return missing;
+            }
+            if (playback.nanos() - deadlineNanos >= patience.toNanos()) {
+                break;
+            }
+            playback.pass(POLL);
+        }
+        return List.of();
     }
 
     private RollCall callEverybody() throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package io.ticketing.app.drills.reports;
 
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.results.DrillVerdict;
+import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.Html;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -11,6 +12,10 @@ import java.util.List;
 
 /** Writes the results of drills as a self-contained HTML page. */
 public final class ReportHtml {
+    private static final double CHART_WIDTH = 900;
+    private static final double CHART_HEIGHT = 160;
+    private static final double CHART_EM = 13;
+
     private final DrillReportFormatter formatter;
     private final Texts texts;
     private final Html html;
@@ -46,11 +51,14 @@ public final class ReportHtml {
     }
 
     private void chart(DrillResult result) {
-        ReportChart chart = new ReportChart(result, formatter);
+        DrawingBuilder builder = new DrawingBuilder(CHART_WIDTH, CHART_HEIGHT, CHART_EM);
+        GrantChart chart = new GrantChart(builder, List.of(result), 1);
+        chart.draw();
+        chart.labelOutage(formatter.millis(result.outageMillis()));
         html.within("figure", () -> {
-            html.drawing(chart.draw());
+            html.drawing(builder.build());
             html.within("figcaption", () -> {
-                html.text("span", texts.text("page.strip", chart.peak()));
+                html.text("span", texts.text("page.strip", GrantChart.peak(result)));
                 html.text("span", markerLegend(result));
             });
         });

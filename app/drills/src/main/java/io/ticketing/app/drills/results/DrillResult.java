@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -61,6 +62,14 @@ public record DrillResult(
     /** Returns all faults, beginning with the one that started the measurement. */
     public List<Injection> faults() {
         return Stream.concat(Stream.of(injection), otherFaults.stream()).toList();
+    }
+
+    /** Returns the period of the outage, to a millisecond, unless it never ended. */
+    public Optional<GrantGap> outage() {
+        return firstGrantMillis.stream()
+                .map(millis -> injection.atNanos() + TimeUnit.MILLISECONDS.toNanos(millis))
+                .mapToObj(endNanos -> new GrantGap(endNanos - Math.round(outageMillis * 1e6), endNanos))
+                .findFirst();
     }
 
     /** Returns the tenths of the measurement in which a fault began. */

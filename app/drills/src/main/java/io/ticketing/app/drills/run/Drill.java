@@ -40,7 +40,7 @@ public final class Drill {
     private final FaultInjector faults;
     private final DrillPlan plan;
     private final Consumer<DrillProgress> progress;
-    private final LeaderLog nodes;
+    private final RoleLog nodes;
     private final RecentGaps gaps = new RecentGaps();
     private volatile DrillPhase phase = DrillPhase.LOAD;
     private volatile Optional<Injection> begun = Optional.empty();
@@ -68,7 +68,7 @@ public final class Drill {
         this.faults = faults;
         this.plan = plan;
         this.progress = progress;
-        this.nodes = new LeaderLog(observers.size());
+        this.nodes = new RoleLog(observers.size());
     }
 
     /**
@@ -130,7 +130,7 @@ public final class Drill {
     public DrillRecord recordOf(DrillResult result, String clusterName) {
         return new DrillRecord(
                 System.currentTimeMillis(),
-                nodes.release(),
+                nodes.version(),
                 DrillRecord.Setup.of(clusterName, observers.size(), plan),
                 false,
                 result);

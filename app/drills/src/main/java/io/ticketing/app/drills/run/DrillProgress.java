@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.run;
 
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.results.GrantGap;
 import java.util.List;
 import java.util.Optional;
 

@@ -33,7 +33,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private final TemporaryCluster processes;
     private final ClusterPlan plan;
     private final LocalFaults faults;
-    private final LeaderLog nodes;
+    private final RoleLog nodes;
     private final LeaderWatch watch;
     private final SteadyLoad load;
     private final ClickLog clicks = new ClickLog();
@@ -50,7 +50,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         this.processes = processes;
         this.plan = processes.cluster().plan();
         this.application = new LabApplication(ApplicationClients.open(plan), clicks);
-        this.nodes = new LeaderLog(plan.size());
+        this.nodes = new RoleLog(plan.size());
         this.faults = new LocalFaults(processes.cluster(), LeadershipTransfers.forPlan(plan)::transferFrom);
         this.watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), nodes);
         DrillRecord.Setup setup = DrillRecord.Setup.of(LocalLab.NAME, plan.size(), SteadyLoad.PLAN);
@@ -59,7 +59,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
                 nodes,
                 result -> results.add(new DrillRecord(
                         System.currentTimeMillis(),
-                        nodes.release(),
+                        nodes.version(),
                         setup,
                         !result.otherFaults().isEmpty(),
                         result)));

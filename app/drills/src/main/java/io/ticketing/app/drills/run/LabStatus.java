@@ -3,6 +3,7 @@ package io.ticketing.app.drills.run;
 import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.results.GrantGap;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;

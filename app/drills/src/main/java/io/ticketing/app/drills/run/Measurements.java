@@ -2,11 +2,12 @@ package io.ticketing.app.drills.run;
 
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.results.DrillResult;
+import io.ticketing.app.drills.results.GrantGap;
+import io.ticketing.app.drills.results.Outages;
 import io.ticketing.history.History;
 import io.ticketing.history.HistoryChecker;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param history the requests and replies to check for violations
  * @param counts the statistics of all operations, which may be more than {@code history} contains
  * @param undoneNanos when the fault was undone, or the end of the drill if it was not
+ * @param leaders the instants at which a node was first seen to lead
  */
 record Measurements(
         History history,
@@ -28,7 +30,7 @@ record Measurements(
         long undoneNanos,
         long endNanos,
         Injection injection,
-        List<LeaderSighting> leaders) {
+        List<Long> leaders) {
     private static final double NANOS_PER_MILLI = 1_000_000.0;
 
     DrillResult result(QueueProbe.Order queue) {
@@ -39,16 +41,16 @@ record Measurements(
         Verdict verdict = HistoryChecker.STRICT.check(history);
         List<Injection> faults =
                 Stream.concat(Stream.of(injection), otherFaults.stream()).toList();
-        OutageCauses causes = new OutageCauses(faults, undoneNanos, endNanos, newLeaders());
+        Outages outages = new Outages(faults, List.of(), newLeaders());
         List<GrantGap> gaps = gapsSinceFault(counts.grants());
-        GrantGap outage = longest(gaps.stream().filter(causes::explainDuringFault));
+        GrantGap outage = longest(gaps.stream().filter(gap -> outages.explainDuringFault(gap, undoneNanos)));
         Map<String, Double> keyOutages = keyOutages();
         return new DrillResult(
                 injection,
                 otherFaults,
                 outage.millis(),
-                recoveryOutage(gaps, causes, outage).millis(),
-                unexplainedPauseMillis(gaps, causes),
+                recoveryOutage(gaps, outages, outage).millis(),
+                unexplainedPauseMillis(gaps, outages),
                 keyOutages,
                 lockedKeys(keyOutages, longest(gaps.stream()).millis()),
                 newLeaderMillis(),
@@ -69,38 +71,37 @@ record Measurements(
         return undoneNanos < endNanos;
     }
 
-    /** The fault's own outage is not counted again if it outlasts the fault, unless the cluster never recovered. */
-    private GrantGap recoveryOutage(List<GrantGap> gaps, OutageCauses causes, GrantGap outage) {
-        return longest(gaps.stream()
-                .filter(causes::explainDuringRecovery)
-                .filter(gap -> !gap.equals(outage) || causes.neverEnded(gap)));
+    private boolean isOfRecovery(GrantGap gap, Outages outages) {
+        return isUndone()
+                && gap.toNanos() > undoneNanos
+                && (outages.explain(gap) || Outages.lastedUntil(gap, endNanos));
     }
 
-    private static OptionalLong unexplainedPauseMillis(List<GrantGap> gaps, OutageCauses causes) {
+    /** The fault's own outage is not counted again if it outlasts the fault, unless the cluster never recovered. */
+    private GrantGap recoveryOutage(List<GrantGap> gaps, Outages outages, GrantGap outage) {
+        return longest(gaps.stream()
+                .filter(gap -> isOfRecovery(gap, outages))
+                .filter(gap -> !gap.equals(outage) || Outages.lastedUntil(gap, endNanos)));
+    }
+
+    private OptionalLong unexplainedPauseMillis(List<GrantGap> gaps, Outages outages) {
         return gaps.stream()
-                .filter(gap -> gap.nanos() > GrantGap.NOTABLE_NANOS)
-                .filter(gap -> !causes.explainDuringFault(gap) && !causes.explainDuringRecovery(gap))
+                .filter(GrantGap::isNotable)
+                .filter(gap -> !outages.explainDuringFault(gap, undoneNanos) && !isOfRecovery(gap, outages))
                 .mapToLong(gap -> Math.round(gap.millis()))
                 .max();
     }
 
     /** Returns the periods without a grant, from the last grant before the fault until the end of the drill. */
     private List<GrantGap> gapsSinceFault(GrantTimestamps grants) {
-        List<GrantGap> gaps = new ArrayList<>();
         long lastNanos = grants.lastUpTo(injection.atNanos(), counts.startNanos());
-        for (long atNanos : grants.after(lastNanos)) {
-            gaps.add(new GrantGap(lastNanos, atNanos));
-            lastNanos = atNanos;
-        }
-        gaps.add(new GrantGap(lastNanos, Math.max(endNanos, lastNanos)));
-        gaps.removeIf(gap -> gap.fromNanos() > endNanos);
-        return gaps;
+        return GrantGap.between(lastNanos, grants.after(lastNanos), endNanos).stream()
+                .filter(gap -> gap.fromNanos() <= endNanos)
+                .toList();
     }
 
-    /** Returns the first of the longest gaps, or a gap of no length if there is none. */
     private GrantGap longest(Stream<GrantGap> gaps) {
-        return gaps.reduce((longest, next) -> next.nanos() > longest.nanos() ? next : longest)
-                .orElseGet(() -> new GrantGap(injection.atNanos(), injection.atNanos()));
+        return GrantGap.longest(gaps).orElseGet(() -> new GrantGap(injection.atNanos(), injection.atNanos()));
     }
 
     private Map<String, Double> keyOutages() {
@@ -128,15 +129,13 @@ record Measurements(
                 .count());
     }
 
-    private List<LeaderSighting> newLeaders() {
-        return leaders.stream()
-                .filter(change -> change.atNanos() > injection.atNanos())
-                .toList();
+    private List<Long> newLeaders() {
+        return leaders.stream().filter(at -> at > injection.atNanos()).toList();
     }
 
     private OptionalLong newLeaderMillis() {
         return newLeaders().stream()
-                .mapToLong(change -> Math.round((change.atNanos() - injection.atNanos()) / NANOS_PER_MILLI))
+                .mapToLong(at -> Math.round((at - injection.atNanos()) / NANOS_PER_MILLI))
                 .findFirst();
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.run;
 
+import io.ticketing.app.drills.results.GrantGap;
 import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
 import java.util.ArrayDeque;

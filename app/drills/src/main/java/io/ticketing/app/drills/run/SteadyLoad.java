@@ -4,6 +4,7 @@ import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.results.DrillPlan;
 import io.ticketing.app.drills.results.DrillResult;
+import io.ticketing.app.drills.results.GrantGap;
 import io.ticketing.app.operations.analysis.TestTraffic;
 import io.ticketing.client.TicketingClient;
 import java.util.List;
@@ -27,7 +28,7 @@ final class SteadyLoad implements AutoCloseable {
     private static final long MAX_MEASUREMENT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final TicketingClient client;
-    private final LeaderLog nodes;
+    private final RoleLog nodes;
     private final Consumer<DrillResult> measured;
     private final ClientSpans spans = new ClientSpans();
     private final RecentGaps gaps = new RecentGaps();
@@ -40,7 +41,7 @@ final class SteadyLoad implements AutoCloseable {
      *
      * @param measured called on another thread with each result
      */
-    SteadyLoad(TicketingClient client, LeaderLog nodes, Consumer<DrillResult> measured) {
+    SteadyLoad(TicketingClient client, RoleLog nodes, Consumer<DrillResult> measured) {
         this.client = client;
         this.nodes = nodes;
         this.measured = measured;

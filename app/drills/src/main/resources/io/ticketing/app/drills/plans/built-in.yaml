@@ -1,5 +1,5 @@
 # The comments say what each fault finds.
-thorough: true   # Afterwards, lose a reply, repeat what has missed, and kill each node.
+thorough: true   # Afterwards, give each pattern of keys its faults and stalls, lose a reply, and kill each node.
 faults:
   # A holder that stalls past its lease, and then writes what it computed before.
   - fault: pause-client
@@ -13,8 +13,6 @@ faults:
   # A client that fails if its release gets no reply.
   - fault: cut-connection
     on: release
-  # A second stall, so that one lucky moment does not let a wrong application pass.
-  - fault: pause-client
   # A client that does not survive a leader which stops answering.
   - fault: pause
     node: leader

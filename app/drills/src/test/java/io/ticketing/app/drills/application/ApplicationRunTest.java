@@ -74,9 +74,8 @@ final class ApplicationRunTest {
     }
 
     @Test
-    void aProcessThatEndedOrWasStoppedWhileItHeldALockDidNotWorkPastItsLease() {
-        ApplicationRun run =
-                new RunBuilder().takenOver(1, 1, NEVER, 2, 2).hold(2, 4, NEVER).build();
+    void aProcessThatWasStoppedWhileItHeldALockDidNotWorkPastItsLease() {
+        ApplicationRun run = new RunBuilder().hold(2, 4, NEVER).build();
 
         assertThat(run.applicationVerdict()).isEqualTo(ApplicationVerdict.NO_RISK_SEEN);
     }

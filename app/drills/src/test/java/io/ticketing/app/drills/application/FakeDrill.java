@@ -10,6 +10,8 @@ import io.ticketing.app.drills.plans.PlanClock;
 import io.ticketing.app.drills.plans.PlanPlayer;
 import io.ticketing.app.drills.plans.PlanReader;
 import io.ticketing.app.drills.plans.PlayedPlan;
+import io.ticketing.app.drills.run.NodeRole;
+import io.ticketing.app.drills.run.RoleSpan;
 import io.ticketing.history.Verdict;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,13 +26,22 @@ import java.util.function.IntPredicate;
 
 /** Plays a plan in virtual time, on three nodes of which the next one takes over when the leader has a fault. */
 final class FakeDrill implements NodeControl, PlanClock {
-    final FakeTraffic traffic = new FakeTraffic();
+    final FakeTraffic traffic;
     final Set<Integer> down = new HashSet<>();
+    final List<NodeAccident> accidents = new ArrayList<>();
     Duration election = Duration.ofSeconds(1);
 
     private final List<RoleSpan> terms = new ArrayList<>();
     private int leader;
     private long electedNanos;
+
+    FakeDrill() {
+        this(new FakeTraffic());
+    }
+
+    FakeDrill(FakeTraffic traffic) {
+        this.traffic = traffic;
+    }
 
     /** Starts a thread in the process with this id. */
     FakeWorker start(int pid, Flaw flaw) {
@@ -53,13 +64,15 @@ final class FakeDrill implements NodeControl, PlanClock {
         PlayedPlan played = new PlanPlayer(plan, 1, this, traffic.control(), this, () -> true, _ -> {}).play();
         endTerm();
         return new ApplicationRun(
-                new ApplicationRun.Setup("plan", plan, 1, "1.2.3"),
+                new ApplicationRun.Setup("plan", plan, 1, "1.2.3", "ticketing drill"),
                 Instant.EPOCH,
                 0,
                 nanos(),
                 played.faults(),
                 played.rollCalls(),
+                played.patterns(),
                 terms,
+                accidents,
                 traffic.control().activity(),
                 new Verdict.Possible(1),
                 new CommandResult("bank", CommandResult.Ending.STOPPED, 0, ""),
@@ -67,7 +80,7 @@ final class FakeDrill implements NodeControl, PlanClock {
     }
 
     private void endTerm() {
-        leader().ifPresent(node -> terms.add(new RoleSpan(node, RoleSpan.NodeRole.LEADER, electedNanos, nanos())));
+        leader().ifPresent(node -> terms.add(new RoleSpan(node, NodeRole.LEADER, electedNanos, nanos())));
     }
 
     @Override
@@ -98,6 +111,11 @@ final class FakeDrill implements NodeControl, PlanClock {
     @Override
     public void undo(Fault fault, int slot) {
         down.remove(slot);
+    }
+
+    @Override
+    public boolean isBroken() {
+        return accidents.stream().anyMatch(accident -> !accident.isRestarted());
     }
 
     @Override

@@ -97,8 +97,8 @@ class MistakeSearchTest {
     @CsvSource({
         "NESTS, 2, PASSED, survived",
         "NESTS, 60, PASSED, survived",
-        "NESTS_WITHOUT_FINALLY, 2, INCOMPLETE, never released it after fault 8 (time-out)",
-        "NESTS_WITHOUT_FINALLY, 60, INCOMPLETE, never released it after fault 8 (time-out)"
+        "NESTS_WITHOUT_FINALLY, 2, INCOMPLETE, '(time-out), although such locks are usually released'",
+        "NESTS_WITHOUT_FINALLY, 60, INCOMPLETE, '(time-out), although such locks are usually released'"
     })
     void anInnerLockTimesOutToo(Flaw flaw, int leaseSeconds, ApplicationVerdict verdict, String text) throws Exception {
         drill.start(1, flaw).useLease(leaseSeconds);

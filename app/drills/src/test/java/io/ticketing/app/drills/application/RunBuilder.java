@@ -13,6 +13,8 @@ import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.NodeChoice;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.app.drills.run.NodeRole;
+import io.ticketing.app.drills.run.RoleSpan;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.history.Verdict;
 import io.ticketing.problem.Problem;
@@ -36,6 +38,7 @@ final class RunBuilder {
 
     private final SortedMap<Integer, Lists> clients = new TreeMap<>();
     private final List<PlayedFault> faults = new ArrayList<>();
+    private final List<NodeAccident> accidents = new ArrayList<>();
     private List<Key> keys = List.of(Key.of("account:1"));
     private CommandResult command = new CommandResult("bank", CommandResult.Ending.STOPPED, 143, "");
     private Optional<CommandResult> check = Optional.empty();
@@ -96,6 +99,11 @@ final class RunBuilder {
         return kill(OptionalInt.of(0), from, to, Optional.empty());
     }
 
+    RunBuilder accident(double at) {
+        accidents.add(new NodeAccident(1, nanos(at), "exited with code 137", "Out of memory", true));
+        return this;
+    }
+
     RunBuilder missedFault() {
         return kill(OptionalInt.empty(), NEVER, NEVER, Optional.of(AppProblem.of("plan.ended")));
     }
@@ -139,14 +147,21 @@ final class RunBuilder {
                 ClientExperience.NONE)));
         long acquires = all.stream().mapToLong(client -> client.waits().size()).sum();
         return new ApplicationRun(
-                new ApplicationRun.Setup("built-in", FaultPlan.of(3, WireVersion.V0_3, List.of()), 7, "1.2.3"),
+                new ApplicationRun.Setup(
+                        "built-in",
+                        FaultPlan.of(3, WireVersion.V0_3, List.of()),
+                        7,
+                        "1.2.3",
+                        "ticketing drill --check 'bank check'"),
                 Instant.EPOCH,
                 0,
                 nanos(20),
                 faults,
                 List.of(),
-                List.of(new RoleSpan(0, RoleSpan.NodeRole.LEADER, 0, nanos(10))),
-                new ClientActivity(all, List.of(), acquires, token, 0),
+                List.of(),
+                List.of(new RoleSpan(0, NodeRole.LEADER, 0, nanos(10))),
+                accidents,
+                new ClientActivity(all, List.of(), acquires, token, 0, Long.MIN_VALUE),
                 history,
                 command,
                 check);

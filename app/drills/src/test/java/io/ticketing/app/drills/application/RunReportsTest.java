@@ -84,6 +84,44 @@ final class RunReportsTest {
     }
 
     @Test
+    void everyFormatOffersTheRunWithoutFaultsAfterAFailedCheck() {
+        assertThat(List.of(RunHtml.of(FAILED), RunJunit.of(FAILED), RunJson.of(FAILED), text(FAILED)))
+                .allMatch(report -> report.contains(" --no-faults --seconds 30 -- bank"));
+        assertThat(text(RunBuilder.withOverlap().check(0, "").build())).doesNotContain("--no-faults");
+        assertThat(text(new RunBuilder().hold(1, 1, 2).check(1, "").build()))
+                .contains("No fault was injected")
+                .doesNotContain("--no-faults");
+    }
+
+    @Test
+    void everyFormatNamesANodeThatFailedByItself() {
+        ApplicationRun run = RunBuilder.withOverlap().accident(6).check(0, "").build();
+
+        assertThat(run.applicationVerdict()).isEqualTo(ApplicationVerdict.PASSED);
+        assertThat(List.of(RunHtml.of(run), RunJunit.of(run), RunJson.of(run), text(run)))
+                .allSatisfy(
+                        report -> assertThat(report).contains("Node n1 exited with code 137 at 6 s", "Out of memory"));
+    }
+
+    @Test
+    void everyLineButTheCommandToPasteIsWrapped() {
+        List<String> lines = RunText.of(FAILED, (text, columns) -> List.of("y", "x".repeat(columns)));
+
+        assertThat(lines)
+                .filteredOn(line -> !line.isEmpty() && !line.endsWith(" y") && !line.equals("y"))
+                .filteredOn(line -> line.length() != RunText.COLUMNS)
+                .containsExactly("  ticketing drill --check 'bank check' --no-faults --seconds 30 -- bank");
+    }
+
+    @Test
+    void aNumberStaysOnTheLineOfItsUnit() {
+        assertThat(RunText.of(FAILED, (text, _) -> List.of(text.split(" ", -1))))
+                .map(String::strip)
+                .contains("1.5 s")
+                .doesNotContain("s");
+    }
+
+    @Test
     void keysAndOutputStayText() throws Exception {
         ApplicationRun run = new RunBuilder()
                 .key("<b>{0}%s")

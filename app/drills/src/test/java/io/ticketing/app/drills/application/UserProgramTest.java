@@ -3,6 +3,7 @@ package io.ticketing.app.drills.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drills.application.CommandResult.Ending;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the programs are scripts for a POSIX shell")
 @Timeout(60)
@@ -55,6 +59,40 @@ class UserProgramTest {
     @Tag("slow")
     void aCheckThatTakesTooLongIsStopped() throws Exception {
         assertThat(UserCheck.run("sleep 600", Map.of(), Duration.ZERO).ending()).isEqualTo(Ending.STOPPED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"./absent verify", " absent", "A=1 B=x absent|cat", "'./absent' x", "absent; true"})
+    void aMissingProgramIsFoundBeforehand(String line) throws Exception {
+        assertThat(UserCheck.missingProgram(line)).get().asString().endsWith("absent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/bin/sh absent",
+                "cd app && ./absent",
+                "if true; then :; fi",
+                "! absent",
+                "(absent)",
+                "$CHECK",
+                "~/absent",
+                "./absent*",
+                "PATH=bin absent",
+                "A=absent",
+                "2>log true",
+                "absent () { true; }; absent",
+                ". ./absent"
+            })
+    void aLineWhoseProgramOnlyTheShellKnowsIsLeftAlone(String line) throws Exception {
+        assertThat(UserCheck.missingProgram(line)).isEmpty();
+    }
+
+    @Test
+    void lookingForTheProgramRunsNothing(@TempDir Path folder) throws Exception {
+        assertThat(UserCheck.missingProgram("eval touch " + folder.resolve("ran")))
+                .isEmpty();
+        assertThat(folder).isEmptyDirectory();
     }
 
     @Test

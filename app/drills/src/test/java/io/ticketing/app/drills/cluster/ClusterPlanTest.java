@@ -11,6 +11,15 @@ import org.junit.jupiter.api.Test;
 
 class ClusterPlanTest {
     @Test
+    void theNodesNumberTheirTokensAsInProductionWhateverTheEnvironmentSays() {
+        ClusterPlan plan = new ClusterPlan(
+                3, List.of(WireVersion.V0_3), 7_000, Path.of("data"), IdentityFingerprint.parse("cd".repeat(32)));
+
+        assertThat(plan.arguments(0)).doesNotContain("--consecutive-tokens");
+        assertThat(NodeProcessLauncher.NOT_INHERITED).contains("TICKETING_CONSECUTIVE_TOKENS");
+    }
+
+    @Test
     void listenerOptionsGoToThePortsOfWire03Only() {
         ClusterPlan plan = new ClusterPlan(
                         3,

@@ -3,6 +3,7 @@ package io.ticketing.app.drills.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -13,8 +14,16 @@ import io.ticketing.server.TicketingServer;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PaymentsStoryTest {
+    @ParameterizedTest
+    @CsvSource({"payment:settle, Team Payments", "refund:batch, Team Payments", "account:alice, Team Ledger"})
+    void eachStuckKeyHasATeamToCall(String key, String team) {
+        assertThat(DemoService.names().ofKey(key)).map(Service::team).contains(team);
+    }
+
     @Test
     void continuesWhenAnotherClientHoldsOneOfItsKeys() {
         try (TicketingServer server = Servers.start();

@@ -101,6 +101,8 @@ class PlanReaderTest {
                     {fault: lose-reply, for: 1s}            | remove "for"
                     {fault: lose-reply, node: 1}            | remove "node"
                     {fault: lose-reply, on: 0th grant}      | third grant of account:*
+                    {fault: end-lease, moment: 90%}         | remove "moment"
+                    {fault: pause-client, moment: 0.9}      | such as 90%
                     {fault: end-lease, on: release}         | cannot start on this event; use
                     """)
     void aMistakeIsReportedWithItsLineAndTheNextStep(String fault, String message) {
@@ -120,5 +122,18 @@ class PlanReaderTest {
     private static List<String> problems(String text) {
         return ((PlanReader.Unreadable) PlanReader.read("plan.yaml", text))
                 .problems().stream().map(Object::toString).toList();
+    }
+
+    @Test
+    void stallsAndTheirMomentsAreWrittenAsTheyWereRead() {
+        String text =
+                "nodes: 3\nwire: 0.3\nthorough: true\nstalls: 40\nfaults:\n  - fault: pause-client\n    moment: 87.5%\n";
+
+        assertThat(PlanWriter.write(((PlanReader.Valid) PlanReader.read("plan", text)).plan()))
+                .isEqualTo(text);
+        assertThat(problems("stalls: 40\nfaults: []"))
+                .singleElement()
+                .asString()
+                .contains("thorough: true");
     }
 }

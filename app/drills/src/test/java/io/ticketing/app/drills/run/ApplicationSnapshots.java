@@ -75,11 +75,13 @@ public final class ApplicationSnapshots {
                 0,
                 isOver || state == InjectedFault.State.ACTIVE ? OptionalLong.of(0) : OptionalLong.empty(),
                 isOver ? OptionalLong.of(0) : OptionalLong.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of(),
+                OptionalLong.empty());
     }
 
     public static ClientActivity activity(List<ClientActivity.Client> clients, InjectedFault... faults) {
-        return new ClientActivity(clients, List.of(faults), clients.size(), 0, 0);
+        return new ClientActivity(clients, List.of(faults), clients.size(), 0, 0, Long.MIN_VALUE);
     }
 
     /** Returns the status of three nodes with two connected clients, after a kill of the leader was clicked. */

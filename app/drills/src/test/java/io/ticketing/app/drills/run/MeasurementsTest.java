@@ -31,7 +31,7 @@ final class MeasurementsTest {
     private static final QueueProbe.Order LOST_QUEUE = new QueueProbe.Order(List.of("owner 1"), List.of());
 
     private final List<Operation> operations = new ArrayList<>();
-    private final List<LeaderSighting> leaders = new ArrayList<>();
+    private final List<Long> leaders = new ArrayList<>();
     private long token;
 
     @Test
@@ -68,7 +68,7 @@ final class MeasurementsTest {
         grantsBetween(900, 1_000);
         grantsBetween(1_300, 4_000);
         grantsBetween(5_600, 10_000);
-        leaders.add(new LeaderSighting(1, 1_280 * MILLI));
+        leaders.add(1_280 * MILLI);
 
         DrillResult result = tenSecondsWith(Fault.SIGKILL, 8_000);
 
@@ -90,7 +90,7 @@ final class MeasurementsTest {
         assertThat(tenSecondsWith(Fault.SLOW_DISK, 8_000, new Injection(Fault.PAUSE, 1, 3_990 * MILLI))
                         .outageMillis())
                 .isEqualTo(700);
-        leaders.add(new LeaderSighting(1, 4_750 * MILLI));
+        leaders.add(4_750 * MILLI);
         assertThat(tenSecondsWith(Fault.SLOW_DISK, 8_000).outageMillis()).isEqualTo(700);
         assertThat(tenSecondsWith(Fault.SLOW_DISK, 8_000).unexplainedPauseMillis())
                 .isEmpty();
@@ -171,8 +171,8 @@ final class MeasurementsTest {
     @Test
     void theNewLeaderIsTheFirstToReportLeadershipAfterTheFault() {
         held("a", 900);
-        leaders.add(new LeaderSighting(0, 100 * MILLI));
-        leaders.add(new LeaderSighting(2, 1_640 * MILLI));
+        leaders.add(100 * MILLI);
+        leaders.add(1_640 * MILLI);
 
         assertThat(resultOfAFaultAt(1_000).newLeaderMillis()).hasValue(640);
     }
@@ -319,7 +319,7 @@ final class MeasurementsTest {
             held("a", at);
         }
 
-        Injection injection = new Injection(Fault.CUT, 0, 1_000 * MILLI);
+        Injection injection = new Injection(Fault.CUT, 0, 1_000 * MILLI).undoneAt(1_450 * MILLI);
         DrillResult result = new Measurements(
                         History.of(operations), counts(), 1_450 * MILLI, 2_000 * MILLI, injection, leaders)
                 .result(LOST_QUEUE);
@@ -347,7 +347,7 @@ final class MeasurementsTest {
                         counts(),
                         1_600 * MILLI,
                         2_000 * MILLI,
-                        new Injection(Fault.CUT, 0, 1_000 * MILLI),
+                        new Injection(Fault.CUT, 0, 1_000 * MILLI).undoneAt(1_600 * MILLI),
                         leaders)
                 .result(LOST_QUEUE);
 

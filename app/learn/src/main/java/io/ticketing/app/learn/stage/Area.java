@@ -25,10 +25,6 @@ record Area(double left, double top, double width, double height) {
         return new Point(left + width / 2, top);
     }
 
-    Point bottomCentre() {
-        return new Point(left + width / 2, bottom());
-    }
-
     Area inset(double sides, double ends) {
         return around(centre(), width - 2 * sides, height - 2 * ends);
     }

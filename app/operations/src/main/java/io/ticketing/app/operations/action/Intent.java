@@ -97,9 +97,6 @@ public sealed interface Intent {
         }
     }
 
-    /** Removes the finished requests from the console's list, except those whose locks are still held. */
-    record ClearRequests() implements Intent {}
-
     /**
      * Compares the keys of the follower that has this observer address with the leader's keys. An empty address ends
      * the comparison.

@@ -140,7 +140,6 @@ public final class IntentRunner implements AutoCloseable {
                 runNow(request, refusalUnlessAt(shown));
             case Intent.Request request -> runNow(request, Optional.empty());
             case Intent.CancelAcquire cancel -> cancel(cancel.requestId());
-            case Intent.ClearRequests _ -> store.dispatch(new Action.RequestsCleared());
             case Intent.ShowReplica show -> store.dispatch(new Action.ReplicaChosen(show.node()));
             case Intent.AcknowledgeDivergences _ -> store.dispatch(new Action.DivergencesAcknowledged());
         }

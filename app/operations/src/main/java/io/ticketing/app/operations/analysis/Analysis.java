@@ -5,9 +5,14 @@ import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
+import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.analysis.statistics.activity.Activity;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTotals;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -15,7 +20,6 @@ import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
@@ -34,13 +38,18 @@ public final class Analysis {
     private final NodeAbsences absences = new NodeAbsences();
     private final AnalysisRequest request;
     private final LongUnaryOperator wallMillis;
-    private final Optional<Insight> insight;
+    private final InsightLimits limits;
+    private final Predicate<Key> keys;
+    private final boolean isOnlyForAlarms;
     private final ThresholdMonitor monitor;
+
+    private Insight insight;
     private Consumer<Alarm> alarmListener = _ -> {};
     private List<Threshold> watched = List.of();
     private Nodes nodes = Nodes.NONE;
     private long evaluatedNanos;
     private boolean areAlarmsSuspended;
+    private boolean isLoadingHistory;
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
 
@@ -50,23 +59,39 @@ public final class Analysis {
      * @param wallMillis converts a monotonic instant to milliseconds since 1970
      */
     public Analysis(AnalysisRequest request, LongUnaryOperator wallMillis) {
-        this(request, wallMillis, Optional.of(InsightLimits.DEFAULT), _ -> true);
+        this(request, wallMillis, InsightLimits.DEFAULT);
     }
 
-    Analysis(
+    Analysis(AnalysisRequest request, LongUnaryOperator wallMillis, InsightLimits limits) {
+        this(request, wallMillis, limits, _ -> true, false);
+    }
+
+    private Analysis(
             AnalysisRequest request,
             LongUnaryOperator wallMillis,
-            Optional<InsightLimits> statistics,
-            Predicate<Key> alarmKeys) {
+            InsightLimits limits,
+            Predicate<Key> keys,
+            boolean isOnlyForAlarms) {
         this.request = request;
         this.wallMillis = wallMillis;
-        this.insight = statistics.map(limits -> new Insight(limits, absences));
-        this.monitor = new ThresholdMonitor(alarmKeys, absences, insight.map(stage -> stage::patterns));
+        this.limits = limits;
+        this.keys = key -> !TestTraffic.isTagged(key) && keys.test(key);
+        this.isOnlyForAlarms = isOnlyForAlarms;
+        this.insight = new Insight(limits, absences, 0);
+        this.monitor = new ThresholdMonitor(absences, isOnlyForAlarms, insight.tracker, insight.account);
     }
 
-    /** Creates an analysis that raises alarms for the selected keys, and saves the cost of statistics and findings. It takes every threshold literally, so it suits only thresholds that the user chose. */
+    /**
+     * Creates an analysis that raises alarms for the selected keys, and saves the cost of statistics and timelines. It
+     * takes every threshold literally, so it suits only thresholds that the user chose.
+     */
     public static Analysis ofAlarms(AnalysisRequest request, LongUnaryOperator wallMillis, Predicate<Key> keys) {
-        return new Analysis(request, wallMillis, Optional.empty(), keys);
+        return new Analysis(request, wallMillis, InsightLimits.DEFAULT.withoutTimelines(), keys, true);
+    }
+
+    /** Creates an analysis for a command, which saves the memory of the timelines that only a window shows. */
+    public static Analysis withoutTimelines(AnalysisRequest request, LongUnaryOperator wallMillis) {
+        return new Analysis(request, wallMillis, InsightLimits.DEFAULT.withoutTimelines());
     }
 
     /** Converts an instant of {@link System#nanoTime} to milliseconds since 1970. */
@@ -81,42 +106,58 @@ public final class Analysis {
 
     /** Applies one update of the store. An update that discards all keys and events starts the analysis afresh. */
     public void accept(ConsoleState state, Changes observed, long nowNanos) {
-        Changes changes = TestTraffic.removeFrom(observed);
+        Changes changes = observed.about(keys);
         if (changes.newServer() && changes.replaceAll()) {
             absences.update(Nodes.NONE, nowNanos);
             evaluatedNanos = nowNanos;
+            insight = new Insight(limits, absences, nowNanos);
+            monitor.restart(insight.tracker, insight.account, nowNanos);
         }
         nodes = state.nodes();
+        followRequest(nowNanos);
+        insight.accept(state, changes, nowNanos);
+        monitor.accept(state, changes, !observed.events().isEmpty());
         advance(nowNanos);
-        insight.ifPresent(stage -> {
-            stage.declare(request.query().declared());
-            stage.accept(state, changes, nowNanos);
-        });
-        monitor.accept(state, changes, nowNanos);
         if (nowNanos - evaluatedNanos >= EVALUATE_EVERY_NANOS) {
             evaluateAlarms(nowNanos);
         }
     }
 
-    private void advance(long nowNanos) {
+    private void followRequest(long nowNanos) {
         absences.update(nodes, nowNanos);
+        insight.account.patterns().declare(request.query().declared());
         if (!watched.equals(request.thresholds())) {
             watched = request.thresholds();
             monitor.watch(watched, moment(nowNanos));
         }
     }
 
+    private void advance(long nowNanos) {
+        insight.advance(isLoadingHistory, nowNanos);
+    }
+
     /** Recomputes {@link #insight} and {@link #alarms} for this instant, which must not be before the last update. */
     public void refresh(long nowNanos) {
-        advance(nowNanos);
-        insight.ifPresent(stage -> snapshot = stage.snapshot(request.query(), nowNanos));
+        Diagnosis diagnosis = diagnosis(nowNanos);
+        if (!isOnlyForAlarms) {
+            snapshot = insight.statistics.snapshot(request.query(), diagnosis, nowNanos);
+        }
         evaluateAlarms(nowNanos);
     }
 
     /** Like {@link #refresh}, but reuses no statistics of the last second. Use it when no later refresh may follow. */
     public void refreshFully(long nowNanos) {
-        insight.ifPresent(stage -> stage.discardCountsBefore(nowNanos));
+        insight.statistics.discardAnswersBefore(nowNanos);
         refresh(nowNanos);
+    }
+
+    /**
+     * Like {@link #refreshFully}, for a time that stands still. The last run of the checks may be seconds old, and no
+     * later one follows, so they run once more at this instant.
+     */
+    public void refreshAtRest(long nowNanos) {
+        insight.engine.makeDueUnlessRunAt(nowNanos);
+        refreshFully(nowNanos);
     }
 
     private void evaluateAlarms(long nowNanos) {
@@ -133,14 +174,34 @@ public final class Analysis {
 
     /** Returns the findings without the alarms. This costs far less than {@link #assess}. */
     public Diagnosis diagnosis(long nowNanos) {
+        followRequest(nowNanos);
         advance(nowNanos);
-        return insight.map(stage -> stage.diagnosis(nowNanos)).orElse(Diagnosis.NONE);
+        return insight.engine.diagnosis();
     }
 
     /** Like {@link #diagnosis}, but runs the checks at once instead of when they are next due. */
     public Diagnosis diagnoseNow(long nowNanos) {
-        insight.ifPresent(Insight::makeChecksDue);
+        insight.engine.makeDue();
         return diagnosis(nowNanos);
+    }
+
+    /** Returns the findings of {@link #assess}, except for the charts of thresholds, at the cost of {@link #diagnosis}. */
+    public Diagnosis diagnosisWithAlarms(long nowNanos) {
+        Diagnosis diagnosis = diagnosis(nowNanos);
+        evaluateAlarms(nowNanos);
+        return ThresholdFindings.add(diagnosis, alarms, Activity.NONE);
+    }
+
+    /** Returns what has been booked for each pattern since this analysis began, in no particular order. */
+    public List<PatternTotals> patternTotals(long nowNanos) {
+        return insight.account.patterns().all().stream()
+                .map(pattern -> PatternTotals.of(pattern, nowNanos))
+                .toList();
+    }
+
+    /** Returns how many events were missed since the first event that was seen. */
+    public long missedEvents() {
+        return insight.tracker.missedEvents();
     }
 
     /** Refreshes the results, and returns what a command reports of them. */
@@ -165,11 +226,14 @@ public final class Analysis {
 
     /** Returns the waiters for this key in queue order, as far as they are known from events. */
     public List<ObservedWaiter> queueOf(Key key) {
-        return insight.map(stage -> stage.queueOf(key)).orElse(List.of());
+        return insight.tracker.queues().of(new Subject.OfKey(key)).stream()
+                .map(Wait::asObserved)
+                .toList();
     }
 
-    void setLoadingHistory(boolean isLoading) {
-        insight.ifPresent(stage -> stage.setLoadingHistory(isLoading));
+    /** Sets whether the server's history is being loaded, in which case problems of earlier times may still be detected. */
+    public void setLoadingHistory(boolean isLoading) {
+        isLoadingHistory = isLoading;
     }
 
     void suspendAlarms(boolean areSuspended) {

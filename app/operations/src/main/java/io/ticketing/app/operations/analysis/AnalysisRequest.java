@@ -33,7 +33,7 @@ public final class AnalysisRequest {
         query = change.apply(query);
     }
 
-    List<Threshold> thresholds() {
+    public List<Threshold> thresholds() {
         return thresholds;
     }
 
@@ -43,6 +43,10 @@ public final class AnalysisRequest {
 
     /** Returns the access through which views change this request and read these results. */
     public InsightSource insightsFrom(Supplier<InsightSnapshot> results) {
+        return insightsFrom(results, () -> {});
+    }
+
+    InsightSource insightsFrom(Supplier<InsightSnapshot> results, Runnable afterQuery) {
         return new InsightSource() {
             @Override
             public InsightSnapshot newest() {
@@ -52,6 +56,7 @@ public final class AnalysisRequest {
             @Override
             public void query(UnaryOperator<InsightQuery> change) {
                 AnalysisRequest.this.query(change);
+                afterQuery.run();
             }
         };
     }

@@ -18,6 +18,7 @@ final class EventBacklog {
     private final int maxEvents;
     private final ArrayDeque<BacklogPart> parts = new ArrayDeque<>();
     private int events;
+    private boolean isWoken;
 
     /** The changes of several state updates merged into one, with the state after the last of them. */
     record Step(ConsoleState state, Changes changes) {}
@@ -67,14 +68,21 @@ final class EventBacklog {
         events = 0;
     }
 
+    /** Ends the present or the next wait in {@link #take}. */
+    synchronized void wake() {
+        isWoken = true;
+        notifyAll();
+    }
+
     /** Removes and returns all queued updates in order. If there are none, waits up to {@code millis} for one. */
     synchronized List<Step> take(long millis) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         long leftNanos = endNanos - System.nanoTime();
-        while (parts.isEmpty() && leftNanos > 0) {
+        while (parts.isEmpty() && !isWoken && leftNanos > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
             leftNanos = endNanos - System.nanoTime();
         }
+        isWoken = false;
         List<Step> taken = new ArrayList<>(parts.size());
         parts.forEach(part -> taken.add(new Step(part.state(), part.changes())));
         parts.clear();

@@ -1,7 +1,7 @@
 package io.ticketing.app.operations.analysis;
 
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.observer.ObservedHolder;
@@ -27,7 +27,7 @@ public record HoldFacts(
         OptionalLong lastRequestNanos,
         long observedSinceNanos) {
     /** Returns the facts for those of the keys that are held. */
-    static Map<Key, HoldFacts> of(List<Key> keys, LockTracker tracker, PatternTracker patterns, long nowNanos) {
+    static Map<Key, HoldFacts> of(List<Key> keys, LockTracker tracker, PatternAccounts patterns, long nowNanos) {
         long sinceNanos = tracker.coverage().unbrokenSinceNanos(nowNanos);
         Map<Key, HoldFacts> facts = new HashMap<>();
         for (Key key : keys) {

@@ -1,30 +1,24 @@
 package io.ticketing.app.operations.analysis;
 
-import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
+import io.ticketing.app.operations.analysis.findings.Observations;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
+import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
-import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
-import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.Tenure;
-import io.ticketing.observer.ObservedWaiter;
-import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
-import io.ticketing.protocol.Key;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stage of an {@link Analysis} that computes statistics and findings. They survive a restart or a change of leader,
- * and are reset only when another server is selected.
+ * The stage of an {@link Analysis} that keeps the account of one server, and computes statistics and findings from it.
+ * They survive a restart or a change of leader.
  *
  * <p>This class has no clock or thread of its own and is not thread-safe. Times are from the local monotonic clock.
  */
@@ -35,35 +29,27 @@ final class Insight {
      */
     private static final int ALWAYS_KEPT_KEYS = 1_000;
 
-    private final InsightLimits limits;
-    private final NodeAbsences absences;
-    private InsightStatistics statistics;
-    private DeclaredKeys declared = DeclaredKeys.NONE;
+    final LockTracker tracker;
+    final Account account;
+    final DiagnosisEngine engine;
+    final Statistics statistics;
+
+    private final long begunNanos;
     private ConsoleState state = ConsoleState.EMPTY;
-    private boolean isLoadingHistory;
-    private long begunNanos;
     private String serverId = "";
     private @Nullable Tenure term;
-    private @Nullable Reported reported;
 
-    /** The number of keys that had a holder according to the server's statistics. */
-    private record Reported(long held, long atNanos) {}
-
-    Insight(InsightLimits limits, NodeAbsences absences) {
-        this.absences = absences;
-        this.limits = limits;
-        this.statistics = new InsightStatistics(limits, absences);
+    Insight(InsightLimits limits, NodeAbsences absences, long nowNanos) {
+        begunNanos = nowNanos;
+        tracker = new LockTracker(limits);
+        account = new Account(tracker, limits);
+        KeysByClient holdings = new KeysByClient(tracker);
+        statistics = new Statistics(tracker, account, holdings, limits);
+        engine = new DiagnosisEngine(new Observations(tracker, holdings, account), absences);
     }
 
-    /**
-     * Applies one update of the console's state, given as the new state and the changes to keys and events. Time
-     * advances only through this method, {@link #diagnosis} and {@link #snapshot}.
-     */
+    /** Applies one update of the console's state, given as the new state and the changes to keys and events. */
     void accept(ConsoleState next, Changes changes, long nowNanos) {
-        if (changes.newServer() && changes.replaceAll()) {
-            reset(nowNanos);
-        }
-        LockTracker tracker = statistics.tracker;
         boolean lackedHistory = lacksHistory(state);
         state = next;
         if (next.nodes().isCluster()) {
@@ -71,27 +57,16 @@ final class Insight {
         } else {
             noteProcess(lackedHistory, nowNanos);
         }
-        tracker.setForcedReleaseTest(this::isOwnForcedRelease);
-        statistics.patterns.setOwnTokens(next.ourTokens());
+        tracker.setForcedReleaseTest(fencingToken -> state.hasForced(fencingToken));
+        account.patterns().setOwnTokens(next.ourTokens());
         tracker.findOutages(next.nodes(), changes, nowNanos);
         tracker.accept(changes, nowNanos);
-        noteTotals(nowNanos);
+        noteKeysLeftOut();
         // A recording begins with several updates at the same instant. The server was already connected before them, so
         // they must not count as a reconnect.
         if (nowNanos != begunNanos || next.link().isLive()) {
             tracker.setConnected(next.link().isLive(), nowNanos);
         }
-        advance(nowNanos);
-    }
-
-    private void reset(long nowNanos) {
-        statistics = new InsightStatistics(limits, absences);
-        statistics.patterns.declare(declared);
-        state = ConsoleState.EMPTY;
-        begunNanos = nowNanos;
-        serverId = "";
-        term = null;
-        reported = null;
     }
 
     private static boolean lacksHistory(ConsoleState state) {
@@ -103,7 +78,7 @@ final class Insight {
             Tenure before = term;
             term = next;
             if (before == null || !before.isSameTermAs(next)) {
-                statistics.tracker.newLeader(
+                tracker.newLeader(
                         NodeState.nameOf(next.slot()), next, before == null || before.slot() != next.slot(), nowNanos);
             }
         });
@@ -112,98 +87,26 @@ final class Insight {
     private void noteProcess(boolean lackedHistory, long nowNanos) {
         Welcome welcome = state.facts().welcome();
         if (!serverId.isEmpty() && state.facts().isWelcomed() && !serverId.equals(welcome.getServerId())) {
-            statistics.tracker.restarted(welcome.getKeepsLocks(), nowNanos);
+            tracker.restarted(welcome.getKeepsLocks(), nowNanos);
         } else if (lackedHistory && state.link().isLive()) {
-            statistics.tracker.skipUnobservedTime(false, nowNanos);
+            tracker.skipUnobservedTime(false, nowNanos);
         }
         serverId = state.facts().isWelcomed() ? welcome.getServerId() : serverId;
     }
 
-    private boolean isOwnForcedRelease(long fencingToken) {
-        for (RequestEntry entry : state.requests()) {
-            if (entry.forces(fencingToken)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Records the key counts that the server itself reports. If a server has very many keys, its history contains only
-     * the contended keys and these counts.
-     */
-    private void noteTotals(long nowNanos) {
-        if (reported != null) {
-            statistics.activity.reportedHeld(reported.held(), reported.atNanos(), nowNanos);
-        }
-        boolean isHeard = state.link().isLive();
-        NodeFigures figures = state.facts().figures();
-        reported = isHeard ? new Reported((long) figures.getHeld() + figures.getExpired(), nowNanos) : null;
-        KeyMirror keys = statistics.tracker.keys();
+    /** If a server has very many keys, its history contains only the contended keys and the number of all. */
+    private void noteKeysLeftOut() {
+        KeyMirror keys = tracker.keys();
         int known = keys.all().size();
-        boolean isPartial = isHeard
+        boolean isPartial = state.link().isLive()
                 && known == keys.contended().size()
                 && state.facts().keysInAll() > Math.max(known, ALWAYS_KEPT_KEYS);
-        statistics.tracker.setKeysLeftOut(isPartial ? state.facts().keysInAll() - known : 0);
-        if (isPartial) {
-            statistics.activity.partialAt(nowNanos);
-        }
+        tracker.setKeysLeftOut(isPartial ? state.facts().keysInAll() - known : 0);
     }
 
-    private void advance(long nowNanos) {
-        statistics.tracker.endStaleEntries(nowNanos);
-        statistics.engine.advance(state, isLoadingHistory, nowNanos);
-    }
-
-    /**
-     * Sets what the table of names says about keys. {@link #snapshot} takes it from its query.
-     */
-    void declare(DeclaredKeys next) {
-        if (!next.equals(declared)) {
-            declared = next;
-            statistics.patterns.declare(next);
-        }
-    }
-
-    /**
-     * Sets whether the server's history is being loaded, in which case problems of earlier times may still be detected.
-     */
-    void setLoadingHistory(boolean isLoading) {
-        isLoadingHistory = isLoading;
-    }
-
-    /** Returns the waiters for this key in queue order, as far as they are known from events. */
-    List<ObservedWaiter> queueOf(Key key) {
-        return statistics.tracker.queues().of(new Subject.OfKey(key)).stream()
-                .map(Wait::asObserved)
-                .toList();
-    }
-
-    /**
-     * Returns the findings, without the alarms of the user's thresholds. This is much cheaper than {@link #snapshot}.
-     */
-    Diagnosis diagnosis(long nowNanos) {
-        advance(nowNanos);
-        return statistics.engine.diagnosis();
-    }
-
-    /** Returns the patterns of the selected server. Another server gets a new instance. */
-    PatternTracker patterns() {
-        return statistics.patterns;
-    }
-
-    void discardCountsBefore(long nanos) {
-        statistics.discardCountsBefore(nanos);
-    }
-
-    void makeChecksDue() {
-        statistics.engine.makeDue();
-    }
-
-    /** Returns the findings and the current statistics that this query selects. */
-    InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
-        declare(query.declared());
-        advance(nowNanos);
-        return statistics.snapshot(query, nowNanos);
+    /** Lets time pass, and runs the checks if they are due. */
+    void advance(boolean isLoadingHistory, long nowNanos) {
+        tracker.endStaleEntries(nowNanos);
+        engine.advance(state, isLoadingHistory, nowNanos);
     }
 }

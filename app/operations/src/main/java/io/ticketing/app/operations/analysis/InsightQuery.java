@@ -10,56 +10,41 @@ import java.util.Optional;
 /**
  * Selects which statistics are computed for the views. Instances are immutable.
  *
- * @param window the time window of the contention statistics and the heat map
+ * @param window the time window of the statistics of keys, patterns and clients, and of the heat map
  * @param focus the key, owner id, connection or host whose timeline is wanted
  * @param selected the key whose queue length over time is wanted
- * @param patternWindow the time window of the statistics for key patterns such as {@code user:*}
  * @param declared what the table of names says about keys
  * @param examined the keys whose {@link HoldFacts} are wanted
  */
 public record InsightQuery(
-        TimeWindow window,
-        Optional<Subject> focus,
-        Optional<Key> selected,
-        TimeWindow patternWindow,
-        DeclaredKeys declared,
-        List<Key> examined) {
-    /** The default query, which is used until a view changes it. */
-    public static final InsightQuery DEFAULT = new InsightQuery(
-            TimeWindow.FIVE_MINUTES,
-            Optional.empty(),
-            Optional.empty(),
-            TimeWindow.FIVE_MINUTES,
-            DeclaredKeys.NONE,
-            List.of());
+        TimeWindow window, Optional<Subject> focus, Optional<Key> selected, DeclaredKeys declared, List<Key> examined) {
 
-    /** Returns this query with another window for the contention statistics and the heat map. */
+    /** The default query, which is used until a view changes it. */
+    public static final InsightQuery DEFAULT =
+            new InsightQuery(TimeWindow.FIVE_MINUTES, Optional.empty(), Optional.empty(), DeclaredKeys.NONE, List.of());
+
+    /** Returns this query with another time window. */
     public InsightQuery withWindow(TimeWindow next) {
-        return new InsightQuery(next, focus, selected, patternWindow, declared, examined);
+        return new InsightQuery(next, focus, selected, declared, examined);
     }
 
     /** Returns a copy that asks for the timeline of another key, owner id, connection or host. */
     public InsightQuery withFocus(Subject next) {
-        return new InsightQuery(window, Optional.of(next), selected, patternWindow, declared, examined);
+        return new InsightQuery(window, Optional.of(next), selected, declared, examined);
     }
 
     /** Returns this query with another selected key, or with none. */
     public InsightQuery withSelected(Optional<Key> next) {
-        return new InsightQuery(window, focus, next, patternWindow, declared, examined);
-    }
-
-    /** Returns a copy with another time window for the statistics of key patterns such as {@code user:*}. */
-    public InsightQuery withPatternWindow(TimeWindow next) {
-        return new InsightQuery(window, focus, selected, next, declared, examined);
+        return new InsightQuery(window, focus, next, declared, examined);
     }
 
     /** Returns a copy that asks for the {@link HoldFacts} of other keys. */
     public InsightQuery withExamined(List<Key> next) {
-        return new InsightQuery(window, focus, selected, patternWindow, declared, next);
+        return new InsightQuery(window, focus, selected, declared, next);
     }
 
     /** Returns this query with another table of names. */
     public InsightQuery withDeclared(DeclaredKeys next) {
-        return new InsightQuery(window, focus, selected, patternWindow, next, examined);
+        return new InsightQuery(window, focus, selected, next, examined);
     }
 }

@@ -13,7 +13,6 @@ import io.ticketing.app.operations.analysis.statistics.contention.ContentionStat
 import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
-import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +29,10 @@ import java.util.Map;
  * @param leftOut what was dropped because of size limits
  * @param heatMap the heat map for the query's window
  * @param queue the average length of the selected key's queue over the last five minutes
- * @param patterns the statistics of each key pattern, such as {@code user:*}, for the query's pattern window, in no
+ * @param patterns the statistics of each key pattern, such as {@code user:*}, for the query's window, in no
  *     particular order
  * @param clients the account of each client, for the same window
- * @param profile what is normal for the selected key
+ * @param selected what is known about the selected key
  * @param holds the facts about the holds of the query's examined keys
  * @param diagnosis the findings, without the alarms of the user's thresholds
  */
@@ -54,7 +53,7 @@ public record InsightSnapshot(
         Series queue,
         List<PatternSummary> patterns,
         List<ClientBalance> clients,
-        KeyProfile profile,
+        KeyFacts selected,
         Map<Key, HoldFacts> holds,
         Diagnosis diagnosis) {
     /** The snapshot before anything has been observed. */
@@ -75,7 +74,7 @@ public record InsightSnapshot(
             Series.NONE,
             List.of(),
             List.of(),
-            KeyProfile.UNKNOWN,
+            KeyFacts.NONE,
             Map.of(),
             Diagnosis.NONE);
 
@@ -98,7 +97,7 @@ public record InsightSnapshot(
                 queue,
                 patterns,
                 clients,
-                profile,
+                selected,
                 holds,
                 diagnosis.interrupted());
     }

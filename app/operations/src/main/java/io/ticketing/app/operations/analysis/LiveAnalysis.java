@@ -2,7 +2,9 @@ package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.Store;
 import java.time.InstantSource;
 import java.util.List;
@@ -10,13 +12,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Runs an {@link Analysis} of a store on its own thread, and publishes the results several times a second. The store's
+ * Runs an {@link Analysis} of a store on its own thread, and publishes the results several times a second, or once while nothing happens. The store's
  * thread only adds its updates to a bounded queue. This class is thread-safe.
  */
 public final class LiveAnalysis implements AutoCloseable {
     private static final int MAX_EVENTS = 50_000;
     private static final int PAUSE_FACTOR = 3;
     private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long RESTING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final AnalysisRequest request = new AnalysisRequest();
@@ -32,6 +35,9 @@ public final class LiveAnalysis implements AutoCloseable {
 
     /** The time that the thread has spent computing, which must not be taken for a sleep of the machine. */
     private long busyNanos;
+
+    private long publishedNanos;
+    private boolean hasNews = true;
 
     /** An analysis, and the updates that have not been applied to it yet. */
     private record Fed(Analysis analysis, EventBacklog backlog) {
@@ -55,7 +61,11 @@ public final class LiveAnalysis implements AutoCloseable {
     }
 
     public InsightSource insights() {
-        return request.insightsFrom(() -> insight);
+        return request.insightsFrom(() -> insight, this::wake);
+    }
+
+    private void wake() {
+        fed.backlog().wake();
     }
 
     public AlarmSource alarms() {
@@ -74,20 +84,23 @@ public final class LiveAnalysis implements AutoCloseable {
 
     /** Continues with an analysis that has seen the server's history and all updates so far. Call it on the store's thread. */
     public void continueWith(Analysis next) {
+        Fed before = fed;
         fed = new Fed(next);
+        before.backlog().wake();
     }
 
     private void run() {
         Analysis analysis = fed.analysis();
-        long dueNanos = nanoTime.getAsLong();
+        long earliestNanos = nanoTime.getAsLong();
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 Fed current = fed;
                 if (!current.analysis().equals(analysis)) {
                     current.analysis().numberAlarmsAfter(analysis);
                     analysis = current.analysis();
+                    hasNews = true;
                 }
-                dueNanos = turn(current, dueNanos);
+                earliestNanos = turn(current, earliestNanos);
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
@@ -98,16 +111,25 @@ public final class LiveAnalysis implements AutoCloseable {
         }
     }
 
-    /** Applies the next updates or publishes the results, and returns when results are next due. */
-    private long turn(Fed current, long dueNanos) throws InterruptedException {
-        long leftMillis = TimeUnit.NANOSECONDS.toMillis(dueNanos - nanoTime.getAsLong());
-        List<EventBacklog.Step> steps = current.backlog().take(leftMillis);
+    /** Applies the next updates or publishes the results, and returns when results may next be published. */
+    private long turn(Fed current, long earliestNanos) throws InterruptedException {
+        List<EventBacklog.Step> steps = current.backlog().take(millisUntilDue(earliestNanos));
         long startNanos = nanoTime.getAsLong();
         current.analysis().suspendAlarms(!sleepDetector.isAwake(startNanos - busyNanos));
-        steps.forEach(step -> current.analysis().accept(step.state(), step.changes(), nanoTime.getAsLong()));
-        long nextNanos = leftMillis > 0 ? dueNanos : publish(current);
+        for (EventBacklog.Step step : steps) {
+            hasNews |=
+                    !step.changes().equals(Changes.NONE) || !step.state().link().isLive();
+            current.analysis().accept(step.state(), step.changes(), nanoTime.getAsLong());
+        }
+        long nextNanos = millisUntilDue(earliestNanos) > 0 ? earliestNanos : publish(current);
         busyNanos += nanoTime.getAsLong() - startNanos;
         return nextNanos;
+    }
+
+    private long millisUntilDue(long earliestNanos) {
+        boolean isResting = !hasNews && insight.query().equals(request.query());
+        long dueNanos = isResting ? Math.max(earliestNanos, publishedNanos + RESTING_INTERVAL_NANOS) : earliestNanos;
+        return TimeUnit.NANOSECONDS.toMillis(dueNanos - nanoTime.getAsLong());
     }
 
     /** If very many keys make the results slow to compute, they are due less often, to leave time for the events. */
@@ -118,6 +140,9 @@ public final class LiveAnalysis implements AutoCloseable {
         analysis.refresh(startNanos);
         alarms = analysis.alarms();
         insight = analysis.insight();
+        publishedNanos = startNanos;
+        // The bars of a timeline grow without any event.
+        hasNews = insight.timeline().spans().stream().anyMatch(span -> span.outcome() == LockSpan.SpanOutcome.LASTS);
         long endNanos = nanoTime.getAsLong();
         return endNanos + Math.clamp(PAUSE_FACTOR * (endNanos - startNanos), MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS);
     }

@@ -1,11 +1,8 @@
 package io.ticketing.app.operations.analysis;
 
-import io.ticketing.app.operations.state.Changes;
 import io.ticketing.protocol.Key;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Random;
-import java.util.function.Predicate;
 
 /**
  * Recognises the traffic of the console's own test clients, which the analysis leaves out. They lock only keys with a
@@ -22,29 +19,8 @@ public final class TestTraffic {
 
     private TestTraffic() {}
 
-    static Changes removeFrom(Changes all) {
-        return new Changes(
-                all.replaceAll(),
-                all.newServer(),
-                without(all.keys(), state -> isTagged(state.key())),
-                without(all.gone(), TestTraffic::isTagged),
-                without(
-                        all.events(),
-                        event -> event.keys().size() == 1
-                                && isTagged(event.keys().getFirst())),
-                all.missedEvents(),
-                all.newSource(),
-                all.resumed());
-    }
-
-    private static <T> List<T> without(List<T> all, Predicate<T> isTest) {
-        return all.stream().anyMatch(isTest)
-                ? all.stream().filter(isTest.negate()).toList()
-                : all;
-    }
-
-    /** The prefix is compared first, so that the keys of a busy server need not be decoded. */
-    private static boolean isTagged(Key key) {
+    /** Returns whether a test client made this key. Most keys of a busy server are ruled out without decoding them. */
+    public static boolean isTagged(Key key) {
         for (int at = 0; at < PREFIX.length(); at++) {
             if (at == key.length() || key.byteAt(at) != PREFIX.charAt(at)) {
                 return false;

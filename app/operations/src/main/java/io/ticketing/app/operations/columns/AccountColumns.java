@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.columns;
 
-import io.ticketing.app.operations.analysis.account.Balance;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
-import io.ticketing.app.operations.analysis.account.Item;
+import io.ticketing.app.operations.analysis.ledger.Balance;
+import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.output.export.Cell;
@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The columns of the account by pattern and by client, in the console, in an export and in the output of {@code keys --by}.
@@ -24,25 +25,34 @@ public final class AccountColumns<R> extends Columns<R> {
     private final Function<R, String> name;
     private final Function<R, Balance> balance;
     private final Function<R, KeyProfile> profile;
+    private final Predicate<R> areHoldsJudged;
     private final List<Figure> figures = new ArrayList<>();
 
-    private AccountColumns(Function<R, String> name, Function<R, Balance> balance, Function<R, KeyProfile> profile) {
+    private AccountColumns(
+            Function<R, String> name,
+            Function<R, Balance> balance,
+            Function<R, KeyProfile> profile,
+            Predicate<R> areHoldsJudged) {
+        this.areHoldsJudged = areHoldsJudged;
         this.name = name;
         this.balance = balance;
         this.profile = profile;
     }
 
     private static AccountColumns<PatternSummary> byPattern() {
-        AccountColumns<PatternSummary> columns =
-                new AccountColumns<>(row -> row.pattern().text(), PatternSummary::balance, PatternSummary::profile);
+        AccountColumns<PatternSummary> columns = new AccountColumns<>(
+                row -> row.pattern().text(), PatternSummary::balance, PatternSummary::profile, _ -> true);
         PatternColumns.addPattern(columns);
         PatternColumns.addUse(columns).essential();
+        columns.shown("VERDICT", 160, (row, _) -> PatternColumns.ALL.verdict(row))
+                .sorted(PatternColumns.BY_VERDICT)
+                .essential();
         columns.add(Figure.REQUESTS, "REQUESTS").essential();
         columns.add(Figure.FAILURES, "FAILURES").essential();
         columns.add(Figure.MEAN_HOLD, "MEAN-HOLD").essential();
-        columns.add(Figure.MEAN_WAIT, "MEAN-WAIT").essential();
-        columns.add(Figure.WAITED, "WAITED").optional();
-        columns.add(Figure.CAUSED, "CAUSED");
+        columns.add(Figure.MEAN_WAIT, "MEAN-WAIT");
+        columns.add(Figure.WAITED, "WAITED");
+        columns.add(Figure.CAUSED, "CAUSED").optional();
         columns.add(Figure.EXPIRIES, "EXPIRED");
         columns.add(Figure.REFUSED_TRIES, "").optional();
         columns.addSummary();
@@ -50,8 +60,8 @@ public final class AccountColumns<R> extends Columns<R> {
     }
 
     private static AccountColumns<ClientBalance> byClient() {
-        AccountColumns<ClientBalance> columns =
-                new AccountColumns<>(ClientBalance::host, ClientBalance::balance, _ -> KeyProfile.UNKNOWN);
+        AccountColumns<ClientBalance> columns = new AccountColumns<>(
+                ClientBalance::host, ClientBalance::balance, _ -> KeyProfile.UNKNOWN, AccountColumns::isInTheWay);
         columns.field("address", row -> Cell.textOrBlank(row.host()))
                 .shown(
                         "address",
@@ -59,8 +69,9 @@ public final class AccountColumns<R> extends Columns<R> {
                         (row, _) -> row.host().isEmpty() ? columns.texts().text("client.unknown") : row.host())
                 .cutInMiddle()
                 .essential()
-                .styled("subject-cell")
                 .printed("CLIENT", -6);
+        // A row does not know the findings, so the console fills this column.
+        columns.shown("FINDING", 130, (_, _) -> "").essential().cutAtEnd();
         columns.add(Figure.CONNECTIONS, "CONNECTIONS");
         columns.add(Figure.REFUSED_CONNECTIONS, "REFUSED").essential();
         columns.add(Figure.REQUESTS, "REQUESTS").essential();
@@ -74,16 +85,28 @@ public final class AccountColumns<R> extends Columns<R> {
         return columns;
     }
 
+    /** The mean hold of a host changes with the mix of its work, so it stands out only if others have waited for it. */
+    private static boolean isInTheWay(ClientBalance row) {
+        return row.balance().recent().get(Item.CAUSED_NANOS) >= TimeUnit.SECONDS.toNanos(1);
+    }
+
     /** Adds a figure and its usual value. With an empty heading, the terminal's table leaves them out. */
     private Column<R> add(Figure figure, String heading) {
         figures.add(figure);
         Column<R> column = field(figure.field(), row -> figure.cell(balance(row).recent()))
-                .shown(figure.name(), 108, (row, _) -> inOneLine(figure, row))
+                .shown(figure.name(), 96, (row, _) -> inOneLine(figure, row))
                 .alignedRight()
-                .withTooltip(_ -> texts().text("figure." + figure))
+                .withTooltip(row -> explanation(figure, balance(row)))
                 .printed(heading, heading.length());
         field(figure.usualField(), row -> balance(row).usual().map(figure::cell).orElse(Cell.NOTHING));
         return column;
+    }
+
+    private String explanation(Figure figure, Balance of) {
+        String meaning = texts().text("figure." + figure);
+        return of.usual().isPresent()
+                ? texts().text("usual.known", figure.usualText(of), meaning)
+                : texts().text("usual.unknown", meaning);
     }
 
     private void addSummary() {
@@ -111,7 +134,9 @@ public final class AccountColumns<R> extends Columns<R> {
     }
 
     public Deviation deviation(Figure figure, R row) {
-        return figure.deviation(balance(row), profile.apply(row));
+        return figure == Figure.MEAN_HOLD && !areHoldsJudged.test(row)
+                ? Deviation.NONE
+                : figure.deviation(balance(row), profile.apply(row));
     }
 
     /** Orders the rows that are worse than usual first, then those that caused the most waiting, and the rest by name. */

@@ -31,7 +31,7 @@ public final class EventColumns extends Columns<EventLine> {
                 .shown("time", isArchived ? 184 : 104, (line, _) -> time(line, isArchived))
                 .styled("mono");
         field("event", line -> new Cell.Text(name(line)))
-                .shown("what", 300, (line, _) -> what(line, formatter))
+                .shown("what", 180, (line, _) -> what(line, formatter))
                 .essential()
                 .cutAtEnd();
         field("row", event(event -> row(event.row())))

@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.columns;
 
-import io.ticketing.app.operations.analysis.account.Balance;
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.account.Tally;
+import io.ticketing.app.operations.analysis.ledger.Balance;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;

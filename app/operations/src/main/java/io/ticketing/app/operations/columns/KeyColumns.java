@@ -34,7 +34,6 @@ public final class KeyColumns extends Columns<ReportedKey> {
                 .sorted(Comparator.comparing(ReportedKey::holding));
         held("fencingToken", (holder, _) -> new Cell.Unsigned(holder.fencingToken()))
                 .shown("TOKEN", 114)
-                .essential()
                 .styled("mono", "figure", "token-cell")
                 .printed("TOKEN", 20)
                 .sorted(byUnsigned(ObservedHolder::fencingToken));
@@ -58,8 +57,9 @@ public final class KeyColumns extends Columns<ReportedKey> {
                 .printed("HOLDER", -21);
         held("granted", (holder, now) -> now.time(holder.grantedNanos()))
                 .shown("SINCE", 72, (key, now) -> ofHolder(key, holder -> Formats.seconds(now - holder.grantedNanos())))
+                .essential()
                 .alignedRight()
-                .sorted(by(ObservedHolder::grantedNanos));
+                .sorted(by(holder -> -holder.grantedNanos()));
         held("leaseMillis", (holder, _) -> new Cell.Whole(holder.leaseMillis()))
                 .shown(
                         "LEASE",
@@ -98,10 +98,10 @@ public final class KeyColumns extends Columns<ReportedKey> {
                 "KEY",
                 "ADDRESS",
                 "TOKEN",
+                "SINCE",
                 "REMAINING",
                 "WAITERS",
                 "LONGEST_WAIT",
-                "SINCE",
                 "STATE",
                 "LEASE",
                 "CHANGED");

@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.columns;
 
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.TerminalFormats;
@@ -16,11 +16,10 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * The columns of the table that compares the leases of each pattern with its holds, in the console, in an
- * export and in the output of {@code keys --patterns}.
+ * The columns that compare the leases of each pattern with its holds, in an export and in the output of
+ * {@code keys --patterns}. The console shows some of them in the details of a pattern.
  */
 public final class PatternColumns extends Columns<PatternSummary> {
-    public static final PatternColumns ALL = new PatternColumns();
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int MAX_CLIENTS = 1_000;
@@ -28,11 +27,16 @@ public final class PatternColumns extends Columns<PatternSummary> {
     /** The sort order of the assessments of a lease's length. Those that call for a different lease come first. */
     private static final List<LeaseFit> BY_URGENCY = List.of(
             LeaseFit.TOO_SHORT,
+            LeaseFit.OVERDUE,
             LeaseFit.TIGHT,
             LeaseFit.NEEDLESSLY_LONG,
             LeaseFit.LEFT_TO_EXPIRE,
             LeaseFit.FITS,
             LeaseFit.UNKNOWN);
+
+    static final Comparator<PatternSummary> BY_VERDICT = Comparator.comparingInt(row -> BY_URGENCY.indexOf(row.fit()));
+
+    public static final PatternColumns ALL = new PatternColumns();
 
     private PatternColumns() {
         addPattern(this);
@@ -40,26 +44,22 @@ public final class PatternColumns extends Columns<PatternSummary> {
         field("clients", row -> new Cell.Whole(row.clients()))
                 .shown("CLIENTS", 58, (row, _) -> count(row.clients()) + (row.clients() >= MAX_CLIENTS ? "+" : ""))
                 .alignedRight()
-                .optional()
                 .printed("CLIENTS", 7);
         field("grants", row -> new Cell.Whole(row.grants()));
         field("grantsPerSecond", row -> new Cell.Fraction(row.grantsPerSecond()))
                 .shown("GRANTS", 68, (row, _) -> rate(row.grantsPerSecond()))
                 .alignedRight()
                 .printed("GRANTS/S", 8);
-        duration("waitP50Millis", "WAIT_P50", PatternColumns::hasWaits, PatternSummary::waitP50)
-                .optional();
+        duration("waitP50Millis", "WAIT_P50", PatternColumns::hasWaits, PatternSummary::waitP50);
         duration("waitP99Millis", "WAIT_P99", PatternColumns::hasWaits, PatternSummary::waitP99);
         field("releases", row -> new Cell.Whole(row.releases()));
         duration("holdP50Millis", "HOLD_P50", row -> row.releases() > 0, PatternSummary::holdP50);
-        duration("holdP99Millis", "HOLD_P99", row -> row.releases() > 0, PatternSummary::holdP99)
-                .essential();
+        duration("holdP99Millis", "HOLD_P99", row -> row.releases() > 0, PatternSummary::holdP99);
         field("longestHoldMillis", row -> row.releases() > 0 ? millis(row.longestHold()) : Cell.NOTHING);
         field("shortestLeaseMillis", row -> leaseCell(row.shortestLease()));
         field("longestLeaseMillis", row -> leaseCell(row.longestLease()))
                 .shown("LEASE", 66, (row, _) -> lease(row))
-                .alignedRight()
-                .essential();
+                .alignedRight();
         field("", row -> new Cell.Text(printedLease(row))).printed("LEASE", 5);
         count("expiries", "EXPIRIES", 62, PatternSummary::expiries).printed("EXPIRED", 7);
         count("lateReleases", "LATE", 48, PatternSummary::lateReleases).printed("LATE", 4);
@@ -70,25 +70,12 @@ public final class PatternColumns extends Columns<PatternSummary> {
                         row -> new Cell.Text(
                                 row.fit().name().toLowerCase(Locale.ROOT).replace('_', '-')))
                 .shown("VERDICT", 186, (row, _) -> verdict(row))
-                .sorted(Comparator.comparingInt(row -> BY_URGENCY.indexOf(row.fit())))
-                .essential()
+                .sorted(BY_VERDICT)
                 .printed("LEASE CHECK", -12);
         field(
                 "suggestedLeaseSeconds",
                 row -> row.suggestedLeaseSeconds() == 0 ? Cell.NOTHING : new Cell.Whole(row.suggestedLeaseSeconds()));
         addUse(this);
-        screenOrder(
-                "PATTERN",
-                "USE",
-                "VERDICT",
-                "LEASE",
-                "HOLD_P50",
-                "HOLD_P99",
-                "EXPIRIES",
-                "LATE",
-                "WAIT_P50",
-                "WAIT_P99",
-                "GRANTS");
     }
 
     static void addPattern(Columns<PatternSummary> columns) {
@@ -116,7 +103,7 @@ public final class PatternColumns extends Columns<PatternSummary> {
 
     /** Returns the text of a key pattern, such as {@code job:*}, escaped for display. */
     public String name(KeyPattern pattern) {
-        return pattern.equals(PatternTracker.OTHERS) ? texts().text("pattern.others") : pattern.shown();
+        return pattern.equals(PatternAccounts.OTHERS) ? texts().text("pattern.others") : pattern.shown();
     }
 
     /**
@@ -155,7 +142,7 @@ public final class PatternColumns extends Columns<PatternSummary> {
         return Math.round(leaseNanos / 1e9);
     }
 
-    private String verdict(PatternSummary row) {
+    String verdict(PatternSummary row) {
         return expiresByDesign(row)
                 ? texts().text("verdict.intended")
                 : texts().text(

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 /** An observer session that keeps its tunnel open until the session is closed. */
 public final class TunnelledSession implements ObserverSession {
     private final SharedTunnel tunnel;
-    private final ObserverSession session;
+    private final ObserverClient session;
+    private volatile boolean isClosed;
 
     /** Starts the session, which takes over the share of the tunnel. */
     public TunnelledSession(
@@ -30,8 +31,18 @@ public final class TunnelledSession implements ObserverSession {
         session.subscribe(subscription);
     }
 
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /** Tries again with these options if the server has refused the session. */
+    void retry(ObserverOptions options) {
+        session.retry(options);
+    }
+
     @Override
     public void close() {
+        isClosed = true;
         try (tunnel) {
             session.close();
         }

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the downloaded history of one node, which consists of several segment files, as a single sequence of recorded
- * updates. The updates use the local clock and the address under which the console knows the node. For a period that no
- * segment covers, the node is reported as lost. This class is not thread-safe.
+ * updates. The updates use the local clock and the address under which the console knows the node. What the console saw itself
+ * stands in for the time before the first segment. For a period that neither covers, the node is reported as lost.
+ * This class is not thread-safe.
  */
 public final class NodeHistory implements AutoCloseable {
     private final HostPort node;
@@ -30,12 +31,26 @@ public final class NodeHistory implements AutoCloseable {
      *
      * @param startNanos an instant no later than the first segment; from then until that segment, the node counts as
      *     having no history
+     * @param seen the updates that the console received from any node, oldest first and none before {@code startNanos}
      */
-    public NodeHistory(HostPort node, List<PastDownload.Segment> segments, long startNanos) {
+    public NodeHistory(HostPort node, List<PastDownload.Segment> segments, long startNanos, List<SignalEntry> seen) {
         this.node = node;
         this.segments = segments.iterator();
         this.lastNanos = startNanos;
         gap();
+        long keptNanos =
+                segments.isEmpty() ? Long.MAX_VALUE : segments.getFirst().startNanos();
+        seen.stream()
+                .filter(entry -> entry.node().equals(node) && entry.atNanos() < keptNanos)
+                .forEach(entry -> add(entry.atNanos(), entry.signal()));
+        // A node that was connected all the time has dropped its oldest history, and events may be missing at the seam.
+        if (!segments.isEmpty() && !isDisconnected(ready.getLast().signal())) {
+            gap();
+        }
+    }
+
+    private static boolean isDisconnected(Signal last) {
+        return last instanceof Signal.Lost || last instanceof Signal.Connecting;
     }
 
     /** Returns the time of the next recorded update, or {@link Long#MAX_VALUE} at the end. */

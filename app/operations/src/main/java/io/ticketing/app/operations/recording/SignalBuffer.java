@@ -11,10 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the current state of the server or cluster that the console is connected to. During a recording, it also
+ * Tracks the current state of the server or cluster that the console is connected to, and remembers how it
+ * came about. During a recording, it also
  * buffers the received updates (keys, events, statistics and connection changes) until they are written. When the
  * buffer overflows, its events are counted as missed and its contents are replaced by the current state. This class is
  * thread-safe.
@@ -24,6 +26,7 @@ public final class SignalBuffer {
     private final int limit;
     private final KnownNodes known = new KnownNodes();
     private final ArrayDeque<SignalEntry> held = new ArrayDeque<>();
+    private final RecentSignals recent;
     private Optional<Target> target = Optional.empty();
     private boolean isHolding;
     private long weight;
@@ -32,11 +35,12 @@ public final class SignalBuffer {
     /**
      * Creates a buffer.
      *
-     * @param limit the maximum number of buffered keys and events
+     * @param limit the maximum number of buffered keys and events, and also of remembered ones
      */
     SignalBuffer(LongSupplier nanoTime, int limit) {
         this.nanoTime = nanoTime;
         this.limit = limit;
+        this.recent = new RecentSignals(known, limit);
     }
 
     /**
@@ -47,6 +51,7 @@ public final class SignalBuffer {
         if (!isTo(next)) {
             target = Optional.of(next);
             known.clear();
+            recent.clear();
             isHolding = false;
         }
     }
@@ -62,8 +67,24 @@ public final class SignalBuffer {
     public synchronized void onSignal(Target from, HostPort node, Signal signal) {
         if (isTo(from)) {
             known.accept(node, signal);
-            hold(new SignalEntry(nanoTime.getAsLong(), node, signal));
+            SignalEntry entry = new SignalEntry(nanoTime.getAsLong(), node, signal);
+            recent.add(entry);
+            hold(entry);
         }
+    }
+
+    /** Returns what the console remembers of this server or cluster, oldest first: an hour at most. */
+    public synchronized List<SignalEntry> remembered(Target server) {
+        return remembers(server) ? recent.all() : List.of();
+    }
+
+    /** Returns the instant at which {@link #remembered} begins, or empty if nothing is remembered. */
+    public synchronized OptionalLong rememberedSinceNanos(Target server) {
+        return remembers(server) ? recent.startNanos() : OptionalLong.empty();
+    }
+
+    private boolean remembers(Target server) {
+        return target.filter(server::isSameServerAs).isPresent();
     }
 
     /** Called when a node's session stops reporting keys. The keys are forgotten, because they would become stale. */
@@ -88,7 +109,7 @@ public final class SignalBuffer {
         }
     }
 
-    private static int weightOf(Signal signal) {
+    static int weightOf(Signal signal) {
         Changes changes = Changes.of(signal);
         return 1
                 + changes.keys().size()

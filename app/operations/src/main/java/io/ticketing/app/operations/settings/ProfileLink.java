@@ -76,14 +76,26 @@ public record ProfileLink(
         boolean isUsual = target.endpoints().stream()
                 .allMatch(node -> node.observer().host().equals(node.client().host())
                         && node.observer().port() == node.client().port() + HostPort.OBSERVER_PORT_OFFSET);
-        return SCHEME + addresses(target)
+        return SCHEME
+                + addresses(target)
                 + (isUsual ? "" : "observer=" + encoded(target.observerText().replace(" ", "")) + "&")
                 + (target.tls() instanceof ClientTls.Off ? "" : "tls=system&")
                 + (target.tunnel() instanceof Tunnel.None
                         ? ""
                         : "via=" + encoded(TunnelIdentity.label(target.tunnel())) + "&")
-                + key.map(named -> "key=" + encoded(named.text()) + "&").orElse("")
-                + "at=" + at.truncatedTo(ChronoUnit.MILLIS);
+                + place(key, at);
+    }
+
+    /** Returns the link to a key at a given time, on the server of another link that names neither. */
+    public static String write(String serverLink, Optional<Key> key, Instant at) {
+        return serverLink.replace(" ", "%20").replace("'", "%27")
+                + (serverLink.contains("?") ? "&" : "?")
+                + place(key, at);
+    }
+
+    private static String place(Optional<Key> key, Instant at) {
+        return key.map(named -> "key=" + encoded(named.text()) + "&").orElse("") + "at="
+                + at.truncatedTo(ChronoUnit.MILLIS);
     }
 
     /**

@@ -77,9 +77,6 @@ public sealed interface Action {
     /** A request has ended with this status. */
     record RequestEnded(long id, RequestStatus status, long nowNanos) implements Action {}
 
-    /** The operator has cleared the list of requests. Running requests and held locks stay in the list. */
-    record RequestsCleared() implements Action {}
-
     /**
      * The operator has chosen a follower, by its observer address, whose keys are to be compared with the leader's. An
      * empty address ends the comparison.

@@ -5,6 +5,7 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The changes to keys and events in one update of the console's state.
@@ -45,6 +46,27 @@ public record Changes(
      */
     public static Changes allGone() {
         return new Changes(true, true, List.of(), List.of(), List.of(), 0, "");
+    }
+
+    /** Returns the part of these changes that concerns some keys. An event concerns them if one of its keys is among them. */
+    public Changes about(Predicate<Key> isWanted) {
+        return new Changes(
+                replaceAll,
+                newServer,
+                only(keys, state -> isWanted.test(state.key())),
+                only(gone, isWanted),
+                only(
+                        events,
+                        event -> event.keys().isEmpty() || event.keys().stream().anyMatch(isWanted)),
+                missedEvents,
+                newSource,
+                resumed);
+    }
+
+    private static <T> List<T> only(List<T> all, Predicate<T> isWanted) {
+        return all.stream().allMatch(isWanted)
+                ? all
+                : all.stream().filter(isWanted).toList();
     }
 
     /** Returns the changes to keys and events that a message from the observer connection contains. */

@@ -302,4 +302,9 @@ public record ConsoleState(
                         target, sandbox, problem, nodes, replica, client, next, requests, earlier, outages, inherited,
                         tenure, undated);
     }
+
+    /** Returns whether this console has force-released the lock with this fencing token, or is doing so. */
+    public boolean hasForced(long fencingToken) {
+        return requests.stream().anyMatch(entry -> entry.forces(fencingToken));
+    }
 }

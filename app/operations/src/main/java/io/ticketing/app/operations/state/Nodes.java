@@ -294,4 +294,12 @@ public record Nodes(
                 Optional.empty(),
                 isLoginOpen);
     }
+
+    /** Returns how many nodes of a cluster do not answer, without those that are still being reached for the first time. */
+    public int missing() {
+        return (int) all().stream()
+                .filter(node -> isCluster() && !node.isReachable() && !node.isBeingReached())
+                .filter(node -> !node.lacksHistory() && !awaitsLogin(node))
+                .count();
+    }
 }

@@ -68,7 +68,6 @@ final class Reducer {
                                 RequestReducer.change(
                                         state.requests(), frame.id(), entry -> entry.withFrame(frame.frame())));
                     case Action.RequestEnded ended -> ended(state, ended);
-                    case Action.RequestsCleared _ -> requests(state, RequestReducer.cleared(state.requests()));
                     case Action.ReplicaChosen chosen -> unchanged(state.withReplica(replica.choose(chosen.node())));
                     case Action.DivergencesAcknowledged _ ->
                         unchanged(state.withNodes(state.nodes()
@@ -158,7 +157,7 @@ final class Reducer {
         }
         boolean areLocksLost = step.changes().newServer() && !serverKeepsLocks;
         List<RequestEntry> known = areLocksLost ? RequestReducer.serverRestarted(before) : before;
-        List<RequestEntry> next = RequestReducer.reconciled(known, step.changes(), keys);
+        List<RequestEntry> next = RequestReducer.reconciled(known, step.changes(), keys, !isLeaderless(step.state()));
         return next.equals(before) ? step : new Step(step.state().withRequests(next), step.changes());
     }
 
@@ -191,14 +190,26 @@ final class Reducer {
                 Changes.allGone());
     }
 
-    /** Ends a request. If no reply came, the keys are read again, because they can reveal the outcome. */
+    /**
+     * Ends a request. If no reply came, the keys are read again, because they can reveal the outcome. Without a leader
+     * they cannot, and the next leader sends its keys anyway.
+     */
     private Step ended(ConsoleState state, Action.RequestEnded ended) {
         List<RequestEntry> next =
                 RequestReducer.ended(state.requests(), ended.id(), ended.status(), ended.nowNanos(), keys);
         boolean unknown = next.stream()
                 .anyMatch(entry -> entry.id() == ended.id() && entry.status() instanceof RequestStatus.Unknown);
         ConsoleState told = state.withRequests(next);
-        return unchanged(unknown ? told.withNodes(told.nodes().readAgain()) : told);
+        return unchanged(
+                unknown && !isLeaderless(told) ? told.withNodes(told.nodes().readAgain()) : told);
+    }
+
+    /** Returns whether the former leader, whose keys are still shown, answers and has no successor. */
+    private static boolean isLeaderless(ConsoleState state) {
+        Nodes nodes = state.nodes();
+        return nodes.isCluster()
+                && nodes.leader().isEmpty()
+                && nodes.source().flatMap(nodes::node).filter(NodeState::isLive).isPresent();
     }
 
     private Step left(ConsoleState state) {

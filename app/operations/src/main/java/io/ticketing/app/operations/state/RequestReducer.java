@@ -39,11 +39,6 @@ final class RequestReducer {
         return List.copyOf(next);
     }
 
-    /** Keeps the held locks, because only their entries tell that they are the console's own. */
-    static List<RequestEntry> cleared(List<RequestEntry> requests) {
-        return requests.stream().filter(RequestEntry::isOpen).toList();
-    }
-
     static List<RequestEntry> running(List<RequestEntry> requests) {
         return requests.stream().filter(RequestEntry::isRunning).toList();
     }
@@ -94,8 +89,13 @@ final class RequestReducer {
                 || status instanceof RequestStatus.NoLongerHeld;
     }
 
-    /** Updates every request whose key is affected by these changes. */
-    static List<RequestEntry> reconciled(List<RequestEntry> requests, Changes changes, KeyMirror keys) {
+    /**
+     * Updates every request whose key is affected by these changes.
+     *
+     * @param areFinal false for the keys of a node without a leader, which may yet commit a request that they do not show
+     */
+    static List<RequestEntry> reconciled(
+            List<RequestEntry> requests, Changes changes, KeyMirror keys, boolean areFinal) {
         Set<Key> asked = requests.stream().map(RequestEntry::key).collect(Collectors.toSet());
         Set<Key> told = changes.replaceAll() ? asked : touched(asked, changes);
         List<ReportedEvent> events = changes.events().stream()
@@ -105,7 +105,7 @@ final class RequestReducer {
             RequestEntry seen = told.contains(entry.key())
                     ? RequestEvidence.byHolder(entry, keys.holder(entry.key()), true)
                     : entry;
-            seen = changes.replaceAll() ? RequestEvidence.bySnapshot(seen, keys.holder(entry.key())) : seen;
+            seen = changes.replaceAll() && areFinal ? RequestEvidence.bySnapshot(seen, keys.holder(entry.key())) : seen;
             for (ReportedEvent event : events) {
                 seen = RequestEvidence.byEvent(seen, event, keys);
             }

@@ -113,6 +113,16 @@ public sealed interface RequestStatus {
         };
     }
 
+    /** Returns whether the request has ended without doing what was asked, or without telling whether it did. */
+    default boolean isFailure() {
+        return switch (this) {
+            case TimedOut _, Busy _, NotCurrent _, Refused _, Unknown _, NotHeld _, StillHeld _, Left _ -> true;
+            case Running _, Granted _, Cancelled _, Released _, NoLongerHeld _ -> false;
+            case Batch batch ->
+                batch.releases().stream().anyMatch(each -> each.status().isFailure());
+        };
+    }
+
     /** Returns whether this is a finished release whose next holder is not yet known. */
     default boolean isIncomplete() {
         return switch (this) {

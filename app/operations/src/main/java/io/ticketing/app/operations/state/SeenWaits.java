@@ -1,11 +1,13 @@
 package io.ticketing.app.operations.state;
 
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -43,6 +45,9 @@ final class SeenWaits {
     /** The tenure's first requests that have ended, which a history that is read later still takes for waiting. */
     private final Set<QueuedRequest> ended = Collections.newSetFromMap(new BoundedMap<>(MAX_ENDED, false));
 
+    /** The newest answers, which may turn out to belong to a tenure that is not known yet. */
+    private final ArrayDeque<SeenWait> answered = new ArrayDeque<>();
+
     private InterruptedWaits interrupted = new InterruptedWaits();
     private News news = new News();
     private @Nullable Tenure tenure;
@@ -76,6 +81,8 @@ final class SeenWaits {
         dropped.keySet().stream().filter(wait -> !wait.isOf(current)).forEach(interrupted::add);
         dropped.clear();
         removeIf(wait -> !wait.isOf(current)).forEach(interrupted::add);
+        answered.forEach(this::settle);
+        answered.clear();
         List.copyOf(open.values()).forEach(wait -> put(resume(wait)));
     }
 
@@ -84,7 +91,9 @@ final class SeenWaits {
             case QUEUED -> queued(new SeenWait(serverId, event, event.atNanos()));
             case GRANTED, TIMED_OUT, BUSY -> {
                 if (event.row() == MatrixRow.A4) {
-                    end(event);
+                    end(event).filter(wait -> !wait.isResumed()).ifPresent(this::keepAnswered);
+                } else if (event.kind() != ObservedEvent.Kind.TIMED_OUT) {
+                    answeredAtOnce(new SeenWait(serverId, event, event.atNanos()));
                 }
             }
             case WAITER_DROPPED -> end(event).ifPresent(wait -> drop(wait, event.atNanos()));
@@ -105,6 +114,24 @@ final class SeenWaits {
         }
         remove(wait.request()).ifPresent(repeated -> dropped.put(repeated, wait.queuedNanos()));
         put(resume(wait));
+    }
+
+    private void answeredAtOnce(SeenWait request) {
+        if (!resume(request).isResumed()) {
+            keepAnswered(request);
+        }
+    }
+
+    private void keepAnswered(SeenWait request) {
+        answered.addLast(request);
+        if (answered.size() > MAX_ENDED) {
+            answered.removeFirst();
+        }
+    }
+
+    /** A repeated request that has been answered ends its interrupted wait, so the client's next one begins a new wait. */
+    private void settle(SeenWait request) {
+        var _ = resume(request);
     }
 
     private SeenWait resume(SeenWait wait) {

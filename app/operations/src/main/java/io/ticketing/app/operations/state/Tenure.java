@@ -11,8 +11,10 @@ import java.util.concurrent.TimeUnit;
  * @param term the leader's term, or 0 for a single server
  * @param sinceNanos the start by the local monotonic clock
  * @param sinceWallMillis the start by the server's wall clock
+ * @param slackNanos how long before that start a request may be dated and still belong to this tenure. A server reads
+ *     the age of its term on one thread and its clock later on another, so a busy one reports too late a start
  */
-public record Tenure(String serverId, int slot, long term, long sinceNanos, long sinceWallMillis) {
+public record Tenure(String serverId, int slot, long term, long sinceNanos, long sinceWallMillis, long slackNanos) {
     /** A client that asks later than this after the start begins a new wait. */
     static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -32,19 +34,36 @@ public record Tenure(String serverId, int slot, long term, long sinceNanos, long
 
     private static Tenure of(ServerFacts facts, int slot, long term, long sinceNanos) {
         long wallMillis = facts.figures().getClock().getWallMillis();
-        return new Tenure(facts.welcome().getServerId(), slot, term, facts.statisticsNanos(), wallMillis)
+        return new Tenure(facts.welcome().getServerId(), slot, term, facts.statisticsNanos(), wallMillis, DELAY_NANOS)
                 .beginningAt(sinceNanos);
     }
 
     private Tenure beginningAt(long nanos) {
         return new Tenure(
-                serverId, slot, term, nanos, sinceWallMillis + TimeUnit.NANOSECONDS.toMillis(nanos - sinceNanos));
+                serverId,
+                slot,
+                term,
+                nanos,
+                sinceWallMillis + TimeUnit.NANOSECONDS.toMillis(nanos - sinceNanos),
+                slackNanos);
     }
 
-    /** Corrects the start of a leader that was elected again at once, and still reports that of its earlier term. */
+    /**
+     * Corrects the start of a leader that was elected again at once, and still reports that of its earlier term. Also
+     * limits the slack to half the time since this node can last have led, so that it does not reach into that term.
+     */
     Tenure after(Tenure earlier, long earlierUntilNanos) {
-        boolean isStale = serverId.equals(earlier.serverId) && sinceNanos + DELAY_NANOS < earlierUntilNanos;
-        return isStale ? beginningAt(earlierUntilNanos) : this;
+        boolean isReelected = serverId.equals(earlier.serverId);
+        Tenure dated =
+                isReelected && sinceNanos + DELAY_NANOS < earlierUntilNanos ? beginningAt(earlierUntilNanos) : this;
+        long pauseNanos = dated.sinceNanos - (isReelected ? earlierUntilNanos : earlier.sinceNanos);
+        return new Tenure(
+                serverId,
+                slot,
+                term,
+                dated.sinceNanos,
+                dated.sinceWallMillis,
+                Math.clamp(pauseNanos / 2, 0, DELAY_NANOS));
     }
 
     boolean isSameAs(Tenure other) {
@@ -64,8 +83,8 @@ public record Tenure(String serverId, int slot, long term, long sinceNanos, long
         long byLocalClock = event.atNanos() - sinceNanos;
         long byServerClock = TimeUnit.MILLISECONDS.toNanos(event.wallMillis() - sinceWallMillis);
         return Math.abs(byServerClock - byLocalClock) < 2 * DELAY_NANOS
-                ? beganAfter(sinceWallMillis, event)
-                : byLocalClock < 0;
+                ? beganAfter(sinceWallMillis - TimeUnit.NANOSECONDS.toMillis(slackNanos), event)
+                : byLocalClock < -slackNanos;
     }
 
     /** Decides the same for a start of which only the wall time is kept, as in an {@link Outage}. */

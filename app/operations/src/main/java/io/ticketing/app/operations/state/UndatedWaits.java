@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * or the leader had started, and nobody saw who waited before. The server's history may know. This class is immutable.
  */
 public final class UndatedWaits {
-    public static final UndatedWaits NONE = of(new Tenure("", NodeState.NO_SLOT, 0, 0, 0), Set.of());
+    public static final UndatedWaits NONE = of(new Tenure("", NodeState.NO_SLOT, 0, 0, 0, 0), Set.of());
 
     private final Tenure tenure;
     private final Optional<Set<Key>> keys;

@@ -59,7 +59,7 @@ class ActivityTest {
         see();
         locks.after(61);
         assertTwoWaitedAllAlong(see());
-        locks.after(1).timeOut("k").timeOut("k");
+        locks.timeOut("k").timeOut("k");
         assertTwoWaitedAllAlong(see());
     }
 
@@ -88,7 +88,7 @@ class ActivityTest {
                         .activity()
                         .held()
                         .values())
-                .endsWith(1.0, NaN, 3.0, NaN, NaN);
+                .endsWith(1.0, NaN, 2.0, NaN, NaN);
     }
 
     @Test
@@ -119,6 +119,20 @@ class ActivityTest {
         locks.hold(1, "k").queue(2, "k").after(12).release("k").after(5);
 
         assertThat(see().activity().waitSeconds().values()).endsWith(NaN, 5.0, 10.0, 12.0, 0.0);
+    }
+
+    @Test
+    void aWaitThatOutlastsAFrozenServerIsUnknownAtFirstAndThenHasNoDip() {
+        locks.hold(1, "k").queue(2, "k");
+        see();
+        locks.after(9);
+        see();
+        insight.link(false, locks.script.now);
+        insight.link(true, locks.after(13).script.now);
+        assertThat(see().activity().waitSeconds().values()).endsWith(5.0, 9.0, NaN, NaN, NaN);
+
+        locks.after(5);
+        assertThat(see().activity().waitSeconds().values()).endsWith(5.0, 10.0, 15.0, 20.0, 25.0, 27.0);
     }
 
     @Test

@@ -76,8 +76,9 @@ class AnalysisTest {
 
         receive(new Signal.Delta(List.of(), List.of(Key.of("k")), 200_000, 1, now));
         reportHeld(200_000, 5);
-        reportHeld(150_000, 5);
         assertThat(insights.insight().leftOut().keys()).isEqualTo(200_000);
+        receive(new Signal.Delta(List.of(), List.of(), 150_000, 2, now));
+        reportHeld(150_000, 5);
 
         receive(new Signal.Delta(List.of(), List.of(), 0, 2, now));
         reportHeld(0, 5);

@@ -31,7 +31,7 @@ class BlockersTest {
                 .queue(3, "b")
                 .after(5);
         List<Blocker> worst = blockers().worst();
-        assertThat(worst).extracting(Blocker::causedNanos).containsExactly((10 + 5 + 10) * SECOND, 20 * SECOND);
+        assertThat(worst).extracting(Blocker::causedNanos).containsExactly((10 + 5 + 10) * SECOND);
         Blocker first = worst.getFirst();
         assertThat(first)
                 .returns(2, Blocker::direct)
@@ -128,7 +128,7 @@ class BlockersTest {
     }
 
     @Test
-    void aBlockerMayWaitInAConvoyWhoseHolderBlocksNothingElse() {
+    void aHolderThatWaitsInAConvoyIsListedUnderIt() {
         locks.hold(8, "slow").queue(9, "slow").hold(1, "hot");
         for (long who = 2; who <= 5; who++) {
             locks.queue(who, "hot");
@@ -139,8 +139,9 @@ class BlockersTest {
         locks.queue(8, "hot").after(1);
 
         assertThat(blockers().worst())
-                .extracting(blocker -> blocker.keys().getFirst().key().text())
-                .containsExactly("hot", "slow");
+                .singleElement()
+                .returns(5, Blocker::direct)
+                .returns(1, Blocker::indirect);
     }
 
     @Test
@@ -226,8 +227,8 @@ class BlockersTest {
         }
         locks.after(1);
         Blockers found = blockers();
-        assertThat(found.worst()).extracting(Blocker::waiting).hasSize(50).containsOnly(1_000);
-        assertThat(found.leftOut()).isEqualTo(951);
+        assertThat(found.worst()).extracting(Blocker::waiting).hasSize(100).containsOnly(1);
+        assertThat(found.leftOut()).isEqualTo(901);
     }
 
     private Blocker worst() {

@@ -159,12 +159,12 @@ class FairnessTest {
         see();
         insight.accept(TestChanges.snapshot(held("k", 5, START + 30 * SECOND, List.of(waiter(2, START)))), script.now);
         script.after(3 * SECOND);
-        assertThat(insight.snapshot(InsightQuery.DEFAULT, script.now).graph().waits())
-                .isEqualTo(1);
+        assertThat(insight.snapshot(InsightQuery.DEFAULT, script.now).graph().links())
+                .hasSize(1);
         insight.accept(TestChanges.delta(held("k", 5, START + 30 * SECOND)), script.now);
         script.after(3 * SECOND);
-        assertThat(insight.snapshot(InsightQuery.DEFAULT, script.now).graph().waits())
-                .isZero();
+        assertThat(insight.snapshot(InsightQuery.DEFAULT, script.now).graph().links())
+                .isEmpty();
     }
 
     private void see() {

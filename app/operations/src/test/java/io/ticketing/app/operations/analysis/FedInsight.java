@@ -9,10 +9,10 @@ import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Computes statistics from keys and events that a test passes in directly. The simulated server is connected unless the
@@ -31,7 +31,7 @@ final class FedInsight {
     }
 
     FedInsight(InsightLimits limits) {
-        analysis = new Analysis(request, _ -> 0, Optional.of(limits), _ -> true);
+        analysis = new Analysis(request, _ -> 0, limits);
         store.dispatch(new Action.TargetChosen(SINGLE, false));
         store.dispatch(new Action.Observed(SINGLE, new Signal.Snapshot(List.of(), 0, 0)));
     }
@@ -66,6 +66,18 @@ final class FedInsight {
             store.dispatch(new Action.Observed(cluster, ClusterObservations.observer(slot), signal));
         }
         accept(Changes.NONE, atNanos);
+    }
+
+    /** Lets a process of the single server with this id answer from the given time on. */
+    void serves(String serverId, long atNanos) {
+        nowNanos = atNanos;
+        store.dispatch(new Action.Observed(
+                SINGLE,
+                new Signal.Connected(
+                        SINGLE.observer(),
+                        Welcome.newBuilder().setServerId(serverId).build())));
+        accept(Changes.NONE, atNanos);
+        link(true, atNanos);
     }
 
     void started(RequestEntry request) {

@@ -30,6 +30,18 @@ public final class InsightFixture {
         return this;
     }
 
+    /** Makes the node with this index the leader of a cluster from the given time on. */
+    public void leads(int slot, long term, long atNanos) {
+        insight.leads(slot, term, atNanos);
+    }
+
+    /** Loses the server at one time, and finds a new process without the old locks at another. */
+    public void restarts(long lostNanos, long backNanos) {
+        insight.serves("old", lostNanos);
+        insight.link(false, lostNanos);
+        insight.serves("new", backNanos);
+    }
+
     /** Applies the events that the test has added to {@code script} since they were last taken. */
     public InsightFixture see(EventScript script) {
         insight.accept(TestChanges.events(script.take()), script.now);

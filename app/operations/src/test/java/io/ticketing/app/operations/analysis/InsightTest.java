@@ -6,13 +6,14 @@ import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.account.Tally;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -39,7 +40,8 @@ class InsightTest {
         ContentionStatistics statistics = key("k");
         assertThat(statistics.handovers()).isEqualTo(1);
         assertThat(statistics.waits()).isEqualTo(1);
-        assertThat(statistics.waitP50()).isCloseTo(400 * MILLI, within(25 * MILLI));
+        assertThat(statistics.waitP50()).as("the first grant came at once").isZero();
+        assertThat(statistics.waitP99()).isCloseTo(400 * MILLI, within(25 * MILLI));
         assertThat(statistics.holdP99()).isCloseTo(500 * MILLI, within(32 * MILLI));
         assertThat(statistics.trend()).containsExactly(1);
     }
@@ -146,15 +148,19 @@ class InsightTest {
     }
 
     @Test
-    void keysBeyondTheLimitEvictTheIdlestAndEvictionsAreCounted() {
+    void beyondTheLimitTheKeysThatSufferMostAreKeptAndTheOthersCounted() {
         FedInsight small = new FedInsight(new InsightLimits(10, 100, 100, 100, 10));
         for (int i = 0; i < 15; i++) {
-            script.timedOut(2, 0, "k" + i);
+            script.timedOut(2, 0, "k" + i).timedOut(2, 0, "k7");
         }
-        script.timedOut(2, 0, "k9");
         small.accept(TestChanges.events(script.take()), script.now);
+
         InsightSnapshot snapshot = small.snapshot(query, script.now);
-        assertThat(snapshot.rows()).hasSize(10);
+        assertThat(snapshot.rows())
+                .hasSize(10)
+                .filteredOn(row -> row.key().equals(Key.of("k7")))
+                .extracting(ContentionStatistics::timeouts)
+                .containsExactly(16L);
         assertThat(snapshot.leftOut().subjects()).isEqualTo(5);
     }
 
@@ -199,12 +205,13 @@ class InsightTest {
     @Test
     void aStateFromBeforeAWaitDoesNotEndIt() {
         EventScript events = new EventScript(100 * SECOND);
-        InsightFixture behind =
-                new InsightFixture().keys(events.now).see(events.after(SECOND).queued(1, "stock"));
+        InsightFixture behind = new InsightFixture()
+                .keys(events.now, Observed.held("stock", 5, events.now + 30 * SECOND))
+                .see(events.after(SECOND).queued(1, "stock"));
 
         assertThat(behind.at(InsightQuery.DEFAULT, events.now + 3 * SECOND)
                         .graph()
-                        .waits())
-                .isEqualTo(1);
+                        .links())
+                .hasSize(1);
     }
 }

@@ -10,7 +10,9 @@ import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.analysis.statistics.timeline.WallClockJump;
+import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
@@ -127,6 +129,35 @@ class TimelineTest {
     }
 
     @Test
+    void aWaitThatANewLeaderEndsHasNotOutlastedItsDeadline() {
+        script.queued(2, "k");
+        see();
+        script.after(603 * SECOND);
+        insight.leads(2, 2, script.now);
+        assertThat(line().spans())
+                .extracting(LockSpan::outcome, LockSpan::toNanos)
+                .containsExactly(tuple(LockSpan.SpanOutcome.NOT_SEEN, START + 600 * SECOND));
+    }
+
+    @Test
+    void aWaitStopsAtItsDeadlineWhileTheServerIsUnreachableAndStillGetsItsOutcome() {
+        script.queued(2, "k");
+        see();
+        insight.link(false, script.now);
+        var meanwhile = script.after(SECOND).dropped(2, 1_000, "k").take();
+        script.after(700 * SECOND);
+        assertThat(line().spans())
+                .extracting(LockSpan::outcome, LockSpan::toNanos)
+                .containsExactly(tuple(LockSpan.SpanOutcome.NOT_SEEN, START + 600 * SECOND));
+
+        insight.link(true, script.now);
+        insight.accept(TestChanges.events(meanwhile), script.now);
+        assertThat(line().spans())
+                .extracting(LockSpan::outcome, LockSpan::toNanos)
+                .containsExactly(tuple(LockSpan.SpanOutcome.DROPPED, START + SECOND));
+    }
+
+    @Test
     void aHoldWhoseEndWasMissedEndsWhenTheStateShowsThatItIsOver() {
         script.granted(1, 5, "k");
         see();
@@ -157,6 +188,19 @@ class TimelineTest {
                 .extracting(LockSpan::outcome)
                 .containsExactly(
                         LockSpan.SpanOutcome.RELEASED, LockSpan.SpanOutcome.GRANTED, LockSpan.SpanOutcome.RELEASED);
+    }
+
+    @Test
+    void aLongHoldWaitsForItsEndEventIfTheKeysStateIsAhead() {
+        ScriptedLocks locks = new ScriptedLocks(START).hold(1, "k");
+        insight.accept(TestChanges.snapshot(locks.keys()), START);
+        insight.accept(TestChanges.events(0, locks.script.take()), START);
+        script.after(4 * SECOND);
+        insight.accept(new Changes(false, false, List.of(), List.of(Key.of("k")), List.of(), 0, ""), script.now);
+        assertThat(line().spans()).extracting(LockSpan::outcome).containsExactly(LockSpan.SpanOutcome.LASTS);
+
+        insight.accept(TestChanges.events(0, locks.after(4).release("k").script.take()), script.now);
+        assertThat(line().spans()).extracting(LockSpan::outcome).containsExactly(LockSpan.SpanOutcome.RELEASED);
     }
 
     @Test

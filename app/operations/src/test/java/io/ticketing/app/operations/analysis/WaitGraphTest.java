@@ -189,8 +189,7 @@ class WaitGraphTest {
         WaitGraph graph = graph();
         assertThat(graph.cycles()).singleElement().satisfies(cycle -> assertThat(cycle.links())
                 .hasSize(3));
-        assertThat(graph.links()).hasSize(400);
-        assertThat(graph.leftOut()).isEqualTo(103);
+        assertThat(graph.links()).hasSize(503);
     }
 
     @Test

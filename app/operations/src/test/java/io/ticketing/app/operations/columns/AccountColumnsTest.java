@@ -3,10 +3,10 @@ package io.ticketing.app.operations.columns;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.operations.analysis.account.Balance;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.account.Tally;
+import io.ticketing.app.operations.analysis.ledger.Balance;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import java.util.List;
@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AccountColumnsTest {
     private final AccountColumns<ClientBalance> columns = AccountColumns.BY_CLIENT;
@@ -39,6 +41,18 @@ class AccountColumnsTest {
                 .containsEntry("failures", 12L)
                 .containsEntry("usualFailures", 1L)
                 .containsEntry("unusual", List.of("failures"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"179, NONE", "1000, WORSE"})
+    void theLongerHoldsOfAHostStandOutOnlyIfOthersWaitForThem(long causedMillis, Deviation expected) {
+        Tally recent = Tally.of(Map.of(
+                Item.RELEASES, 10L, Item.HELD_NANOS, 27 * SECOND, Item.CAUSED_NANOS, causedMillis * SECOND / 1_000));
+        Tally usual = Tally.of(Map.of(Item.RELEASES, 10L, Item.HELD_NANOS, 2 * SECOND));
+
+        assertThat(columns.deviation(
+                        Figure.MEAN_HOLD, new ClientBalance("web", new Balance(recent, Optional.of(usual)))))
+                .isEqualTo(expected);
     }
 
     @Test

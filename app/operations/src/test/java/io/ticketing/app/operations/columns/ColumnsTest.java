@@ -39,7 +39,7 @@ class ColumnsTest {
         assertThat(KeyColumns.ALL.onScreen())
                 .extracting(Column::id)
                 .containsExactly(
-                        "KEY ADDRESS TOKEN REMAINING WAITERS LONGEST_WAIT SINCE STATE LEASE CHANGED OWNER CONNECTION"
+                        "KEY ADDRESS TOKEN SINCE REMAINING WAITERS LONGEST_WAIT STATE LEASE CHANGED OWNER CONNECTION"
                                 .split(" "));
     }
 

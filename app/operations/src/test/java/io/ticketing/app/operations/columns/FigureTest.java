@@ -2,9 +2,9 @@ package io.ticketing.app.operations.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.operations.analysis.account.Balance;
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.account.Tally;
+import io.ticketing.app.operations.analysis.ledger.Balance;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;

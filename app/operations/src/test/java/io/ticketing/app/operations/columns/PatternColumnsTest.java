@@ -2,7 +2,7 @@ package io.ticketing.app.operations.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.operations.analysis.account.Balance;
+import io.ticketing.app.operations.analysis.ledger.Balance;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
@@ -20,6 +20,7 @@ class PatternColumnsTest {
 
         assertThat(PatternColumns.lease(new PatternSummary(
                         new KeyPattern("job:*"),
+                        0,
                         0,
                         0,
                         0,

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.PastDownload;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
@@ -72,8 +73,12 @@ class NodeHistoryTest {
     }
 
     private static List<Signal> read(PastDownload.Segment... segments) throws IOException {
+        return read(List.of(), segments);
+    }
+
+    private static List<Signal> read(List<SignalEntry> seen, PastDownload.Segment... segments) throws IOException {
         List<SignalEntry> entries = new ArrayList<>();
-        try (NodeHistory history = new NodeHistory(NODE, List.of(segments), 0)) {
+        try (NodeHistory history = new NodeHistory(NODE, List.of(segments), 0, seen)) {
             while (history.nextNanos() != Long.MAX_VALUE) {
                 entries.add(history.take());
             }
@@ -96,5 +101,20 @@ class NodeHistoryTest {
     @Test
     void damageIsAGapUntilTheNextSegment() throws IOException {
         assertThat(read(segment(0, true), segment(2, false))).containsSequence(all(1_000), gap(1_000), all(1_002));
+    }
+
+    @Test
+    void whatTheConsoleSawStandsInForTheHistoryThatARestartHasLost() throws IOException {
+        Signal died = new Signal.Lost(NODE, Problem.verbatim("Closed."), 30);
+        List<SignalEntry> seen = List.of(
+                new SignalEntry(10, NODE, all(10)),
+                new SignalEntry(20, new HostPort("db8", 5325), all(20)),
+                new SignalEntry(30, NODE, died),
+                new SignalEntry(1_001, NODE, all(1_001)));
+
+        assertThat(read(seen, segment(0, false)))
+                .containsExactly(gap(0), all(10), died, all(1_000), delta(1_001), delta(1_002));
+        assertThat(read(seen)).containsExactly(gap(0), all(10), died, all(1_001));
+        assertThat(read(seen.subList(0, 1), segment(0, false))).startsWith(gap(0), all(10), gap(10), all(1_000));
     }
 }

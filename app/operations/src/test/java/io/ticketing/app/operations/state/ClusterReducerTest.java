@@ -375,6 +375,24 @@ class ClusterReducerTest {
     }
 
     @Test
+    void withoutALeaderTheOutcomeOfALostReleaseStaysUnknown() {
+        clusterLedBy(0);
+        observe(0, snapshot(held("k", 5, now + 60 * SECOND)));
+        reduce(new Action.RequestStarted(
+                RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, Key.of("k"), 5, "", now)));
+        figures(0, follows(-1, 5, 10));
+        int generation = state.nodes().snapshotGeneration();
+
+        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown(Problem.verbatim("no leader")), now));
+        observe(0, snapshot(held("k", 5, now + 60 * SECOND)));
+
+        assertThat(status()).isInstanceOf(RequestStatus.Unknown.class);
+        assertThat(state.nodes().snapshotGeneration())
+                .as("nothing is read again")
+                .isEqualTo(generation);
+    }
+
+    @Test
     void aNodeStartedAnewForgetsNoLockOfItsCluster() {
         clusterLedBy(0);
         startAcquire();

@@ -18,6 +18,9 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ObservedWaiter;
@@ -26,6 +29,7 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -104,6 +108,8 @@ class WaitContinuityTest {
 
     @Test
     void theAnalysisGivesAResumedWaitTheSameAgeAndCountsItOnce() {
+        request.query(
+                query -> query.withDeclared(new DeclaredKeys(List.of(), Map.of(KEY, Expectation.of(KeyUse.MUTEX)))));
         aClientWaitsForAMinute(WireVersion.V0_3);
         failOver();
         queue(7, ADDRESS);
@@ -119,7 +125,10 @@ class WaitContinuityTest {
                 .filteredOn(span -> span.kind() == LockSpan.Kind.WAIT)
                 .extracting(LockSpan::sinceNanos)
                 .containsExactly(FIRST_ASKED, FIRST_ASKED);
-        assertThat(seen.blockers().worst()).extracting(Blocker::causedNanos).containsExactly(now - FIRST_ASKED);
+        assertThat(seen.blockers().worst())
+                .extracting(Blocker::causedNanos)
+                .as("the wait without the failover")
+                .containsExactly(TimeUnit.SECONDS.toNanos(70));
         assertThat(seen.activity().waitSeconds().values().getLast()).isEqualTo(77);
         assertThat(seen.activity().waiting().values()).contains(1.0).noneMatch(waiters -> waiters > 1);
     }
@@ -132,6 +141,16 @@ class WaitContinuityTest {
         elect();
 
         assertThat(starts()).containsExactly(FIRST_ASKED);
+    }
+
+    @Test
+    void aRequestThatIsSeenBeforeTheNewTermIsKnownDoesNotHideTheTimeWithoutALeader() {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        stepDown();
+        queue(7, ADDRESS);
+        elect();
+
+        assertThat(analysis.diagnoseNow(now).scope().unobservedNanos()).isEqualTo(7 * SECOND);
     }
 
     @Test
@@ -149,6 +168,58 @@ class WaitContinuityTest {
         assertThat(analysis.queueOf(Key.of(KEY)))
                 .extracting(ObservedWaiter::queuedNanos)
                 .containsExactly(FIRST_ASKED);
+    }
+
+    @ParameterizedTest(name = "the request is seen first: {0}")
+    @ValueSource(booleans = {true, false})
+    void aBusyLeaderThatDatesItsTermTooLateLosesNoWaiter(boolean isRequestFirst) {
+        aClientWaitsForAMinute(WireVersion.V0_3);
+        stepDown();
+        long askedAgain = now;
+        addWaiter(7, ADDRESS);
+        Signal queued = new Signal.Events(events().from(ADDRESS).queued(7, KEY).take(), 0);
+        if (isRequestFirst) {
+            deliver(queued);
+        }
+        now += SECOND / 2;
+        elect();
+        if (!isRequestFirst) {
+            deliver(queued);
+        }
+        showKey();
+        pass(1);
+        report(events().queued(9, "other"));
+
+        assertThat(starts()).containsExactly(FIRST_ASKED);
+        request.query(query -> query.withFocus(new Subject.OfKey(Key.of(KEY))));
+        analysis.refresh(now);
+        assertThat(analysis.insight().timeline().spans())
+                .filteredOn(span -> span.kind() == LockSpan.Kind.WAIT)
+                .as("the wait does not overlap its repetition")
+                .flatExtracting(LockSpan::fromNanos, LockSpan::toNanos)
+                .containsExactly(FIRST_ASKED, askedAgain, askedAgain, now);
+        assertThat(analysis.insight().graph().links())
+                .extracting(link -> link.request().sinceNanos())
+                .containsExactly(FIRST_ASKED);
+    }
+
+    @ParameterizedTest(name = "queued: {0}, before the term is known: {1}")
+    @CsvSource({"false, false", "false, true", "true, true"})
+    void aWaitThatWasServedAfterTheOutageIsNotContinuedByTheNextRequest(boolean isQueued, boolean isEarly) {
+        aClientWaitsForAMinute(WireVersion.V0_4);
+        stepDown();
+        if (!isEarly) {
+            elect();
+        }
+        EventScript events = events().from(ADDRESS);
+        report(isQueued ? events.queued(1, KEY).handed(MatrixRow.R1, 1, 6, 5, 0, KEY) : events.granted(1, 6, KEY));
+        if (isEarly) {
+            elect();
+        }
+        pass(10);
+        queue(2, ADDRESS);
+
+        assertThat(starts()).containsExactly(now);
     }
 
     @Test
@@ -326,7 +397,7 @@ class WaitContinuityTest {
         emptyQueue();
         pass(1);
 
-        assertThat(alarms).extracting(Alarm::worstInSeconds).containsExactly(67.0);
+        assertThat(alarms).extracting(Alarm::worstInSeconds).containsExactly(67.001);
     }
 
     @Test

@@ -216,6 +216,11 @@ public final class ServerOption extends CommandPart {
         return given.isNone() ? saved().map(SavedServer::clientToken).orElse(given) : given;
     }
 
+    /** Returns the observer token that its file or variable has now, if any. It never asks the user. */
+    public Optional<ObserverToken> currentObserverToken() {
+        return tokens.currentObserverToken();
+    }
+
     private ObserverToken observerToken() {
         ObserverToken given = tokens.observerToken();
         return given.isNone() ? saved().map(SavedServer::observerToken).orElse(given) : given;
@@ -227,6 +232,13 @@ public final class ServerOption extends CommandPart {
      * to different servers.
      */
     public Target observedTarget() {
+        Target observed = onlyObservedTarget();
+        checkPorts(observed);
+        return observed;
+    }
+
+    /** Does the same as {@link #observedTarget}, but skips the check of the ports, which may send a request. */
+    public Target onlyObservedTarget() {
         Target target = target();
         List<Endpoint> endpoints = observer == null ? target.endpoints() : List.of(observedAt(observer));
         Target wanted = new Target(
@@ -242,7 +254,6 @@ public final class ServerOption extends CommandPart {
                 .map(found -> found.toObserve(wanted))
                 .orElse(wanted);
         tunnel.openToObservers(observed.tunnel(), observed.observers());
-        checkPorts(observed);
         return observed;
     }
 

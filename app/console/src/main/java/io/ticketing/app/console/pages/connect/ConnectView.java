@@ -6,18 +6,17 @@ import io.ticketing.app.console.kit.Card;
 import io.ticketing.app.console.kit.Focus;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.pages.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.console.status.LinkFormatter;
 import io.ticketing.app.operations.action.Intent;
-import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Link;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -28,18 +27,17 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/** Lets the user choose a saved server or type an address, and shows the status of the connection. */
+/** The form for one server, with the status of the connection. The start page lists the saved servers. */
 public final class ConnectView extends BorderPane implements View {
-    private static final double MAX_LIST_SHARE = 0.4;
-
     private final Texts texts = Texts.forPackageOf(ConnectView.class);
     private final LinkFormatter formatter = new LinkFormatter();
     private final ConnectViewModel model;
     private final Consumer<Intent> intents;
     private final ServerFields fields;
 
-    private final SavedServers saved;
+    private final Label saved = Labels.note("connect-saved", "status-good");
     private final Button tryNow = new Button(texts.text("try.now"));
     private final Label server = Labels.paragraph("");
     private final Label link = Labels.paragraph("");
@@ -51,24 +49,19 @@ public final class ConnectView extends BorderPane implements View {
      * Creates the view.
      *
      * @param intents receives the user's requests to connect and disconnect
-     * @param worker reads and writes files
-     * @param fx runs tasks on the JavaFX thread
+     * @param showSaved opens the list of saved servers
      */
-    public ConnectView(ConnectViewModel model, Consumer<Intent> intents, Executor worker, Executor fx) {
+    public ConnectView(ConnectViewModel model, Consumer<Intent> intents, Runnable showSaved) {
         this.model = model;
         this.intents = intents;
         this.fields = new ServerFields(texts, model);
 
-        this.saved = new SavedServers(texts, model, this::show, this::open);
         getStyleClass().add("connect-view");
-        ProfileFilesPane files = new ProfileFilesPane(texts, model, worker, fx);
-        saved.getChildren().add(files);
         setTop(new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
-                Buttons.of("connect-new", texts.text("new"), MaterialDesignP.PLUS, this::showNewServer)));
-        // With large text, the list would otherwise take half of the window.
-        saved.maxWidthProperty().bind(widthProperty().multiply(MAX_LIST_SHARE));
-        setLeft(saved);
+                Buttons.of("connect-new", texts.text("new"), MaterialDesignP.PLUS, this::showNewServer),
+                Buttons.of("connect-list", texts.text("saved"), MaterialDesignS.SERVER, showSaved)));
+        sceneProperty().addListener((_, _, _) -> clearSavedNote());
         setCenter(form());
         model.promptProperty().addListener((_, _, now) -> {
             if (now instanceof Prompt.TokensWanted wanted) {
@@ -77,7 +70,6 @@ public final class ConnectView extends BorderPane implements View {
                 askForTokensOf(notFound.server());
             } else if (now instanceof Prompt.ConfirmTunnel question && question.isFromLink()) {
                 // The user may have to log in under another name, or may want to save the server.
-                saved.clearSelection();
                 show(question.server());
             }
         });
@@ -125,11 +117,21 @@ public final class ConnectView extends BorderPane implements View {
         connect.setDefaultButton(true);
         Button test = Buttons.of(
                 "connect-test", texts.text("test"), () -> fields.profile().ifPresent(model::test));
-        Button save = Buttons.of("connect-save", texts.text("save"), () -> fields.profile()
-                .ifPresent(profile -> model.save(profile, model.typedTokens().take())));
+        Button save = Buttons.of(
+                "connect-save", texts.text("save"), () -> fields.profile().ifPresent(this::save));
         List.of(connect, test, save).forEach(button -> button.disableProperty()
                 .bind(fields.completeProperty().not()));
-        return new Card(fields.addressPart(connect), new FlowPane(8, 4, test, save));
+        return new Card(fields.addressPart(connect), new FlowPane(8, 4, test, save), saved);
+    }
+
+    private void save(Profile profile) {
+        model.save(profile, model.typedTokens().take());
+        Retranslation.bind(saved.textProperty(), () -> texts.text("saved.done", profile.name()));
+    }
+
+    private void clearSavedNote() {
+        saved.textProperty().unbind();
+        saved.setText("");
     }
 
     private void focusFirstField() {
@@ -141,22 +143,34 @@ public final class ConnectView extends BorderPane implements View {
         }
     }
 
-    private void showNewServer() {
+    /** Empties the form. */
+    public void showNewServer() {
+        showUnsaved(FormContent.BLANK);
+    }
+
+    /** Fills the form with the settings of a saved server, so that only another address has to be typed. */
+    public void showCopyOf(Profile original) {
+        showUnsaved(FormContent.copyOf(original));
+    }
+
+    /** Fills the form with a saved server, which the next save updates. */
+    public void edit(Profile profile) {
         model.cancel();
-        saved.clearSelection();
+        show(profile);
+    }
+
+    private void showUnsaved(Profile content) {
+        model.cancel();
         model.edit(null);
-        fields.show(FormContent.BLANK);
+        clearSavedNote();
+        fields.show(content);
         fields.askForAddress();
     }
 
     private void show(Profile profile) {
         model.edit(profile);
+        clearSavedNote();
         fields.show(profile);
-    }
-
-    private void open(Profile profile) {
-        show(profile);
-        model.connect(profile, Tokens.NONE);
     }
 
     private Node connectionCard() {

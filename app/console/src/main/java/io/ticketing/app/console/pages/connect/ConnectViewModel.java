@@ -70,9 +70,6 @@ public final class ConnectViewModel {
         /** The server requires tokens, and none are stored. */
         record TokensWanted(Profile server) implements Prompt {}
 
-        /** The user must confirm that this server is to be forgotten, which cannot be undone. */
-        record ConfirmForget(Profile server) implements Prompt {}
-
         /**
          * The user must confirm a tunnel that came from an import or a link. Nothing has been started.
          *
@@ -427,21 +424,9 @@ public final class ConnectViewModel {
         });
     }
 
-    /** Asks for confirmation before a server is forgotten, so that an accidental key press cannot delete it. */
-    void askToForget(Profile profile) {
+    /** Forgets a saved server and deletes its stored tokens, which cannot be undone. */
+    public void forget(Profile profile) {
         cancel();
-        prompt.set(new Prompt.ConfirmForget(profile));
-    }
-
-    /** Forgets the server that the prompt asked about, and deletes its stored tokens. */
-    void forget() {
-        if (prompt.get() instanceof Prompt.ConfirmForget(Profile server)) {
-            cancel();
-            forget(server);
-        }
-    }
-
-    private void forget(Profile profile) {
         change(now -> now.without(profile.id()));
         if (profile.tokens().isStored()) {
             runAndReportProblem(() -> tokenStore.delete(profile.tokens(), profile.id()), Prompt.TokensNotDeleted::new);

@@ -44,6 +44,19 @@ final class FormContent {
                 null);
     }
 
+    /** Returns a saved server's settings without those that belong to it alone: its name, addresses and fingerprint. */
+    static Profile copyOf(Profile saved) {
+        ConnectionSettings settings = saved.access();
+        return new Profile(
+                "",
+                saved.folder(),
+                new ConnectionSettings("", "", settings.tls(), settings.wire(), settings.tunnel(), ""),
+                saved.marks(),
+                saved.tokens(),
+                null,
+                null);
+    }
+
     /** Returns whether a field under "Security" differs from its default. */
     static boolean hasSecuritySettings(Profile form) {
         return form.tokens() != TokenStorage.NONE

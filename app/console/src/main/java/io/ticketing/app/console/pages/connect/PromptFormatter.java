@@ -16,7 +16,6 @@ public final class PromptFormatter {
             case Prompt.LookingUpTokens tokens -> texts.text("prompt.asking", tokens.server());
             case Prompt.TokensWanted wanted ->
                 texts.text("prompt.tokens", wanted.server().name());
-            case Prompt.ConfirmForget(Profile server) -> texts.text("prompt.forget", server.name(), server.id());
             case Prompt.ConfirmTunnel question -> tunnelQuestion(question);
             case Prompt.PassphraseWanted wanted -> passphrasePrompt(wanted);
             case Prompt.NotFound notFound ->

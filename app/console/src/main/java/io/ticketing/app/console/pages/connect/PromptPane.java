@@ -23,7 +23,6 @@ final class PromptPane extends Card {
     private final PasswordField passphrase = new PasswordField();
     private final PasswordField again = new PasswordField();
     private final Button open;
-    private final Button forget;
     private final Button allow;
     private final Button cancel;
 
@@ -31,7 +30,6 @@ final class PromptPane extends Card {
         this.texts = texts;
         this.model = model;
         this.open = new Button(texts.text("passphrase.open"));
-        this.forget = new Button(texts.text("saved.remove.confirm"));
         this.allow = TypingGuard.protect(
                 Buttons.of("connect-allow-tunnel", texts.text("prompt.tunnel.allow"), model::confirmTunnel));
         this.cancel = new Button(texts.text("prompt.cancel"));
@@ -44,14 +42,11 @@ final class PromptPane extends Card {
         open.setId("connect-unseal");
         open.managedProperty().bind(open.visibleProperty());
         open.setOnAction(_ -> unseal());
-        forget.setId("connect-forget");
-        forget.managedProperty().bind(forget.visibleProperty());
-        forget.setOnAction(_ -> model.forget());
         allow.managedProperty().bind(allow.visibleProperty());
         effect.setId("connect-tunnel-effect");
         cancel.setId("connect-cancel");
         cancel.setOnAction(_ -> model.cancel());
-        getChildren().addAll(message, effect, passphrase, again, new FlowPane(8, 4, open, forget, allow, cancel));
+        getChildren().addAll(message, effect, passphrase, again, new FlowPane(8, 4, open, allow, cancel));
         model.promptProperty().addListener(_ -> show());
         Retranslation.onLanguageChange(this, this::updateMessage);
         // A prompt may appear before the view is opened, when no field can take the focus yet.
@@ -90,12 +85,11 @@ final class PromptPane extends Card {
         again.setVisible(now instanceof Prompt.PassphraseWanted wanted && wanted.isNew());
         open.setVisible(asks);
         open.setDisable(!isReady());
-        forget.setVisible(now instanceof Prompt.ConfirmForget);
         allow.setVisible(now instanceof Prompt.ConfirmTunnel);
         updateMessage();
         if (asks) {
             passphrase.requestFocus();
-        } else if (forget.isVisible() || allow.isVisible()) {
+        } else if (allow.isVisible()) {
             cancel.requestFocus();
         }
     }

@@ -1,10 +1,10 @@
 package io.ticketing.app.console.pages.recordings;
 
-import io.ticketing.app.operations.analysis.statistics.contention.Totals;
 import io.ticketing.app.operations.columns.Column;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.recording.compare.Totals;
 import io.ticketing.protocol.KeyText;
 import java.time.Duration;
 import java.util.Comparator;

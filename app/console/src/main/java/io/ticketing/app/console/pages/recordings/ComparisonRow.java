@@ -1,7 +1,7 @@
 package io.ticketing.app.console.pages.recordings;
 
-import io.ticketing.app.operations.analysis.statistics.contention.Totals;
 import io.ticketing.app.operations.recording.compare.Comparison;
+import io.ticketing.app.operations.recording.compare.Totals;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;

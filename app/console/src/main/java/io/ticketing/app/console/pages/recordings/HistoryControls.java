@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.Clipboards;
 import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.platform.time.TimeText;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -16,16 +17,24 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
@@ -38,7 +47,10 @@ public final class HistoryControls extends HBox {
 
     private final Texts texts = Texts.forPackageOf(HistoryControls.class);
     private final HistoryViewModel model;
-    private final MenuButton menu = new MenuButton("", Icons.of(MaterialDesignH.HISTORY));
+    /** A binding holds the controls only weakly, and the model outlives the window of each earlier time. */
+    private final ObjectProperty<OptionalInt> percentLoaded = new SimpleObjectProperty<>(OptionalInt.empty());
+
+    private final MenuButton menu = new MenuButton(texts.text("past.back"), Icons.of(MaterialDesignH.HISTORY));
 
     /**
      * Creates the controls, which are hidden while no server is selected.
@@ -60,15 +72,40 @@ public final class HistoryControls extends HBox {
                         }));
         setAlignment(Pos.CENTER_LEFT);
         setMinWidth(Region.USE_PREF_SIZE);
-        getChildren().addAll(menu, link);
+        getChildren().addAll(new StackPane(menu, loading()), link);
         managedProperty().bind(visibleProperty());
         tick();
     }
 
-    /** Updates the controls, which show whether an earlier state of the server is being loaded. */
+    /** Creates the progress and its button. They take the place of the menu, so that nothing in the top bar moves. */
+    private Node loading() {
+        ProgressBar bar = new ProgressBar(0);
+        bar.setId("go-back-progress");
+        bar.setPrefWidth(0);
+        bar.setMaxWidth(Double.MAX_VALUE);
+        Label words = Labels.forControl(texts.text("past.loading"), bar, "hint");
+        VBox progress = new VBox(2, words, bar);
+        progress.setAlignment(Pos.CENTER_LEFT);
+        HBox.setHgrow(progress, Priority.ALWAYS);
+        Button cancel =
+                Buttons.icon("go-back-stop", texts.text("past.stop"), MaterialDesignC.CLOSE, model::cancelLoading);
+        HBox loading = Panes.row(4, progress, cancel);
+        percentLoaded.bind(model.percentLoadedProperty());
+        percentLoaded.subscribe(percent -> {
+            boolean hadFocus = menu.isFocused() || cancel.isFocused();
+            bar.setProgress(percent.orElse(0) / 100.0);
+            loading.setVisible(percent.isPresent());
+            menu.setVisible(percent.isEmpty());
+            if (hadFocus) {
+                (percent.isPresent() ? cancel : menu).requestFocus();
+            }
+        });
+        return loading;
+    }
+
+    /** Shows the controls if a server is selected. */
     public void tick() {
         setVisible(model.live().target().isPresent());
-        menu.setText(texts.text(model.isLoading() ? "past.loading" : "past.back"));
     }
 
     private void offer() {

@@ -1,8 +1,10 @@
 package io.ticketing.app.console.pages.recordings;
 
+import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.recording.SignalBuffer;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.recording.history.HistoryReplay;
 import io.ticketing.app.operations.settings.ProfileLink;
@@ -10,11 +12,21 @@ import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
+import io.ticketing.recording.SignalEntry;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.DoubleConsumer;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +38,10 @@ public final class HistoryViewModel {
     private final Display display;
     private final Executor fx;
     private volatile ConsoleState live = ConsoleState.EMPTY;
+    private final SignalBuffer seen;
+    private final ReadOnlyObjectWrapper<OptionalInt> percentLoaded = new ReadOnlyObjectWrapper<>(OptionalInt.empty());
+    private @Nullable CompletableFuture<HistoryReplay> loading;
     private int newestRequest;
-    private boolean isLoading;
     private @Nullable Linked linked;
 
     /** The window that shows either an earlier state of the server or live data. */
@@ -41,12 +55,18 @@ public final class HistoryViewModel {
         /** Shows live data, and selects the key if there is one. */
         void showLive(Optional<Key> key);
 
-        void showNotice(String notice);
+        Notifier notifier();
     }
 
     private record Linked(Target target, ProfileLink link) {}
 
-    public HistoryViewModel(Display display, Executor fx) {
+    /**
+     * Creates the model, which shows live data.
+     *
+     * @param seen remembers what the console has received, and so the history that a node has lost
+     */
+    public HistoryViewModel(Display display, SignalBuffer seen, Executor fx) {
+        this.seen = seen;
         this.display = display;
         this.fx = fx;
     }
@@ -82,16 +102,30 @@ public final class HistoryViewModel {
         return live;
     }
 
-    /** Returns how far back the server's stored history reaches, or empty if no history can be read now. */
-    Optional<Duration> reach() {
-        return live.nodes().all().stream()
-                .filter(NodeState::offersHistory)
-                .map(node -> Duration.ofMillis(node.facts().figures().getHistoryMillis()))
-                .max(Comparator.naturalOrder());
+    /** Saves the last hour as {@link HistoryRecordings#saveLastHour} does. Any thread may call it. */
+    public CompletableFuture<Void> saveLastHour(Path file) {
+        ConsoleState now = live;
+        return HistoryRecordings.saveLastHour(now, remembered(now), file);
     }
 
-    boolean isLoading() {
-        return isLoading;
+    private List<SignalEntry> remembered(ConsoleState state) {
+        return state.target().map(seen::remembered).orElse(List.of());
+    }
+
+    /** Returns how far back the nodes' history or the console's own memory reaches, or empty if there is neither. */
+    Optional<Duration> reach() {
+        Stream<Duration> own = live.target().stream()
+                .flatMapToLong(server -> seen.rememberedSinceNanos(server).stream())
+                .mapToObj(since -> Duration.ofNanos(System.nanoTime() - since));
+        Stream<Duration> stored = live.nodes().all().stream()
+                .filter(NodeState::offersHistory)
+                .map(node -> Duration.ofMillis(node.facts().figures().getHistoryMillis()));
+        return Stream.concat(own, stored).max(Comparator.naturalOrder());
+    }
+
+    /** Returns how much of an earlier time has been loaded, from 0 to 100, or empty while nothing is being loaded. */
+    ReadOnlyObjectProperty<OptionalInt> percentLoadedProperty() {
+        return percentLoaded.getReadOnlyProperty();
     }
 
     /**
@@ -99,46 +133,73 @@ public final class HistoryViewModel {
      * the key is shown with live data and a notice gives the reason.
      */
     public void goTo(Instant moment, Optional<Key> key) {
-        if (isLoading) {
+        if (loading != null) {
             return;
         }
         int mine = ++newestRequest;
-        isLoading = true;
-        var _ = HistoryRecordings.replayAt(live, moment)
-                .whenCompleteAsync(
-                        (history, failure) -> {
-                            if (mine != newestRequest) {
-                                Optional.ofNullable(history).ifPresent(HistoryReplay::close);
-                                return;
-                            }
-                            isLoading = false;
-                            if (failure == null) {
-                                show(history, moment, key);
-                            } else {
-                                display.showLive(key);
-                                display.showNotice(texts.text("past.failed", Problem.from(failure)));
-                            }
-                        },
-                        fx);
+        percentLoaded.set(OptionalInt.of(0));
+        CompletableFuture<HistoryReplay> started =
+                HistoryRecordings.replayAt(live, remembered(live), moment, progressOf(mine));
+        loading = started;
+        var _ = started.whenCompleteAsync(
+                (history, failure) -> {
+                    if (mine != newestRequest) {
+                        Optional.ofNullable(history).ifPresent(HistoryReplay::close);
+                        return;
+                    }
+                    cancelLoading();
+                    if (failure == null) {
+                        show(history, moment, key);
+                    } else {
+                        display.showLive(key);
+                        display.notifier().warn(texts.text("past.failed", Problem.from(failure)));
+                    }
+                },
+                fx);
+    }
+
+    /** Passes only whole percents to the JavaFX thread, because progress is reported for every recorded update. */
+    private DoubleConsumer progressOf(int request) {
+        AtomicInteger reported = new AtomicInteger();
+        return share -> {
+            int percent = (int) (100 * share);
+            if (reported.getAndSet(percent) != percent) {
+                fx.execute(() -> {
+                    if (request == newestRequest) {
+                        percentLoaded.set(OptionalInt.of(percent));
+                    }
+                });
+            }
+        };
+    }
+
+    /** Ends the loading of an earlier time, if there is any, and leaves the window as it is. */
+    void cancelLoading() {
+        newestRequest++;
+        if (loading != null) {
+            loading.cancel(true);
+            loading = null;
+        }
+        percentLoaded.set(OptionalInt.empty());
     }
 
     private void show(HistoryReplay history, Instant moment, Optional<Key> key) {
         display.showHistory(history, live.target().orElseThrow(), key);
         long startMillis = history.replay().metadata().startWallMillis();
         if (moment.isBefore(Instant.ofEpochMilli(startMillis).minusSeconds(1))) {
-            display.showNotice(texts.text(
-                    "past.later", Formats.dayAndTime(moment.toEpochMilli()), Formats.dayAndTime(startMillis)));
+            display.notifier()
+                    .warn(texts.text(
+                            "past.later", Formats.dayAndTime(moment.toEpochMilli()), Formats.dayAndTime(startMillis)));
         }
     }
 
     /** Returns to live data, and abandons any earlier state that is being loaded. */
     public void returnToNow() {
-        newestRequest++;
-        isLoading = false;
+        cancelLoading();
         display.showLive(Optional.empty());
     }
 
     void showLinkCopied() {
-        display.showNotice(texts.text("past.copied"));
+        display.notifier().inform(texts.text("past.copied"));
     }
 }

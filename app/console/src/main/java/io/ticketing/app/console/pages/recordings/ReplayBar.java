@@ -7,17 +7,19 @@ import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.replay.RecordingMetadata;
 import io.ticketing.app.operations.recording.replay.ReplayStatus;
+import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.Slider;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -49,17 +51,24 @@ public final class ReplayBar extends VBox {
     private final Label longest = new Label();
 
     private final Button play = button("play", MaterialDesignP.PLAY, this::playOrPause);
-    private final Slider slider;
+    private final ReplayTrack track;
     private final boolean isHistory;
     private int ticksReading;
     private int ticksPartly;
 
     /** Creates the bar. If {@code history} is present, the bar has a button that returns to live data. */
-    public ReplayBar(ReplayViewModel model, Optional<HistoryViewModel> history, InsightSource source) {
+    public ReplayBar(
+            ReplayViewModel model, Optional<HistoryViewModel> history, InsightSource source, NameLookup names) {
         this.source = source;
         this.isHistory = history.isPresent();
         this.model = model;
-        this.slider = slider();
+        this.track = new ReplayTrack(
+                model,
+                () -> new FindingFormatter(
+                        names,
+                        new ClockMapping(
+                                model.recorded().startNanos(), model.recorded().startWallMillis())));
+        HBox.setHgrow(track, Priority.ALWAYS);
         getStyleClass().add("replay-bar");
         banner.setId("replay-banner");
         banner.setWrapText(true);
@@ -82,7 +91,12 @@ public final class ReplayBar extends VBox {
         Button previous = button("previous", MaterialDesignS.SKIP_PREVIOUS, model::toPreviousEvent);
         Button next = button("next", MaterialDesignS.SKIP_NEXT, model::toNextEvent);
         position.setId("replay-place");
-        return Panes.row(8, Panes.row(2, previous, play, next), slider, fixedWidthPosition(), speeds());
+        HBox controls = Panes.row(8, Panes.row(2, previous, play, next), track, speeds());
+        // Recordings are compared by the time since their start. The start of a server's history means nothing.
+        if (!isHistory) {
+            controls.getChildren().add(2, fixedWidthPosition());
+        }
+        return controls;
     }
 
     /** Reserves space for the longest position text, so that the slider does not move under the mouse. */
@@ -110,17 +124,6 @@ public final class ReplayBar extends VBox {
         button.setTooltip(new Tooltip(texts.text(name)));
     }
 
-    private Slider slider() {
-        Slider made = new Slider(0, Math.max(1e-3, model.lengthSeconds()), 0);
-        made.setId("replay-slider");
-        made.setAccessibleText(texts.text("slider"));
-        made.setBlockIncrement(Math.max(0.1, model.lengthSeconds() / 100));
-        made.valueProperty().bindBidirectional(model.secondsProperty());
-        made.valueChangingProperty().addListener((_, _, isInHand) -> model.setDragging(isInHand));
-        HBox.setHgrow(made, Priority.ALWAYS);
-        return made;
-    }
-
     private ComboBox<Double> speeds() {
         ComboBox<Double> speeds = Inputs.list("replay-speed", ReplayViewModel.SPEEDS, 1.0, ReplayBar::speedText);
         speeds.setAccessibleText(texts.text("speed"));
@@ -134,6 +137,7 @@ public final class ReplayBar extends VBox {
     /** Shows the player's current position. */
     public void tick() {
         model.tick();
+        track.tick();
         ReplayStatus now = model.statusProperty().get();
         RecordingMetadata recorded = model.recorded();
         banner.setText(texts.text(

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.pages.recordings;
 
+import io.ticketing.app.operations.recording.replay.FindingMark;
 import io.ticketing.app.operations.recording.replay.Player;
 import io.ticketing.app.operations.recording.replay.RecordingMetadata;
 import io.ticketing.app.operations.recording.replay.ReplayStatus;
@@ -98,6 +99,15 @@ public final class ReplayViewModel {
     public void moveTo(long nanos) {
         player.pause();
         player.moveTo(nanos);
+    }
+
+    /** Returns the findings of the whole recording, once they are known. */
+    List<FindingMark> findings() {
+        return player.findings();
+    }
+
+    boolean isSearchingFindings() {
+        return player.isSearchingFindings();
     }
 
     void playOrPause() {

@@ -13,15 +13,19 @@ import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Profile;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
+import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.input.MouseButton;
@@ -60,19 +64,36 @@ final class ServerCell extends ListCell<Profile> {
     private final Label finding = Labels.of("", Labels.CUT_AT_END);
     private final Label explanation = Labels.of("", "hint", Labels.CUT_AT_END);
     private final Label age = Labels.of("", "hint", "server-age");
+    private final ServerActions actions;
     private final Button newWindow;
+    private final Button more =
+            Buttons.icon("start-more", texts.text("more"), MaterialDesignD.DOTS_VERTICAL, this::showMenu);
     private final HBox row;
+    private final Predicate<Profile> isOpen;
+    private boolean isShownAsOpen;
     private Optional<StatusBoard.Result> shown = Optional.empty();
 
-    ServerCell(StartServices services, Consumer<Profile> open) {
+    ServerCell(StartServices services, ServerActions actions, Predicate<Profile> isOpen) {
+        this.isOpen = isOpen;
+        this.actions = actions;
         this.statuses = services.statuses();
         this.newWindow = Buttons.icon(
                 "start-new-window", texts.text("window"), MaterialDesignO.OPEN_IN_NEW, () -> services.openInNewWindow()
                         .accept(getItem()));
         // The keyboard has Shift+Enter, so Tab need not stop at each of hundreds of rows.
         newWindow.setFocusTraversable(false);
-        newWindow.getStyleClass().add("flat");
-        newWindow.addEventHandler(MouseEvent.MOUSE_CLICKED, MouseEvent::consume);
+        more.focusTraversableProperty().bind(selectedProperty());
+        for (Button button : List.of(newWindow, more)) {
+            button.getStyleClass().add("flat");
+            button.addEventHandler(MouseEvent.MOUSE_CLICKED, MouseEvent::consume);
+        }
+        setOnContextMenuRequested(event -> {
+            event.consume();
+            if (getItem() != null) {
+                menu().show(getScene().getWindow(), event.getScreenX(), event.getScreenY());
+            }
+        });
+        Consumer<Profile> open = actions::open;
         this.row = layOut();
         // Without a preferred width of its own, the cell takes that of the list, which then never scrolls sideways.
         setPrefWidth(0);
@@ -81,6 +102,15 @@ final class ServerCell extends ListCell<Profile> {
                 (event.isShiftDown() ? services.openInNewWindow() : open).accept(getItem());
             }
         });
+    }
+
+    /** Opens the server's menu below its button. */
+    void showMenu() {
+        menu().show(more, Side.BOTTOM, 0, 0);
+    }
+
+    private ContextMenu menu() {
+        return actions.menuFor(getItem(), getScene().getWindow());
     }
 
     private HBox layOut() {
@@ -93,7 +123,7 @@ final class ServerCell extends ListCell<Profile> {
         VBox diagnosis = Panes.column("server-diagnosis", 2, finding, explanation);
         Stream.of(identity, link, diagnosis).forEach(column -> column.setAlignment(Pos.CENTER_LEFT));
         Stream.of(identity, diagnosis).forEach(column -> HBox.setHgrow(column, Priority.ALWAYS));
-        return Panes.row(12, stripe, identity, link, queue, diagnosis, age, newWindow);
+        return Panes.row(8, stripe, identity, link, queue, diagnosis, age, Panes.row(0, newWindow, more));
     }
 
     @Override
@@ -113,7 +143,8 @@ final class ServerCell extends ListCell<Profile> {
                 server.name().equals(server.client()) ? "" : server.client(),
                 tunnelOf(server)));
         newWindow.setAccessibleText(texts.text("window.named", server.name()));
-        show(statuses.resultOf(server));
+        more.setAccessibleText(texts.text("more.named", server.name()));
+        show(server, statuses.resultOf(server));
         tick();
         setGraphic(row);
     }
@@ -134,8 +165,8 @@ final class ServerCell extends ListCell<Profile> {
             return;
         }
         Optional<StatusBoard.Result> latest = statuses.resultOf(server);
-        if (!latest.equals(shown)) {
-            show(latest);
+        if (!latest.equals(shown) || isOpen.test(server) != isShownAsOpen) {
+            show(server, latest);
         }
         Optional<Duration> old = latest.map(result -> Duration.between(result.at(), statuses.now()));
         age.setText(old.map(StatusText::age).orElse(""));
@@ -151,9 +182,11 @@ final class ServerCell extends ListCell<Profile> {
                 age.getText()));
     }
 
-    private void show(Optional<StatusBoard.Result> result) {
+    private void show(Profile server, Optional<StatusBoard.Result> result) {
+        isShownAsOpen = isOpen.test(server);
         shown = result;
-        StatusText text = result.map(known -> StatusText.of(known.status())).orElseGet(StatusText::pending);
+        StatusText text = result.map(known -> StatusText.of(known.status(), isShownAsOpen))
+                .orElseGet(StatusText::pending);
         show(state, text.state());
         nodes.setText(text.nodes());
         waiters.setText(text.waiters());

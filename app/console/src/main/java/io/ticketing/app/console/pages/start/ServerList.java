@@ -26,12 +26,13 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
  * Lists the saved servers with their status on the start page. One click or Enter connects to a server, and with Shift
- * it opens a new window.
+ * it opens a new window. Each server has a menu for editing, duplicating and removing it.
  */
 final class ServerList extends VBox {
     /** How many rows high the list is while it explains why it is empty. */
@@ -45,35 +46,30 @@ final class ServerList extends VBox {
     private final Button checkAgain;
     private final HBox filters;
     private final EmptyView empty = new EmptyView(MaterialDesignS.SERVER, texts, "none");
-    private final Runnable openConnect;
+    private final ServerActions actions;
     private Optional<Profile> chosen = Optional.empty();
 
-    /**
-     * Creates the list.
-     *
-     * @param openConnect opens the Connect view
-     * @param offers the buttons to show below the list
-     */
-    ServerList(
-            StartViewModel model,
-            StartServices services,
-            Consumer<Profile> connect,
-            Runnable openConnect,
-            Node... offers) {
+    /** Creates the list, with the given buttons below it after those for adding, importing and exporting servers. */
+    ServerList(StartViewModel model, StartServices services, ServerActions actions, Node... offers) {
         this.model = model;
-        this.openConnect = openConnect;
+        this.actions = actions;
         this.list = new ListView<>(model.servers());
         this.checkAgain = Buttons.of(
                 "start-check", texts.text("check"), MaterialDesignR.REFRESH, services.statuses()::checkAgain);
         this.filters = filters();
         getStyleClass().add("start-servers");
         setMinHeight(0);
-        prepareList(services, connect);
+        prepareList(services);
         summary.setId("start-summary");
         HBox heading =
                 Panes.row(12, Labels.uncut(texts.text("servers"), "strip-title"), summary, Panes.spacer(), checkAgain);
         List.of(filters, scope).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
-        getChildren().addAll(heading, filters, list, scope, new FlowPane(8, 4, offers));
+        FlowPane buttons =
+                new FlowPane(8, 4, Buttons.of("start-add", texts.text("add"), MaterialDesignP.PLUS, actions::add));
+        buttons.getChildren().addAll(actions.files().buttons());
+        buttons.getChildren().addAll(offers);
+        getChildren()
+                .addAll(heading, filters, list, scope, buttons, actions.files().note());
         // An invalidation listener would run before the list has cleared its selection.
         model.servers().addListener((ListChangeListener<Profile>) _ -> showServers());
         showServers();
@@ -92,11 +88,12 @@ final class ServerList extends VBox {
         return Panes.row(12, search, attention);
     }
 
-    private void prepareList(StartServices services, Consumer<Profile> connect) {
+    private void prepareList(StartServices services) {
+        Consumer<Profile> connect = actions::open;
         list.setId("start-servers");
         list.setAccessibleText(texts.text("servers"));
         list.setPlaceholder(empty);
-        list.setCellFactory(_ -> new ServerCell(services, connect));
+        list.setCellFactory(_ -> new ServerCell(services, actions, model::isOpen));
         list.setMinHeight(0);
         list.prefHeightProperty()
                 .bind(Bindings.createDoubleBinding(
@@ -105,10 +102,18 @@ final class ServerList extends VBox {
                 _ -> chosen = Optional.ofNullable(list.getSelectionModel().getSelectedItem()));
         list.setOnKeyPressed(event -> {
             Profile selected = list.getSelectionModel().getSelectedItem();
-            if (event.getCode() == KeyCode.ENTER && selected != null) {
+            // The keys of a row's button arrive here too.
+            if (selected == null || event.getTarget() instanceof Button) {
+                return;
+            }
+            if (event.getCode() == KeyCode.ENTER) {
                 (event.isShiftDown() ? services.openInNewWindow() : connect).accept(selected);
+            } else if (event.getCode() == KeyCode.DELETE) {
+                actions.askToRemove(selected, getScene().getWindow());
             }
         });
+        list.setOnContextMenuRequested(
+                _ -> visibleCells().stream().filter(ServerCell::isSelected).forEach(ServerCell::showMenu));
     }
 
     private double heightOfAllRows() {
@@ -124,7 +129,7 @@ final class ServerList extends VBox {
         checkAgain.setVisible(hasServers);
         scope.setVisible(hasServers);
         empty.showMessage(hasServers ? "nomatch" : "none");
-        empty.setButton(hasServers ? "" : texts.text("connect.title"), openConnect);
+        empty.setButton(hasServers ? "" : texts.text("connect.title"), actions.openForm());
     }
 
     /** Starts the checks that are due, and shows their results. */

@@ -5,7 +5,7 @@ import io.ticketing.app.operations.settings.Profiles;
 import java.util.Comparator;
 import java.util.List;
 
-/** The order of saved servers on the start page, in the server menu and in the palette. It does not change with use. */
+/** The order of saved servers on the start page and in the palette. It does not change with use. */
 public final class ServerOrder {
     private ServerOrder() {}
 

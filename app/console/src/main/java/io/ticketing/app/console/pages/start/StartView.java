@@ -1,5 +1,6 @@
 package io.ticketing.app.console.pages.start;
 
+import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Card;
 import io.ticketing.app.console.kit.Labels;
@@ -8,7 +9,6 @@ import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
-import io.ticketing.app.console.pages.connect.ConnectViewModel;
 import io.ticketing.app.console.pages.start.StartViewModel.Page;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Settings;
@@ -35,23 +35,16 @@ public final class StartView extends BorderPane implements View {
 
     /** Creates the page with the actions of its buttons. The settings show whether this is the first start. */
     public StartView(
-            Settings settings,
-            ConnectViewModel servers,
-            StartServices services,
-            Runnable startDemo,
-            Runnable openConnect,
-            Runnable beginTour) {
-        this.model = new StartViewModel(settings, servers.profilesProperty(), services.statuses());
+            Settings settings, ServerActions actions, StartServices services, Runnable startDemo, Runnable beginTour) {
+        this.model = new StartViewModel(settings, actions.servers().profilesProperty(), services.statuses());
         Node introduction = introduction(
                 offer("demo", MaterialDesignP.PLAY, startDemo),
-                offer("connect", MaterialDesignL.LAN_CONNECT, openConnect),
+                offer("connect", MaterialDesignL.LAN_CONNECT, actions.openForm()),
                 offer("tour", MaterialDesignM.MAP_MARKER_PATH, beginTour));
         this.list = new ServerList(
                 model,
                 services,
-                servers::open,
-                openConnect,
-                Buttons.of("start-manage", texts.text("manage"), MaterialDesignL.LAN_CONNECT, openConnect),
+                actions,
                 Buttons.of("start-servers-demo", texts.text("demo.title"), MaterialDesignP.PLAY, startDemo),
                 Buttons.of("start-servers-tour", texts.text("tour.title"), MaterialDesignM.MAP_MARKER_PATH, beginTour));
         BorderPane.setAlignment(list, Pos.TOP_CENTER);
@@ -64,10 +57,20 @@ public final class StartView extends BorderPane implements View {
     }
 
     @Override
+    public void accept(Frame frame) {
+        model.setOpen(frame.state().target());
+    }
+
+    @Override
     public void tick(long nowNanos) {
         if (model.pageProperty().get() == Page.SERVERS) {
             list.tick();
         }
+    }
+
+    /** Shows the saved servers instead of the introduction. */
+    public void showServers() {
+        model.pageProperty().set(Page.SERVERS);
     }
 
     /** Shows the introduction instead of the saved servers. */

@@ -3,6 +3,7 @@ package io.ticketing.app.console.pages.start;
 import io.ticketing.app.console.kit.ItemLists;
 import io.ticketing.app.operations.analysis.serverstatus.ServerStatus;
 import io.ticketing.app.operations.analysis.serverstatus.StatusBoard;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.settings.Profiles;
@@ -34,6 +35,7 @@ final class StartViewModel {
     private final ObservableValue<Profiles> saved;
     private final StatusBoard statuses;
     private List<Profile> ordered;
+    private Optional<Target> open = Optional.empty();
 
     /** The two parts of the start page. */
     enum Page {
@@ -78,6 +80,16 @@ final class StartViewModel {
     /** Returns the saved servers that pass the filters, in the {@link ServerOrder}. */
     ObservableList<Profile> servers() {
         return servers;
+    }
+
+    void setOpen(Optional<Target> target) {
+        open = target;
+    }
+
+    /** Returns whether this window is connected to the server, and so has its full diagnosis. */
+    boolean isOpen(Profile server) {
+        return open.flatMap(target -> server.target().filter(target::isSameServerAs))
+                .isPresent();
     }
 
     boolean hasSavedServers() {

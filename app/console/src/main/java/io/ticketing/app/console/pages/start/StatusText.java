@@ -42,9 +42,10 @@ record StatusText(Signed state, String nodes, String waiters, Optional<Signed> f
         return without(Sign.PENDING, "state.pending", "");
     }
 
-    static StatusText of(ServerStatus status) {
+    /** Words a status. The quick check gives no all-clear for the open server, whose full diagnosis may know better. */
+    static StatusText of(ServerStatus status, boolean isOpen) {
         return switch (status) {
-            case ServerStatus.Answered answered -> of(answered);
+            case ServerStatus.Answered answered -> of(answered, isOpen);
             case ServerStatus.Unreachable(Problem reason) ->
                 without(Sign.CRITICAL, "state.unreachable", Texts.localized(reason));
             case ServerStatus.Refused(Problem reason) ->
@@ -60,10 +61,10 @@ record StatusText(Signed state, String nodes, String waiters, Optional<Signed> f
         return new StatusText(new Signed(sign, TEXTS.text(state)), "", "", Optional.empty(), explanation);
     }
 
-    private static StatusText of(ServerStatus.Answered server) {
+    private static StatusText of(ServerStatus.Answered server, boolean isOpen) {
         FindingFormatter formatter = new FindingFormatter(NameTable.EMPTY, server.at());
         Optional<Finding> worst = server.findings().stream().findFirst();
-        String quiet = server.waiters().isPresent() ? "finding.none" : "finding.unseen";
+        String quiet = isOpen ? "finding.open" : server.waiters().isPresent() ? "finding.none" : "finding.unseen";
         return new StatusText(
                 stateOf(server),
                 nodesOf(server),

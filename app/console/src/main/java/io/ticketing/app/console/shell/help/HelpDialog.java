@@ -24,8 +24,7 @@ public final class HelpDialog {
         return switch (viewId) {
             case "overview" -> "finding severity holder lease refusal alarm";
             case "keys" -> "key holder lease token queue owner gone force";
-            case "patterns" -> "pattern usual lease percentile late";
-            case "blocking" -> "blocker behind caused convoy cycle heat";
+            case "contention" -> "blocker behind caused convoy cycle heat pattern usual percentile late";
             case "timeline" -> "lane queue lease overrun elsewhere";
             case "events" -> "grant durations token raw row";
             case "cluster" -> "node leader term away outage drill";

@@ -47,10 +47,9 @@ final class PaletteCell extends ListCell<PaletteCommand> {
         title.setMinWidth(command.isKey() ? 0 : USE_PREF_SIZE);
         title.pseudoClassStateChanged(KEY, command.isKey());
         title.pseudoClassStateChanged(OFF, !command.isEnabled());
-        off.setText(command.disabledReason());
+        off.setText(command.isEnabled() ? command.note() : command.disabledReason());
         shortcut.setText(command.shortcut());
-        setAccessibleText(
-                String.join(" ", command.title(), command.disabledReason()).strip());
+        setAccessibleText(String.join(" ", command.title(), off.getText()).strip());
         setGraphic(line);
     }
 }

@@ -4,6 +4,8 @@ import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Segments;
+import io.ticketing.app.console.views.overview.alarms.ThresholdsEditor;
+import io.ticketing.app.console.views.overview.alarms.ThresholdsForm;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Settings;
@@ -21,13 +23,21 @@ import org.controlsfx.control.SegmentedButton;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dialog for language, size, theme and animations. Each change takes effect at once. Use it only on the JavaFX
- * thread.
+ * The dialog for language, size, theme, animations and thresholds. Each change takes effect at once. Use it only on the
+ * JavaFX thread.
  */
 public final class PreferencesDialog {
+    private static final double WIDTH = 560;
+
     private final Texts texts = Texts.forPackageOf(PreferencesDialog.class);
     private final Consumer<UnaryOperator<Settings>> changes;
     private final GridPane grid = new GridPane();
+
+    /** The pages of the dialog. */
+    public enum Page {
+        APPEARANCE,
+        THRESHOLDS
+    }
 
     private PreferencesDialog(Consumer<UnaryOperator<Settings>> changes) {
         this.changes = changes;
@@ -39,11 +49,16 @@ public final class PreferencesDialog {
      * @param now the current settings
      * @param changes receives each change and must apply it at once
      */
-    public static void show(@Nullable Window owner, Settings now, Consumer<UnaryOperator<Settings>> changes) {
-        new PreferencesDialog(changes).open(owner, now);
+    public static void show(
+            @Nullable Window owner,
+            Page first,
+            Settings now,
+            Consumer<UnaryOperator<Settings>> changes,
+            ThresholdsForm thresholds) {
+        new PreferencesDialog(changes).open(owner, first, now, new ThresholdsEditor(thresholds));
     }
 
-    private void open(@Nullable Window owner, Settings now) {
+    private void open(@Nullable Window owner, Page first, Settings now, ThresholdsEditor thresholds) {
         ConsoleDialog dialog = new ConsoleDialog(owner, "preferences", texts.text("title"));
         grid.getStyleClass().add("form-grid");
         DisplaySettings settings = now.comfort();
@@ -51,9 +66,29 @@ public final class PreferencesDialog {
         add("theme", choice("theme.", now.theme(), next -> changes.accept(was -> was.withTheme(next))));
         add("size", size(settings.percent()));
         add("motion", choice("motion.", settings.motion(), next -> changeDisplaySettings(was -> was.with(next))));
-        dialog.setContent(360, grid, Labels.paragraph(texts.text("hint"), "hint"));
+        ObjectProperty<Page> page = new SimpleObjectProperty<>(first);
+        showOn(page, Page.APPEARANCE, grid);
+        showOn(page, Page.THRESHOLDS, thresholds);
+        page.addListener((_, _, _) -> dialog.fit());
+        dialog.setContent(
+                WIDTH,
+                Segments.of("preferences-page", each -> texts.text("page." + each), page),
+                grid,
+                thresholds,
+                Labels.paragraph(texts.text("hint"), "hint"));
         dialog.addCancel("preferences-close", texts.text("close"));
+        dialog.onClosed(thresholds.follow(dialog::fit)::unsubscribe);
         dialog.show();
+        if (first == Page.THRESHOLDS) {
+            thresholds.focusField();
+        }
+    }
+
+    private static void showOn(ObjectProperty<Page> current, Page page, Node content) {
+        current.subscribe(now -> {
+            content.setVisible(now == page);
+            content.setManaged(now == page);
+        });
     }
 
     private void changeDisplaySettings(UnaryOperator<DisplaySettings> change) {

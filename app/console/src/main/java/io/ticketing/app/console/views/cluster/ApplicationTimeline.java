@@ -9,6 +9,8 @@ import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
+import io.ticketing.app.drills.results.GrantGap;
+import io.ticketing.app.drills.results.Outages;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -17,8 +19,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Follows how the user's application fares on the local cluster: when it stood still, and who has not come back. */
 final class ApplicationTimeline {
@@ -29,28 +33,32 @@ final class ApplicationTimeline {
     private ShownClients shown = ShownClients.NONE;
     private List<Client> workers = List.of();
     private List<Integer> missing = List.of();
-    private Optional<Long> lastFaultNanos = Optional.empty();
+    private OptionalLong lastFaultNanos = OptionalLong.empty();
     private long updatedNanos;
 
     @SuppressWarnings("ReferenceEquality") // Most ticks get the same snapshot, and it is too large to compare.
     void update(ClientActivity activity, Collection<Injection> ofNodes, Duration span, long nowNanos) {
-        FaultTimes faults = FaultTimes.of(ofNodes, activity.faults());
-        lastFaultNanos = faults.lastStart();
+        Outages causes = new Outages(ofNodes, activity.faults(), List.of());
+        lastFaultNanos = LongStream.concat(
+                        ofNodes.stream().mapToLong(Injection::atNanos),
+                        activity.faults().stream().flatMapToLong(fault -> fault.startNanos().stream()))
+                .max();
         updatedNanos = nowNanos;
         if (activity != shown.activity()) {
             workers = activity.workers();
-            standstills.accept(activity, faults);
+            standstills.accept(activity, causes);
         }
-        standstills.advance(faults, nowNanos);
+        standstills.advance(causes, nowNanos);
         missing = workers.stream()
-                .filter(client -> isMissing(client, FaultTimes.of(ofNodes, activity.faultsOf(client.id())), nowNanos))
+                .filter(client ->
+                        isMissing(client, new Outages(ofNodes, activity.faultsOf(client.id()), List.of()), nowNanos))
                 .map(Client::id)
                 .toList();
         shown = shown.next(activity, missing, nowNanos - span.toNanos());
     }
 
     /** Returns whether a worker was at work when a fault came, and is overdue. An ended one is forgotten in time. */
-    private static boolean isMissing(Client client, FaultTimes faults, long nowNanos) {
+    private static boolean isMissing(Client client, Outages causes, long nowNanos) {
         ClientExperience experience = client.experience();
         if (experience.servedNanos().isEmpty()) {
             return false;
@@ -65,7 +73,7 @@ final class ApplicationTimeline {
                 experience.condition() == Condition.ENDED && nowNanos - activeNanos > ClusterTimeline.KEPT_NANOS;
         return !isForgotten
                 && nowNanos - workedNanos > patienceNanos
-                && faults.affect(servedNanos, activeNanos + patienceNanos);
+                && causes.explain(new GrantGap(servedNanos, activeNanos + patienceNanos));
     }
 
     private static long patienceAfter(List<Hold> holds) {
@@ -76,7 +84,7 @@ final class ApplicationTimeline {
         return shown;
     }
 
-    List<Downtime> standstills() {
+    List<GrantGap> standstills() {
         return standstills.all();
     }
 
@@ -130,7 +138,7 @@ final class ApplicationTimeline {
 
     /** Sums up the application, if there is one. */
     Optional<Headline> headline() {
-        Optional<Downtime> ongoing = standstills.ongoing();
+        Optional<GrantGap> ongoing = standstills.ongoing();
         if (ongoing.isPresent()) {
             return Optional.of(withMissing(new Headline(
                     StatusLine.Health.ALARM,
@@ -142,9 +150,9 @@ final class ApplicationTimeline {
 
     /** A fault can cause several standstills, and a short one at its end must not hide the long one. */
     private Headline sinceLastFault() {
-        Optional<Downtime> longest = standstills.all().stream()
+        Optional<GrantGap> longest = standstills.all().stream()
                 .filter(each -> each.toNanos() > lastFaultNanos.orElse(Long.MIN_VALUE))
-                .max(Comparator.comparingLong(Downtime::nanos));
+                .max(Comparator.comparingLong(GrantGap::nanos));
         if (longest.isPresent()) {
             return new Headline(
                     StatusLine.Health.WARNING,

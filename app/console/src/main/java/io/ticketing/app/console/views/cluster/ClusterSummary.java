@@ -26,7 +26,7 @@ final class ClusterSummary {
         if (ongoing.isPresent()) {
             String outage = texts.text(
                     "ongoing." + ongoing.get().kind(),
-                    Formats.seconds(ongoing.get().nanos()));
+                    Formats.seconds(ongoing.get().gap().nanos()));
             return new Headline(
                     StatusLine.Health.ALARM,
                     nodes.missingLeader()
@@ -46,7 +46,7 @@ final class ClusterSummary {
                         : texts.text(
                                 "last." + outages.getLast().kind(),
                                 status,
-                                outages.getLast().length()));
+                                outages.getLast().gap().length()));
     }
 
     private String leadership() {

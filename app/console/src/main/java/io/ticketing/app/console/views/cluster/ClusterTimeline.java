@@ -3,7 +3,11 @@ package io.ticketing.app.console.views.cluster;
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.results.DrillResult;
-import io.ticketing.app.drills.run.GrantGap;
+import io.ticketing.app.drills.results.GrantGap;
+import io.ticketing.app.drills.results.Outages;
+import io.ticketing.app.drills.run.NodeRole;
+import io.ticketing.app.drills.run.NodeRoles;
+import io.ticketing.app.operations.analysis.TestTraffic;
 import io.ticketing.app.operations.state.LeaderChange;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
@@ -11,14 +15,17 @@ import io.ticketing.app.operations.state.ObservedLeadership;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -43,13 +50,21 @@ final class ClusterTimeline {
      */
     private static final int BUSY_GRANTS = 10;
 
-    private final Map<HostPort, NodeLane> lanes = new HashMap<>();
+    private final Map<HostPort, NodeRoles> lanes = new HashMap<>();
     private final NavigableMap<Long, Integer> grantsByTenth = new TreeMap<>();
-    private final OutageCandidates candidates = new OutageCandidates();
+    private final NavigableMap<Long, Integer> testGrantsByTenth = new TreeMap<>();
+
+    /** The gaps between grants, none of which overlap, and whose grants they lie between. */
+    private final Map<GrantGap, Downtime.Kind> gaps = new HashMap<>();
+
+    /** The notable outages of finished drills, which need no cause here. Only a drill can date a fault by hand. */
+    private final Set<GrantGap> ofResults = new HashSet<>();
+
     private final Map<Long, Injection> faultsByStart = new HashMap<>();
     private Nodes nodes = Nodes.NONE;
     private OptionalLong lastGrant = OptionalLong.empty();
     private OptionalLong loadedSince = OptionalLong.empty();
+    private long lastLoadedNanos = Long.MIN_VALUE;
 
     /**
      * Sets whether the console's own test clients are continuously acquiring keys from now on. They do so on a locally
@@ -57,6 +72,7 @@ final class ClusterTimeline {
      */
     void setLoaded(boolean isLoaded, long nowNanos) {
         loadedSince = isLoaded ? OptionalLong.of(loadedSince.orElse(nowNanos)) : OptionalLong.empty();
+        lastLoadedNanos = isLoaded ? nowNanos : lastLoadedNanos;
     }
 
     void accept(Frame frame, long nowNanos) {
@@ -71,12 +87,14 @@ final class ClusterTimeline {
         }
         for (ReportedEvent event : frame.events()) {
             if (event.kind() == ObservedEvent.Kind.GRANTED) {
-                granted(event.atNanos());
+                granted(event.atNanos(), TestTraffic.isTagged(event.keys().getFirst()));
             }
         }
         long oldest = nowNanos - KEPT_NANOS;
         grantsByTenth.headMap(tenthOf(oldest)).clear();
-        candidates.dropBefore(oldest);
+        testGrantsByTenth.headMap(tenthOf(oldest)).clear();
+        gaps.keySet().removeIf(gap -> gap.toNanos() < oldest);
+        ofResults.retainAll(gaps.keySet());
         faults().removeIf(fault -> fault.undoneNanos().orElse(fault.atNanos()) < oldest);
     }
 
@@ -84,17 +102,30 @@ final class ClusterTimeline {
         return nodes.all().stream().noneMatch(NodeState::isLive);
     }
 
-    private void granted(long atNanos) {
+    private void granted(long atNanos, boolean isOfTest) {
         long before = lastGrant.orElse(atNanos);
         // A node that becomes leader again resends its old events.
         if (before - atNanos > PAUSE_NANOS) {
             return;
         }
-        if (atNanos - before > PAUSE_NANOS && (wasLoadedAt(before) || wasBusyAt(before))) {
-            candidates.addInferred(new Downtime(Downtime.Kind.GRANT, before, atNanos));
-        }
         grantsByTenth.merge(tenthOf(atNanos), 1, Integer::sum);
+        if (isOfTest) {
+            testGrantsByTenth.merge(tenthOf(atNanos), 1, Integer::sum);
+        } else if (wasLoadedAt(atNanos)) {
+            // The test clients measure the outage, so a grant to another client does not end it.
+            return;
+        }
+        // The test clients report their own gaps.
+        if (atNanos - before > PAUSE_NANOS && !wasLoadedAt(atNanos) && wasBusyAt(before)) {
+            add(new GrantGap(before, atNanos), Downtime.Kind.GRANT);
+        }
         lastGrant = OptionalLong.of(Math.max(before, atNanos));
+    }
+
+    private void add(GrantGap gap, Downtime.Kind kind) {
+        if (!gaps.containsKey(gap) && gaps.keySet().stream().noneMatch(gap::overlaps)) {
+            gaps.put(gap, kind);
+        }
     }
 
     private boolean wasLoadedAt(long nanos) {
@@ -102,62 +133,106 @@ final class ClusterTimeline {
     }
 
     private boolean wasBusyAt(long nanos) {
-        return grants(tenthOf(nanos) - 9, 10) >= BUSY_GRANTS;
+        return sum(grantsByTenth, tenthOf(nanos) - 9, tenthOf(nanos) + 1) >= BUSY_GRANTS;
     }
 
     static long tenthOf(long nanos) {
         return Math.floorDiv(nanos, TENTH_NANOS);
     }
 
-    /** Returns the number of grants in {@code tenths} tenths of a second, starting at {@code fromTenth}. */
-    int grants(long fromTenth, int tenths) {
-        return grantsByTenth.subMap(fromTenth, fromTenth + tenths).values().stream()
-                .reduce(0, Integer::sum);
+    private static int sum(NavigableMap<Long, Integer> byTenth, long fromTenth, long toTenth) {
+        return byTenth.subMap(fromTenth, toTenth).values().stream().reduce(0, Integer::sum);
+    }
+
+    /** Returns whether the test clients have run since this time, so that outages and bars are about their grants. */
+    boolean hasTestLoadSince(long nanos) {
+        return lastLoadedNanos >= nanos;
+    }
+
+    /** The grants of a short period, which is never part of a period without a grant. */
+    record Bar(long fromNanos, long toNanos, int grants) {}
+
+    /** Returns the bars of the grants that the outages are about, for {@code count} periods of {@code tenths} each. */
+    List<Bar> bars(int count, int tenths, long nowNanos) {
+        // Bars are aligned to fixed times, because they would otherwise flicker as the chart scrolls.
+        long first = (Math.floorDiv(tenthOf(nowNanos), tenths) - count + 1) * tenths;
+        NavigableMap<Long, Integer> shown =
+                hasTestLoadSince(nowNanos - TENTH_NANOS * count * tenths) ? testGrantsByTenth : grantsByTenth;
+        List<GrantGap> pauses = outages(nowNanos).stream()
+                .filter(each -> each.kind() != Downtime.Kind.LEADER)
+                .map(Downtime::gap)
+                .toList();
+        List<Bar> bars = new ArrayList<>();
+        for (long tenth = first; tenth < first + (long) count * tenths; tenth += tenths) {
+            long fromNanos = tenth * TENTH_NANOS;
+            long toNanos = (tenth + tenths) * TENTH_NANOS;
+            // A measured outage can contain grants that the leader made but that never reached a measuring client.
+            for (GrantGap pause : pauses) {
+                if (pause.fromNanos() < toNanos && pause.toNanos() > fromNanos) {
+                    bars.add(bar(shown, fromNanos, pause.fromNanos()));
+                    fromNanos = pause.toNanos();
+                }
+            }
+            bars.add(bar(shown, fromNanos, toNanos));
+        }
+        bars.removeIf(bar -> bar.grants() == 0);
+        return bars;
+    }
+
+    private static Bar bar(NavigableMap<Long, Integer> byTenth, long fromNanos, long toNanos) {
+        return new Bar(
+                fromNanos,
+                toNanos,
+                fromNanos < toNanos ? sum(byTenth, tenthOf(fromNanos), tenthOf(toNanos - 1) + 1) : 0);
     }
 
     /** Adds the gaps between grants that the console's own clients have seen. */
-    void measured(List<GrantGap> gaps) {
-        gaps.forEach(gap -> candidates.addMeasured(new Downtime(Downtime.Kind.GRANT, gap.fromNanos(), gap.toNanos())));
+    void measured(List<GrantGap> seen) {
+        seen.forEach(gap -> add(gap, Downtime.Kind.TEST_GRANT));
     }
 
-    /** Adds the outage of a finished drill, if its fault is on this timeline. */
+    /** Adds the outage of a finished drill if its fault is on this timeline. It replaces the gaps that it overlaps. */
     void measured(DrillResult result) {
         if (faultsByStart.containsKey(result.injection().atNanos())) {
-            result.firstGrantMillis().ifPresent(millis -> {
-                long endNanos = result.injection().atNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
-                long startNanos = endNanos - Math.round(result.outageMillis() * 1e6);
-                candidates.addStored(
-                        new Downtime(Downtime.Kind.GRANT, startNanos, endNanos),
-                        result.faults().stream().anyMatch(Injection::onLeader));
+            result.outage().ifPresent(outage -> {
+                gaps.keySet().removeIf(outage::overlaps);
+                gaps.put(outage, Downtime.Kind.TEST_GRANT);
+                if (outage.isNotable()) {
+                    ofResults.add(outage);
+                }
             });
         }
     }
 
     /** Returns the outages that have ended, oldest first. */
     List<Downtime> outages(long nowNanos) {
-        Optional<Downtime> ongoing = ongoing(nowNanos);
+        List<Long> newLeaders = leaderChanges().map(LeaderChange::atNanos).toList();
+        // An outage that still lasts competes too, so that its cause does not get a shorter one meanwhile.
+        List<GrantGap> all = Stream.concat(gaps.keySet().stream(), ongoing(nowNanos).map(Downtime::gap).stream())
+                .toList();
+        Set<GrantGap> found = new HashSet<>(ofResults);
+        new Outages(faults(), List.of(), newLeaders).among(all).forEach(found::add);
+        // Under the console's own load only the grants count, so that an outage never changes its number.
         Stream<Downtime> ofLeaders = leaderless()
-                .filter(time -> time.toNanos() > nowNanos - KEPT_NANOS
-                        && ongoing.filter(time::overlaps).isEmpty())
-                .flatMap(time -> outageOf(time).stream());
-        Stream<Downtime> ofFaults = faults().stream().flatMap(candidates::causedBy);
-        return Stream.concat(Stream.concat(ofLeaders, ofFaults), candidates.stored().stream())
-                .distinct()
-                .sorted(Comparator.comparingLong(Downtime::toNanos))
+                .filter(time -> !wasLoadedAt(time.fromNanos()) && found.stream().noneMatch(time::overlaps))
+                .map(time -> new Downtime(Downtime.Kind.LEADER, time));
+        Stream<Downtime> ofGrants = gaps.entrySet().stream()
+                .filter(gap -> found.contains(gap.getKey()))
+                .map(gap -> new Downtime(gap.getValue(), gap.getKey()));
+        return Stream.concat(ofLeaders, ofGrants)
+                .filter(each -> each.gap().toNanos() > nowNanos - KEPT_NANOS)
+                .sorted(Comparator.comparingLong(each -> each.gap().toNanos()))
                 .toList();
     }
 
-    /** Under the console's own load only the grants count, so that an outage never changes its number. */
-    private Optional<Downtime> outageOf(Downtime leaderless) {
-        return candidates.longest(leaderless).or(() -> Optional.of(leaderless)
-                .filter(time -> !wasLoadedAt(time.fromNanos())));
+    Stream<LeaderChange> leaderChanges() {
+        return nodes.leadership().changes().stream().filter(change -> !change.isFirst());
     }
 
-    private Stream<Downtime> leaderless() {
-        return nodes.leadership().changes().stream()
+    private Stream<GrantGap> leaderless() {
+        return leaderChanges()
                 .filter(change -> change.leaderlessNanos() > 0)
-                .map(change -> new Downtime(
-                        Downtime.Kind.LEADER, change.atNanos() - change.leaderlessNanos(), change.atNanos()));
+                .map(change -> new GrantGap(change.atNanos() - change.leaderlessNanos(), change.atNanos()));
     }
 
     /** Returns the outage that is still in progress, if any. */
@@ -168,11 +243,12 @@ final class ClusterTimeline {
             long last = lastGrant.getAsLong();
             boolean endedWithLeader = isLeaderless && wasBusyAt(last) && leadership.seenNanos() - last < PAUSE_NANOS;
             if (endedWithLeader || (wasLoadedAt(last) && nowNanos - last > OVERDUE_NANOS)) {
-                return Optional.of(new Downtime(Downtime.Kind.GRANT, last, nowNanos));
+                Downtime.Kind kind = wasLoadedAt(nowNanos) ? Downtime.Kind.TEST_GRANT : Downtime.Kind.GRANT;
+                return Optional.of(new Downtime(kind, new GrantGap(last, nowNanos)));
             }
         }
         return isLeaderless
-                ? Optional.of(new Downtime(Downtime.Kind.LEADER, leadership.seenNanos(), nowNanos))
+                ? Optional.of(new Downtime(Downtime.Kind.LEADER, new GrantGap(leadership.seenNanos(), nowNanos)))
                 : Optional.empty();
     }
 
@@ -184,7 +260,7 @@ final class ClusterTimeline {
         return nodes.all().stream()
                 .filter(node -> node.slot() == change.from())
                 .map(node -> lane(node).at(change.atNanos() - PAUSE_NANOS))
-                .anyMatch(then -> then != NodeCondition.LEADS);
+                .anyMatch(then -> then != NodeRole.LEADER);
     }
 
     /** Adds a fault, or records that a known fault was undone. */
@@ -201,7 +277,7 @@ final class ClusterTimeline {
         return nodes;
     }
 
-    NodeLane lane(NodeState node) {
-        return lanes.computeIfAbsent(node.id(), _ -> new NodeLane());
+    NodeRoles lane(NodeState node) {
+        return lanes.computeIfAbsent(node.id(), _ -> new NodeRoles());
     }
 }

@@ -134,7 +134,7 @@ final class LanesPane extends VBox {
                 .map(node -> texts.text(
                         "lane",
                         node.name(),
-                        texts.text("standing." + timeline.lane(node).currentCondition())))
+                        texts.text("standing." + timeline.lane(node).current())))
                 .collect(Collectors.joining(", ")));
         // While time passes, the chart is redrawn in steps. In a paused replay, it follows every change of the nodes.
         List<?> next = List.of(

@@ -7,7 +7,10 @@ import io.ticketing.app.drills.application.TimeAxis;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
+import io.ticketing.app.drills.results.GrantGap;
 import io.ticketing.app.drills.run.ClientSpans;
+import io.ticketing.app.drills.run.NodeRole;
+import io.ticketing.app.drills.run.NodeRoles;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -15,7 +18,6 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.NodeState;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +63,7 @@ final class LanesRenderer {
     private final double left;
     private final double right;
     private final double bottom;
+    private final TimeAxis axis;
     private final ApplicationTimeline application;
     private final int clientRows;
     private final InjectedFaults faults;
@@ -85,6 +88,7 @@ final class LanesRenderer {
         this.em = builder.em();
         this.left = Math.min(FACTS * em, builder.width() * 0.5);
         this.right = Math.max(left, builder.width() - em);
+        this.axis = new TimeAxis(now.nowNanos() - spanNanos, now.nowNanos(), left, right);
         this.bottom = builder.height() - (AXIS + legendHeight(clientRows)) * em;
     }
 
@@ -137,8 +141,7 @@ final class LanesRenderer {
     private void applicationLanes(double y) {
         double height = clientRows * ClientLanes.LANE * em;
         if (!application.shown().byRow().isEmpty()) {
-            ClientLanes lanes =
-                    new ClientLanes(builder, new TimeAxis(now.nowNanos() - spanNanos, now.nowNanos(), left, right));
+            ClientLanes lanes = new ClientLanes(builder, axis);
             lanes.drawAtRows(application.shown().activity(), application.lanes(), y);
             bands(application.standstills(), y, y + height, y + 0.65 * em);
             var _ = lanes.legend(left, bottom + (AXIS + LEGEND) * em);
@@ -167,7 +170,7 @@ final class LanesRenderer {
     /** Returns each text of the legend, with what draws its sample at a horizontal position. */
     private Map<String, DoubleConsumer> legendSamples(double y, double width, double height) {
         Map<String, DoubleConsumer> samples = new LinkedHashMap<>();
-        for (NodeCondition condition : NodeCondition.values()) {
+        for (NodeRole condition : NodeRole.values()) {
             samples.put(texts.text("standing." + condition), x -> fill(condition, x, y, width, height));
         }
         if (timeline.faults().stream().anyMatch(injection -> injection.fault().isUndone())) {
@@ -182,14 +185,10 @@ final class LanesRenderer {
         return 2.4 * em + builder.widthOf(text);
     }
 
-    private double x(long nanos) {
-        return Math.clamp(right - (right - left) * (now.nowNanos() - nanos) / spanNanos, left, right);
-    }
-
     private void axis() {
         for (int step = 0; step < AXIS_STEPS; step++) {
             long agoNanos = spanNanos * step / AXIS_STEPS;
-            double x = x(now.nowNanos() - agoNanos);
+            double x = axis.x(now.nowNanos() - agoNanos);
             String label = step == 0 ? texts.text("axis.now") : texts.text("axis.ago", Formats.duration(agoNanos));
             builder.line(x, MARKS * em, x, bottom, ThemeColour.TRACK);
             builder.text(
@@ -207,7 +206,7 @@ final class LanesRenderer {
         String title = texts.text(
                 "lane",
                 node.name(),
-                texts.text("standing." + timeline.lane(node).currentCondition()));
+                texts.text("standing." + timeline.lane(node).current()));
         String term = Formats.unsigned(node.term());
         if (!faults.of(node.slot()).isEmpty()) {
             String active = faults.of(node.slot()).stream()
@@ -233,18 +232,18 @@ final class LanesRenderer {
     }
 
     private void lane(NodeState node, double y) {
-        NodeLane lane = timeline.lane(node);
+        NodeRoles lane = timeline.lane(node);
         List<Injection> own = timeline.faults().stream()
                 .filter(fault -> fault.slot() == node.slot() && fault.fault().isUndone())
                 .toList();
         NavigableSet<Long> starts = new TreeSet<>(lane.changes().keySet());
-        FaultTimes times = FaultTimes.of(own, List.of());
-        Stream.concat(times.starts().stream(), times.ends().stream())
+        own.stream()
+                .flatMapToLong(fault -> LongStream.concat(LongStream.of(fault.atNanos()), fault.undoneNanos().stream()))
                 .filter(at -> lane.at(at).looksHealthy())
                 .forEach(starts::add);
         for (long fromNanos : starts) {
-            double from = x(fromNanos);
-            double width = x(Objects.requireNonNullElse(starts.higher(fromNanos), now.nowNanos())) - from;
+            double from = axis.x(fromNanos);
+            double width = axis.x(Objects.requireNonNullElse(starts.higher(fromNanos), now.nowNanos())) - from;
             boolean hasFault = own.stream()
                     .anyMatch(fault -> fault.atNanos() <= fromNanos
                             && fromNanos < fault.undoneNanos().orElse(Long.MAX_VALUE));
@@ -259,17 +258,17 @@ final class LanesRenderer {
         builder.outline(x, y, width, height, ThemeColour.WAITING, false);
     }
 
-    private void fill(NodeCondition standing, double x, double y, double width, double height) {
+    private void fill(NodeRole standing, double x, double y, double width, double height) {
         switch (standing) {
-            case LEADS -> builder.box(x, y, width, height, ThemeColour.HELD);
-            case FOLLOWS -> builder.box(x, y, width, height, ThemeColour.TRACK);
+            case LEADER -> builder.box(x, y, width, height, ThemeColour.HELD);
+            case FOLLOWER -> builder.box(x, y, width, height, ThemeColour.TRACK);
             case CANDIDATE -> builder.box(x, y, width, height, ThemeColour.WAITING, 0.45);
             case AWAY -> builder.hatch(x, y, width, height, ThemeColour.ALARM);
             case UNSEEN -> builder.outline(x, y, width, height, ThemeColour.MUTED, true);
         }
     }
 
-    private void stretch(NodeCondition standing, boolean hasFault, double x, double y, double width) {
+    private void stretch(NodeRole standing, boolean hasFault, double x, double y, double width) {
         double height = 1.8 * em;
         boolean isImpaired = hasFault && standing.looksHealthy();
         if (isImpaired) {
@@ -280,43 +279,32 @@ final class LanesRenderer {
         String role = texts.text("standing." + standing);
         String word = isImpaired ? texts.text("standing.impaired", role) : role;
         if (builder.widthOf(word) + em < width) {
-            if (isImpaired || standing == NodeCondition.AWAY) {
+            if (isImpaired || standing == NodeRole.AWAY) {
                 builder.box(x, y, builder.widthOf(word) + em, height, ThemeColour.SURFACE);
             }
             builder.text(
                     x + em / 2,
                     y + height / 2,
                     word,
-                    standing == NodeCondition.LEADS && !isImpaired ? ThemeColour.SURFACE : ThemeColour.TEXT);
+                    standing == NodeRole.LEADER && !isImpaired ? ThemeColour.SURFACE : ThemeColour.TEXT);
         }
     }
 
     private void grants(double y) {
         int tenths = (int) (spanNanos / ClusterTimeline.TENTH_NANOS / BARS);
-        // Bars are aligned to fixed times, because they would otherwise flicker as the chart scrolls.
-        long first = (Math.floorDiv(ClusterTimeline.tenthOf(now.nowNanos()), tenths) - BARS + 1) * tenths;
-        int[] counts = IntStream.range(0, BARS)
-                .map(bar -> timeline.grants(first + (long) bar * tenths, tenths))
-                .toArray();
-        int max = IntStream.of(counts).max().orElse(0);
+        List<ClusterTimeline.Bar> bars = timeline.bars(BARS, tenths, now.nowNanos());
+        int max = bars.stream().mapToInt(ClusterTimeline.Bar::grants).max().orElse(0);
         double base = y + (GRANTS - 0.4) * em;
         caption(
                 y + em,
-                texts.text("grants"),
+                texts.text(timeline.hasTestLoadSince(now.nowNanos() - spanNanos) ? "grants.test" : "grants"),
                 ThemeColour.TEXT,
                 max == 0 ? texts.text("grants.none") : texts.text("grants.most", Math.ceilDiv(max * 10L, tenths)));
         builder.line(left, base, right, base, ThemeColour.LINE);
-        for (int bar = 0; bar < BARS; bar++) {
-            if (counts[bar] > 0) {
-                double height = Math.max(2, (GRANTS - 1.9) * em * counts[bar] / max);
-                builder.box(
-                        x((first + (long) bar * tenths) * ClusterTimeline.TENTH_NANOS),
-                        base - height,
-                        0.75 * (right - left) / BARS,
-                        height,
-                        ThemeColour.ACCENT,
-                        0.7);
-            }
+        for (ClusterTimeline.Bar bar : bars) {
+            double height = Math.max(2, (GRANTS - 1.9) * em * bar.grants() / max);
+            double width = (right - left) * (bar.toNanos() - bar.fromNanos()) / spanNanos;
+            builder.box(axis.x(bar.fromNanos()), base - height, 0.75 * width, height, ThemeColour.ACCENT, 0.7);
         }
     }
 
@@ -330,13 +318,13 @@ final class LanesRenderer {
         }
         for (int client = 0; client < clients.size(); client++) {
             for (ClientSpans.Span span : clients.get(client)) {
-                double from = x(span.fromNanos());
+                double from = axis.x(span.fromNanos());
                 double height = (span.isServed() ? 0.17 : 0.5) * em;
-                if (x(span.toNanos()) > left) {
+                if (axis.x(span.toNanos()) > left) {
                     builder.box(
                             from,
                             y + (client + 0.5) * CLIENT * em - height / 2,
-                            Math.max(2, x(span.toNanos()) - from),
+                            Math.max(2, axis.x(span.toNanos()) - from),
                             height,
                             span.isServed() ? ThemeColour.ACCENT : ThemeColour.ALARM,
                             0.7);
@@ -347,16 +335,18 @@ final class LanesRenderer {
 
     /** The cluster's outages keep clear of the application's lanes, which show its own standstills. */
     private void outages(double grantsY) {
-        List<Downtime> all = new ArrayList<>(timeline.outages(now.nowNanos()));
-        timeline.ongoing(now.nowNanos()).ifPresent(all::add);
+        List<GrantGap> all = Stream.concat(
+                        timeline.outages(now.nowNanos()).stream(), timeline.ongoing(now.nowNanos()).stream())
+                .map(Downtime::gap)
+                .toList();
         bands(all, application.shown().byRow().isEmpty() ? MARKS * em : grantsY, bottom, grantsY + 0.7 * em);
     }
 
-    private void bands(List<Downtime> all, double top, double base, double labelY) {
+    private void bands(List<GrantGap> all, double top, double base, double labelY) {
         double free = right;
-        for (Downtime outage : all.reversed()) {
-            double from = x(outage.fromNanos());
-            double to = x(outage.toNanos());
+        for (GrantGap outage : all.reversed()) {
+            double from = axis.x(outage.fromNanos());
+            double to = axis.x(outage.toNanos());
             boolean isOngoing = outage.toNanos() >= now.nowNanos();
             String length = isOngoing ? Formats.seconds(outage.nanos()) : outage.length();
             double width = builder.widthOf(length) + em;
@@ -374,8 +364,7 @@ final class LanesRenderer {
 
     private void markers() {
         markers(0, timeline.faults().stream().flatMap(this::markersOf));
-        Stream<Marker> leaders = timeline.nodes().leadership().changes().stream()
-                .filter(change -> !change.isFirst())
+        Stream<Marker> leaders = timeline.leaderChanges()
                 .map(change -> new Marker(
                         change.atNanos(),
                         texts.text(
@@ -406,10 +395,10 @@ final class LanesRenderer {
     private void markers(int row, Stream<Marker> markers) {
         double y = (0.6 + 1.25 * row) * em;
         double free = builder.width();
-        for (Marker marker : markers.filter(each -> x(each.atNanos) > left)
+        for (Marker marker : markers.filter(each -> axis.x(each.atNanos) > left)
                 .sorted(Comparator.comparingLong(Marker::atNanos).reversed())
                 .toList()) {
-            double x = x(marker.atNanos);
+            double x = axis.x(marker.atNanos);
             double start = Math.min(x, right - builder.widthOf(marker.label));
             builder.line(x, (MARKS - 0.2) * em, x, bottom, marker.colour);
             if (free - start > 2 * em) {

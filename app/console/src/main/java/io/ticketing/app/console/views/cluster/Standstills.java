@@ -5,6 +5,8 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
+import io.ticketing.app.drills.results.GrantGap;
+import io.ticketing.app.drills.results.Outages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,9 +32,9 @@ final class Standstills {
     private static final int MAX_KEPT = 600;
 
     /** They are remembered, because the relay soon drops the holds of a fast application. */
-    private final List<Downtime> ended = new ArrayList<>();
+    private final List<GrantGap> ended = new ArrayList<>();
 
-    private Optional<Downtime> ongoing = Optional.empty();
+    private Optional<GrantGap> ongoing = Optional.empty();
     private long examinedNanos = Long.MIN_VALUE;
 
     /** The newest holds, which give the rhythm. A snapshot can have too many to sort them on the JavaFX thread. */
@@ -44,7 +46,7 @@ final class Standstills {
     private boolean isAnyRunning;
 
     /** Finds the standstills that the new grants in this snapshot have ended. */
-    void accept(ClientActivity activity, FaultTimes faults) {
+    void accept(ClientActivity activity, Outages causes) {
         List<Hold> holds = recentHolds(activity);
         newWaits = waits(activity)
                 .filter(wait -> wait.endNanos().orElse(Long.MAX_VALUE) > examinedNanos)
@@ -52,7 +54,7 @@ final class Standstills {
         for (int next = 0; next < holds.size(); next++) {
             long atNanos = holds.get(next).receivedNanos();
             if (atNanos > examinedNanos) {
-                after(holds.subList(0, next), atNanos, faults).ifPresent(ended::add);
+                after(holds.subList(0, next), atNanos, causes).ifPresent(ended::add);
                 examinedNanos = atNanos;
             }
         }
@@ -61,9 +63,9 @@ final class Standstills {
         isAnyRunning = activity.clients().stream().anyMatch(Standstills::isRunning);
     }
 
-    void advance(FaultTimes faults, long nowNanos) {
+    void advance(Outages causes, long nowNanos) {
         ongoing = isAnyRunning
-                ? after(newest, nowNanos, faults).filter(each -> each.toNanos() == nowNanos)
+                ? after(newest, nowNanos, causes).filter(each -> each.toNanos() == nowNanos)
                 : Optional.empty();
     }
 
@@ -76,16 +78,9 @@ final class Standstills {
 
     /** Leaves out the time of which the relay has kept only single holds, because the gaps between those are not real. */
     private List<Hold> recentHolds(ClientActivity activity) {
-        long completeNanos = activity.omitted() == 0
-                ? Long.MIN_VALUE
-                : waits(activity)
-                        .filter(wait -> wait.endNanos().isPresent())
-                        .mapToLong(Wait::startNanos)
-                        .min()
-                        .orElse(Long.MIN_VALUE);
         long sinceNanos = newest.isEmpty()
-                ? completeNanos
-                : Math.max(completeNanos, newest.getFirst().receivedNanos());
+                ? activity.completeNanos()
+                : Math.max(activity.completeNanos(), newest.getFirst().receivedNanos());
         return activity.clients().stream()
                 .flatMap(client -> client.holds().stream())
                 .filter(hold -> hold.receivedNanos() >= sinceNanos)
@@ -97,7 +92,7 @@ final class Standstills {
         return activity.clients().stream().flatMap(client -> client.waits().stream());
     }
 
-    private Optional<Downtime> after(List<Hold> holds, long toNanos, FaultTimes faults) {
+    private Optional<GrantGap> after(List<Hold> holds, long toNanos, Outages causes) {
         if (holds.isEmpty()) {
             return unserved(Long.MIN_VALUE, toNanos);
         }
@@ -106,14 +101,16 @@ final class Standstills {
             return Optional.empty();
         }
         long dueNanos = last.receivedNanos() + Math.max(MIN_NANOS, patienceNanos(holds));
-        if (holds.size() > MIN_INTERVALS && toNanos > dueNanos && faults.affect(last.receivedNanos(), dueNanos)) {
-            return Optional.of(new Downtime(Downtime.Kind.GRANT, last.receivedNanos(), toNanos));
+        if (holds.size() > MIN_INTERVALS
+                && toNanos > dueNanos
+                && causes.explain(new GrantGap(last.receivedNanos(), dueNanos))) {
+            return Optional.of(new GrantGap(last.receivedNanos(), toNanos));
         }
         return unserved(Math.max(last.receivedNanos(), workEndNanos(last)), toNanos);
     }
 
     /** Returns the part of a period in which clients asked for a lock. A short pause before a retry does not end it. */
-    private Optional<Downtime> unserved(long fromNanos, long toNanos) {
+    private Optional<GrantGap> unserved(long fromNanos, long toNanos) {
         LongSummaryStatistics asked = newWaits.stream()
                 .filter(wait -> wait.startNanos() < toNanos && wait.endNanos().orElse(toNanos) > fromNanos)
                 .flatMapToLong(wait -> LongStream.of(
@@ -123,8 +120,8 @@ final class Standstills {
         if (fromNanos >= toNanos || asked.getCount() == 0 || asked.getMax() - asked.getMin() <= MIN_NANOS) {
             return Optional.empty();
         }
-        return Optional.of(new Downtime(
-                Downtime.Kind.GRANT, asked.getMin(), toNanos - asked.getMax() < MIN_NANOS ? toNanos : asked.getMax()));
+        return Optional.of(
+                new GrantGap(asked.getMin(), toNanos - asked.getMax() < MIN_NANOS ? toNanos : asked.getMax()));
     }
 
     static long workEndNanos(Hold hold) {
@@ -147,12 +144,12 @@ final class Standstills {
         return newest;
     }
 
-    Optional<Downtime> ongoing() {
+    Optional<GrantGap> ongoing() {
         return ongoing;
     }
 
     /** Returns the standstills, oldest first, including the one that still lasts. */
-    List<Downtime> all() {
+    List<GrantGap> all() {
         return Stream.concat(ended.stream(), ongoing.stream()).toList();
     }
 }

@@ -105,8 +105,12 @@ final class ArchiveViewModel {
         found.set(Optional.empty());
         EventFilter wanted = form.filterProperty().get();
         boolean isRaw = raw.get();
+        ConsoleState now = state;
         archive.find(query(isRaw ? wanted : new ArchivePrefilter(wanted), wanted.range()), limit, answer -> {
-            List<EventRow> rows = isRaw ? EventRow.oneEach(answer.lines(), 0) : requestsIn(answer.lines(), wanted);
+            List<EventLine> lines = answer.lines().stream()
+                    .map(line -> OwnForceReleases.marked(line, now))
+                    .toList();
+            List<EventRow> rows = isRaw ? EventRow.oneEach(lines, 0) : requestsIn(lines, wanted);
             fx.execute(() -> {
                 if (isRaw == raw.get() && wanted.equals(form.filterProperty().get())) {
                     rows(!isRaw).clear();
@@ -126,15 +130,22 @@ final class ArchiveViewModel {
     }
 
     private Archive.ArchiveQuery query(Predicate<EventLine> wanted, EventFilter.EventTimeRange range) {
-        return new Archive.ArchiveQuery(names(), wanted, range.fromMillis(), range.untilMillis());
+        ConsoleState now = state;
+        return new Archive.ArchiveQuery(
+                names(),
+                line -> wanted.test(OwnForceReleases.marked(line, now)),
+                range.fromMillis(),
+                range.untilMillis());
     }
 
     /** Returns all events on disk that pass the current filter, for export. */
     TableSnapshot captured() {
         EventFilter wanted = form.filterProperty().get();
         Archive.ArchiveQuery query = query(wanted, wanted.range());
-        return EventColumns.LIVE.sheet(consumer ->
-                archive.read(query, consumer::accept, consumer::checkCancelled).forEach(consumer::leaveOut));
+        ConsoleState now = state;
+        return EventColumns.LIVE.sheet(consumer -> archive.read(
+                        query, line -> consumer.accept(OwnForceReleases.marked(line, now)), consumer::checkCancelled)
+                .forEach(consumer::leaveOut));
     }
 
     /**

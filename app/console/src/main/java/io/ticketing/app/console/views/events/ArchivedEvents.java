@@ -31,7 +31,7 @@ final class ArchivedEvents extends BorderPane {
 
     ArchivedEvents(ArchiveViewModel model, ObservableBooleanValue raw) {
         this.model = model;
-        this.pane = new EventPane(raw, this::createTable);
+        this.pane = new EventPane(raw, this::createTable, _ -> "");
         note.setId("archive-note");
         HBox summary = Panes.row(8, note, Panes.spacer(), older);
         setMinSize(0, 0);
@@ -46,7 +46,7 @@ final class ArchivedEvents extends BorderPane {
     private EventTable createTable(boolean isRaw) {
         EventTable table = isRaw
                 ? EventTable.ofRawEvents(model.rows(true), true)
-                : EventTable.ofRequests(model.rows(false), true, new ResumedWaits(), _ -> false, () -> 0);
+                : EventTable.ofRequests(model.rows(false), true, new ResumedWaits(), _ -> false, _ -> false, () -> 0);
         table.setId("archive-table");
         table.setPlaceholder(new EmptyView(MaterialDesignH.HARDDISK, texts, "unmatched"));
         return table;

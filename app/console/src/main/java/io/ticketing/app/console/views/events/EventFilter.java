@@ -35,7 +35,7 @@ record EventFilter(
         OptionalLong owner,
         OptionalLong token,
         Optional<MatrixRow> row,
-        Optional<ObservedEvent.Kind> outcome,
+        Optional<EventChoice> outcome,
         String node,
         EventTimeRange range,
         NameLookup lookup)
@@ -75,7 +75,9 @@ record EventFilter(
                         true;
                     case EventLine.OfEvent(ReportedEvent event, String teller) ->
                         (row.isEmpty() || row.get() == event.row())
-                                && (outcome.isEmpty() || outcome.get() == event.kind())
+                                && (outcome.isEmpty()
+                                        || (outcome.get().kind() == event.kind()
+                                                && outcome.get().allows(Outcome.of(event))))
                                 && hasFields(event, teller)
                                 && words.stream()
                                         .allMatch(word -> has(event, event.address(), word)
@@ -97,7 +99,9 @@ record EventFilter(
         boolean wasQueued = RequestType.wasQueued(event);
         return range.overlapRequestOf(event)
                 && (row.isEmpty() || row.get() == event.row() || (wasQueued && row.get() == MatrixRow.A4))
-                && (outcome.isEmpty() || hasStep(event, outcome.get()))
+                && (outcome.isEmpty()
+                        || (hasStep(event, outcome.get().kind())
+                                && outcome.get().allows(request.outcome())))
                 && hasFields(event, request.node())
                 && words.stream()
                         .allMatch(word -> has(event, request.client(), word)

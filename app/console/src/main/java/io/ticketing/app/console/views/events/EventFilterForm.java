@@ -3,7 +3,6 @@ package io.ticketing.app.console.views.events;
 import io.ticketing.app.operations.platform.time.TimeText;
 import io.ticketing.app.operations.platform.words.UnsignedText;
 import io.ticketing.app.operations.settings.names.NameLookup;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -33,7 +32,7 @@ final class EventFilterForm {
     private final NameLookup lookup;
     private final Map<Field, StringProperty> fields = new EnumMap<>(Field.class);
     private final ObjectProperty<@Nullable MatrixRow> row = new SimpleObjectProperty<>();
-    private final ObjectProperty<ObservedEvent.@Nullable Kind> outcome = new SimpleObjectProperty<>();
+    private final ObjectProperty<@Nullable EventChoice> outcome = new SimpleObjectProperty<>();
     private final ReadOnlyObjectWrapper<EventFilter> filter = new ReadOnlyObjectWrapper<>();
     private boolean isClearing;
 
@@ -84,7 +83,7 @@ final class EventFilterForm {
     }
 
     /** Returns the outcome to filter by; null means all outcomes. */
-    ObjectProperty<ObservedEvent.@Nullable Kind> outcomeProperty() {
+    ObjectProperty<@Nullable EventChoice> outcomeProperty() {
         return outcome;
     }
 

@@ -4,6 +4,8 @@ import io.ticketing.app.console.kit.Retranslation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -20,16 +22,19 @@ final class EventPane extends BorderPane {
     private final Map<Boolean, EventTable> tables = new HashMap<>();
     private final ObservableBooleanValue raw;
     private final Function<Boolean, EventTable> factory;
-    private final EventDetails details = new EventDetails(this::deselect);
+    private final EventDetails details;
+    private final ReadOnlyBooleanWrapper selected = new ReadOnlyBooleanWrapper();
 
     /**
      * Creates the pane. Call {@link #showTable} before it is shown.
      *
      * @param factory creates the table of raw events (for true) or of requests (for false)
+     * @param reasons returns the operator's reason for the force release in a row, or an empty string
      */
-    EventPane(ObservableBooleanValue raw, Function<Boolean, EventTable> factory) {
+    EventPane(ObservableBooleanValue raw, Function<Boolean, EventTable> factory, Function<EventRow, String> reasons) {
         this.raw = raw;
         this.factory = factory;
+        this.details = new EventDetails(this::deselect, reasons);
         setMinSize(0, 0);
         setBottom(details);
         heightProperty().subscribe(height -> details.setCompact(height.doubleValue() < HEIGHT_FOR_FACTS));
@@ -61,8 +66,14 @@ final class EventPane extends BorderPane {
 
     /** Brings the details up to date with the selected row. */
     void showDetails() {
+        selected.set(hasSelection());
         details.show(
                 hasSelection() ? table().getSelectionModel().getSelectedItem() : null, raw.get(), table().lookup());
+    }
+
+    /** Returns whether a row is selected in the table that is shown. */
+    ReadOnlyBooleanProperty selectedProperty() {
+        return selected.getReadOnlyProperty();
     }
 
     boolean hasSelection() {

@@ -1,6 +1,8 @@
 package io.ticketing.app.console.views.events;
 
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,7 @@ public final class EventRow {
     private final EventLine line;
     private List<ReportedEvent> events;
     private String client;
+    private String holder = "";
     private @Nullable Doubt doubt;
     private boolean passesFilter;
 
@@ -74,7 +77,7 @@ public final class EventRow {
 
     /** Returns the row's outcome. The row must not be a marker. */
     Outcome outcome() {
-        return doubt == null ? Outcome.of(latest()) : Outcome.UNKNOWN;
+        return doubt == null ? Outcome.of(latest(), holder()) : Outcome.UNKNOWN;
     }
 
     Optional<Doubt> doubt() {
@@ -84,6 +87,23 @@ public final class EventRow {
     /** Returns the client's address, or an empty string if it is unknown. */
     String client() {
         return client;
+    }
+
+    /** Returns the address of the holder whose lock the row releases, or an empty string if it is unknown. */
+    String holder() {
+        return holder.isEmpty() ? latest().holderAddress() : holder;
+    }
+
+    /** Returns the row's first key, which leads to its details. */
+    Optional<Subject> keyLink() {
+        return isMarker()
+                ? Optional.empty()
+                : latest().keys().stream().findFirst().map(Subject.OfKey::new);
+    }
+
+    /** Returns the host of the row's client, which leads to its details. */
+    Optional<Subject> clientLink() {
+        return client.isEmpty() ? Optional.empty() : Optional.of(new Subject.OfAddress(ClientId.hostOf(client)));
     }
 
     /** Returns the name of the node that reported the row's events. */
@@ -102,6 +122,10 @@ public final class EventRow {
 
     void setClient(String address) {
         client = address;
+    }
+
+    void setHolder(String address) {
+        holder = address;
     }
 
     void setDoubt(Doubt reason) {

@@ -40,6 +40,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 final class EventTable extends LiveTable<EventRow> {
     private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
 
+    private static final PseudoClass STILL_HELD = PseudoClass.getPseudoClass("still-held");
+
     private static final Map<PseudoClass, Set<Outcome>> TINTS = Map.of(
             PseudoClass.getPseudoClass("granted"), EnumSet.of(Outcome.GRANTED),
             PseudoClass.getPseudoClass("expired"), EnumSet.of(Outcome.EXPIRED, Outcome.FORCED),
@@ -58,6 +60,7 @@ final class EventTable extends LiveTable<EventRow> {
 
     private <V> EventTable(
             Columns<V> columns,
+            String clientColumn,
             ObservableList<EventRow> rows,
             Function<EventRow, V> value,
             LongSupplier nanoTime,
@@ -74,6 +77,8 @@ final class EventTable extends LiveTable<EventRow> {
             }
         });
         rowState("gap", EventRow::isMarker);
+        link("key", EventRow::keyLink);
+        link(clientColumn, EventRow::clientLink);
     }
 
     /** Creates a table with a row for each event. */
@@ -81,6 +86,7 @@ final class EventTable extends LiveTable<EventRow> {
         EventFormatter formatter = new EventFormatter();
         return new EventTable(
                 isArchived ? EventColumns.ARCHIVED : EventColumns.LIVE,
+                "address",
                 rows,
                 EventRow::line,
                 () -> 0,
@@ -97,12 +103,19 @@ final class EventTable extends LiveTable<EventRow> {
             boolean isArchived,
             ResumedWaits resumed,
             Predicate<EventRow> isLowerBound,
+            Predicate<EventRow> isStillHeld,
             LongSupplier nanoTime) {
-        RequestRowColumns columns = new RequestRowColumns(isArchived, resumed);
+        RequestRowColumns columns = new RequestRowColumns(isArchived, resumed, isStillHeld);
         EventTable table = new EventTable(
-                columns, rows, row -> row, nanoTime, (row, names) -> columns.line(row, nanoTime.getAsLong(), names));
+                columns,
+                "client",
+                rows,
+                row -> row,
+                nanoTime,
+                (row, names) -> columns.line(row, nanoTime.getAsLong(), names));
         table.decorate("outcome", EventTable::markOutcome);
         table.decorate("waited", (cell, row) -> LowerBounds.mark(cell, isLowerBound.test(row)));
+        table.decorate("held", (cell, row) -> cell.pseudoClassStateChanged(STILL_HELD, isStillHeld.test(row)));
         Callback<TableView<EventRow>, TableRow<EventRow>> plainRows = table.getRowFactory();
         table.setRowFactory(view -> {
             TableRow<EventRow> row = plainRows.call(view);
@@ -130,7 +143,7 @@ final class EventTable extends LiveTable<EventRow> {
             case UNKNOWN -> MaterialDesignH.HELP_CIRCLE_OUTLINE;
             case GRANTED -> MaterialDesignL.LOCK;
             case RELEASED -> MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE;
-            case FORCED -> MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE;
+            case FORCED, RELEASED_ELSEWHERE -> MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE;
             case KEEP_ALIVE -> MaterialDesignL.LAN_CONNECT;
             case TIMED_OUT -> MaterialDesignT.TIMER_OFF_OUTLINE;
             case EXPIRED -> MaterialDesignC.CLOCK_ALERT_OUTLINE;

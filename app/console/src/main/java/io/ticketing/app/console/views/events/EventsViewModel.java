@@ -10,13 +10,16 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.HistoryEvents;
 import io.ticketing.app.operations.state.ResumedWaits;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -40,6 +43,8 @@ public final class EventsViewModel {
     private long pausedAt = Long.MAX_VALUE;
     private ConsoleState state = ConsoleState.EMPTY;
     private HistoryEvents earlier = HistoryEvents.NONE;
+    private Function<Key, Optional<ObservedHolder>> holders = _ -> Optional.empty();
+    private long frames;
 
     /**
      * Creates a model without events.
@@ -64,6 +69,11 @@ public final class EventsViewModel {
     /** Sets the maximum number of lines to keep in memory. */
     public void setLimit(int events) {
         recent.limit(events);
+    }
+
+    /** Sets where a key's current holder is looked up. The events cannot tell, because some may have been missed. */
+    public void setHolders(Function<Key, Optional<ObservedHolder>> lookup) {
+        holders = lookup;
     }
 
     /** Creates the list for one table, with a row for each raw event or else for each request. */
@@ -139,6 +149,7 @@ public final class EventsViewModel {
     /** Stores the events that have arrived since the previous call. */
     public void accept(Frame frame) {
         state = frame.state();
+        frames++;
         if (frame.newServer()) {
             clear();
         }
@@ -150,6 +161,27 @@ public final class EventsViewModel {
                 recent.addEarlier(state);
             }
         }
+    }
+
+    /** Returns how many frames have arrived. Each may have changed the holders, and whether the events are live. */
+    long frames() {
+        return frames;
+    }
+
+    /** Returns whether the row is a grant whose holder is known to have the key now. */
+    boolean isStillHeld(EventRow row) {
+        return isLive()
+                && !row.isMarker()
+                && row.outcome() == Outcome.GRANTED
+                && row.latest().keys().stream()
+                        .flatMap(key -> holders.apply(key).stream())
+                        .anyMatch(
+                                holder -> holder.fencingToken() == row.latest().fencingToken());
+    }
+
+    /** Returns the reason that was given in this console for the force release in the row, or an empty string. */
+    String reasonOf(EventRow row) {
+        return OwnForceReleases.reasonOf(row.latest(), state);
     }
 
     ResumedWaits resumedWaits() {

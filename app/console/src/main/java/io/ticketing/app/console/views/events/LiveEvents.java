@@ -40,7 +40,7 @@ final class LiveEvents extends StackPane {
     private final PauseTransition interaction = new PauseTransition(Duration.seconds(1));
 
     private long nowNanos;
-    private boolean wasLive;
+    private long shownFrames;
     private boolean isFollowDue;
 
     LiveEvents(EventsViewModel model, ObservableBooleanValue raw) {
@@ -48,7 +48,7 @@ final class LiveEvents extends StackPane {
         this.raw = raw;
         this.requests = model.newList(false);
         this.rawEvents = model.newList(true);
-        this.pane = new EventPane(raw, this::createTable);
+        this.pane = new EventPane(raw, this::createTable, model::reasonOf);
         setMinSize(0, 0);
         getChildren().add(pane);
         pane.showTable();
@@ -69,6 +69,7 @@ final class LiveEvents extends StackPane {
                         false,
                         model.resumedWaits(),
                         model::isLowerBound,
+                        model::isStillHeld,
                         () -> model.knownUntilNanos(nowNanos));
         EmptyView empty = new EmptyView(MaterialDesignF.FORMAT_LIST_BULLETED, texts, "empty");
         model.form()
@@ -94,7 +95,10 @@ final class LiveEvents extends StackPane {
         return table;
     }
 
-    /** Creates the button that counts the rows which the table holds back. A click shows them. */
+    /**
+     * Creates the button that appears while the table does not follow the newest row, because a row is selected or new
+     * ones are held back. A click shows the newest rows.
+     */
     Button heldBackButton() {
         Button button = Buttons.of("events-held-back", "", MaterialDesignA.ARROW_DOWN, () -> {
             model.pausedProperty().set(false);
@@ -102,8 +106,9 @@ final class LiveEvents extends StackPane {
         });
         Retranslation.bind(
                 button.textProperty(),
-                () -> heldBack() <= 0 ? "" : texts.text("held.back", Formats.count(heldBack())),
+                this::heldBackText,
                 raw,
+                pane.selectedProperty(),
                 requests.heldBackProperty(),
                 rawEvents.heldBackProperty());
         button.visibleProperty().bind(button.textProperty().isNotEmpty().and(visibleProperty()));
@@ -111,8 +116,12 @@ final class LiveEvents extends StackPane {
         return button;
     }
 
-    private long heldBack() {
-        return list().heldBackProperty().get();
+    private String heldBackText() {
+        long heldBack = list().heldBackProperty().get();
+        if (heldBack > 0) {
+            return texts.text("held.back", Formats.count(heldBack));
+        }
+        return pane.selectedProperty().get() ? texts.text("follow") : "";
     }
 
     ToggleButton pauseButton() {
@@ -165,8 +174,8 @@ final class LiveEvents extends StackPane {
         if (!isVisible()) {
             return;
         }
-        if (list().update(nowNanos, isInUse()) || wasLive != model.isLive()) {
-            wasLive = model.isLive();
+        if (list().update(nowNanos, isInUse()) || shownFrames != model.frames()) {
+            shownFrames = model.frames();
             pane.table().render(model.knownUntilNanos(nowNanos));
             pane.showDetails();
         }

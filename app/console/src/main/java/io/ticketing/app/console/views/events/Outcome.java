@@ -1,6 +1,8 @@
 package io.ticketing.app.console.views.events;
 
+import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 
 /** What a line of the event list reports: how a request has ended, or why it has no outcome yet. */
@@ -15,8 +17,10 @@ enum Outcome {
     BUSY,
     DISCONNECTED,
     RELEASED,
-    /** The server knows that the release came from another client than the holder. */
+    /** The server knows that the release came from another client than the holder, or this console forced it. */
     FORCED,
+    /** The release came from another host or name than the holder's. It may have been forced. */
+    RELEASED_ELSEWHERE,
     WRONG_TOKEN,
     /** The release named a current token, but not exactly the set of keys that the token holds. */
     WRONG_KEYS,
@@ -28,6 +32,11 @@ enum Outcome {
 
     /** Returns the outcome of a request whose latest event this is. */
     static Outcome of(ReportedEvent event) {
+        return of(event, event.holderAddress());
+    }
+
+    /** Returns the outcome if the holder's address is known from the grant. A new leader does not know it. */
+    static Outcome of(ReportedEvent event, String holder) {
         return switch (event.kind()) {
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED -> PENDING;
             case QUEUED -> WAITING;
@@ -35,11 +44,18 @@ enum Outcome {
             case TIMED_OUT -> TIMED_OUT;
             case BUSY -> BUSY;
             case WAITER_DROPPED -> DISCONNECTED;
-            case RELEASED -> event.forced() ? FORCED : RELEASED;
+            case RELEASED -> ofRelease(event, holder);
             case NOT_CURRENT -> event.isKeepAlive() ? KEEP_ALIVE : ofRefusedRelease(event);
             case EXPIRED -> EXPIRED;
             case GRANT_RETURNED -> UNDELIVERED;
         };
+    }
+
+    private static Outcome ofRelease(ReportedEvent event, String holder) {
+        if (event.forced()) {
+            return FORCED;
+        }
+        return LockTracker.isFromOtherHost(event, ClientId.hostOf(holder)) ? RELEASED_ELSEWHERE : RELEASED;
     }
 
     private static Outcome ofRefusedRelease(ReportedEvent event) {

@@ -105,7 +105,7 @@ final class RecentEvents {
                 }
             }
             if (place < events.size()) {
-                fresh.add(new EventLine.OfEvent(events.get(place), node));
+                fresh.add(OwnForceReleases.marked(new EventLine.OfEvent(events.get(place), node), frame.state()));
             }
         }
         return fresh;

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -186,7 +187,7 @@ final class RequestPairing {
                     holders.pollFirstEntry();
                 }
             }
-            case RELEASED -> holders.remove(event.fencingToken());
+            case RELEASED -> row.setHolder(Objects.requireNonNullElse(holders.remove(event.fencingToken()), ""));
             case EXPIRED, GRANT_RETURNED -> {
                 String holder = holders.remove(event.fencingToken());
                 if (holder != null) {

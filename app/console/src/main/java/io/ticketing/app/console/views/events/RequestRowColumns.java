@@ -9,16 +9,22 @@ import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NamedFields;
 import io.ticketing.app.operations.state.ResumedWaits;
+import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The columns of the table that has one row for each request. */
 final class RequestRowColumns extends Columns<EventRow> {
-    /** Creates the columns. Those for the events on disk also show the date and the reporting node. */
-    RequestRowColumns(boolean isArchived, ResumedWaits resumed) {
+    /**
+     * Creates the columns. Those for the events on disk also show the date and the reporting node.
+     *
+     * @param isStillHeld tests whether a row is a grant whose holder has the key now
+     */
+    RequestRowColumns(boolean isArchived, ResumedWaits resumed, Predicate<EventRow> isStillHeld) {
         shown("time", isArchived ? 184 : 104, (row, _) -> EventColumns.time(row.line(), isArchived))
                 .styled("mono", "time-cell");
         shown("request", 80, ofEvents((row, _) -> RequestType.of(row.latest()).label()))
@@ -42,7 +48,9 @@ final class RequestRowColumns extends Columns<EventRow> {
         shown("waited", 76, ofEvents((row, now) -> waited(row, nanosBefore(row, resumed), now)))
                 .alignedRight()
                 .essential();
-        shown("held", 76, ofEvents((row, _) -> held(row))).alignedRight().essential();
+        shown("held", 76, ofEvents((row, _) -> isStillHeld.test(row) ? texts().text("still.held") : held(row)))
+                .alignedRight()
+                .essential();
         shown("token", 90, ofEvents((row, _) -> token(row.latest())))
                 .styled("mono", "figure")
                 .essential();
@@ -87,6 +95,7 @@ final class RequestRowColumns extends Columns<EventRow> {
                     BUSY,
                     RELEASED,
                     FORCED,
+                    RELEASED_ELSEWHERE,
                     WRONG_TOKEN,
                     WRONG_KEYS,
                     NOT_HELD,
@@ -97,7 +106,7 @@ final class RequestRowColumns extends Columns<EventRow> {
     }
 
     private static String held(EventRow row) {
-        return row.outcome() == Outcome.RELEASED || row.outcome() == Outcome.FORCED || row.outcome() == Outcome.EXPIRED
+        return row.latest().kind() == ObservedEvent.Kind.RELEASED || row.outcome() == Outcome.EXPIRED
                 ? Formats.duration(Duration.ofMillis(row.latest().heldMillis()))
                 : "";
     }

@@ -11,11 +11,8 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.views.events.EventFilterForm.Field;
 import io.ticketing.app.operations.platform.words.Texts;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -36,16 +33,16 @@ final class SearchPane extends Toolbar {
 
     SearchPane(EventsViewModel events) {
         this.form = events.form();
-        EventFormatter formatter = new EventFormatter();
+
         getStyleClass().add("event-fields");
         // Only the table of raw events shows the rules of the specification, such as A4.
-        Node rule = choice("row", form.rowProperty(), MatrixRow.values(), MatrixRow::name);
+        Node rule = choice("row", form.rowProperty(), List.of(MatrixRow.values()), MatrixRow::name);
         rule.visibleProperty().bind(events.rawProperty().or(form.rowProperty().isNotNull()));
         rule.managedProperty().bind(rule.visibleProperty());
         getChildren()
                 .addAll(
                         field(Field.KEY, 130),
-                        choice("outcome", form.outcomeProperty(), ObservedEvent.Kind.values(), formatter::outcome),
+                        choice("outcome", form.outcomeProperty(), EventChoice.all(), EventChoice::label),
                         field(Field.OWNER, 120),
                         field(Field.TOKEN, 80),
                         field(Field.NODE, 80),
@@ -75,9 +72,10 @@ final class SearchPane extends Toolbar {
         return Panes.row(4, Labels.forControl(texts.text(name), control, "muted"), control);
     }
 
-    private <E> Node choice(String name, ObjectProperty<@Nullable E> chosen, E[] values, Function<E, String> words) {
+    private <E> Node choice(
+            String name, ObjectProperty<@Nullable E> chosen, List<E> values, Function<E, String> words) {
         ComboBox<@Nullable E> box = new ComboBox<>();
-        List<@Nullable E> all = new ArrayList<>(Arrays.asList(values));
+        List<@Nullable E> all = new ArrayList<>(values);
         all.addFirst(null);
         box.setId("event-" + name + "-choice");
         box.getItems().setAll(all);

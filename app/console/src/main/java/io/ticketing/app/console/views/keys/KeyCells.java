@@ -7,11 +7,12 @@ import io.ticketing.app.console.kit.LiveCell;
 import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.status.LowerBounds;
+import io.ticketing.app.console.views.findings.CurrentFindings;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.columns.Column;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.columns.KeyStatus;
-import io.ticketing.app.operations.output.export.Cell;
-import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -39,12 +40,12 @@ final class KeyCells {
 
     private final Texts texts = Texts.forPackageOf(KeyCells.class);
 
-    private final Supplier<ClockMapping> now;
+    private final CurrentFindings findings;
     private final Supplier<ConsoleState> state;
     private final Supplier<NameLookup> names;
 
-    KeyCells(Supplier<ClockMapping> now, Supplier<ConsoleState> state, Supplier<NameLookup> names) {
-        this.now = now;
+    KeyCells(Supplier<ConsoleState> state, Supplier<NameLookup> names, CurrentFindings findings) {
+        this.findings = findings;
         this.state = state;
         this.names = names;
     }
@@ -52,25 +53,28 @@ final class KeyCells {
     void addTo(LiveTable<KeyRow> table) {
         table.rowState("released", KeyRow::isGone);
         table.decorate("ADDRESS", this::markHolder);
-        table.draw("SINCE", this::since);
+        table.rowState("troubled", row -> findings.isTroubled(new Subject.OfKey(row.key())));
         table.decorate(KeysTable.KEY_COLUMN, this::markKey);
         table.decorate("TOKEN", (cell, _) -> cell.setOnMouseClicked(KeyCells::copy));
         table.decorate(
                 "WAITERS",
                 (cell, row) ->
                         cell.icon(row.state().waiters() > 0 ? MaterialDesignC.CLOCK_OUTLINE : null, "waiting-icon"));
+        drawAge(table, "SINCE");
+        drawAge(table, "LONGEST_WAIT");
         table.draw("CHANGED", KeyCells::lastChange);
         table.decorate("LONGEST_WAIT", this::markLowerBound);
         table.draw("STATE", cell -> (row, nowNanos) -> showStatus(cell, row.status(nowNanos)));
         table.draw("REMAINING", this::lease);
     }
 
-    /**
-     * Adds an icon if the key is pinned, held by this console, or was requested together with other keys.
-     */
+    /** Adds an icon if the key has a finding, is pinned, is held by this console, or is held together with others. */
     private void markKey(LiveCell<KeyRow> cell, KeyRow row) {
         int together = row.state().setKeys().size();
-        if (row.isPinned) {
+        Optional<Finding> finding = findings.about(new Subject.OfKey(row.key()));
+        if (finding.isPresent()) {
+            findings.mark(cell, finding);
+        } else if (row.isPinned) {
             cell.icon(MaterialDesignP.PIN, "pin-icon");
             cell.hint("pinned", () -> texts.text("pin.hint", Shortcut.PIN.text()));
         } else if (row.isOurs()) {
@@ -82,11 +86,18 @@ final class KeyCells {
         }
     }
 
-    /** Renders the time since the last change, which the placeholder of a pinned key does not have. */
+    private void drawAge(LiveTable<KeyRow> table, String columnId) {
+        Column<ReportedKey> column = KeyColumns.ALL.get(columnId);
+        table.draw(
+                columnId,
+                cell -> (row, nowNanos) -> cell.setText(column.text(
+                        row.state(), state.get().link().isLive() ? nowNanos : findings.seenNanos(nowNanos))));
+    }
+
+    /** Renders the time since the last change, which a free key does not have. */
     private static LiveCell.Renderer<KeyRow> lastChange(LiveCell<KeyRow> cell) {
         Column<ReportedKey> column = KeyColumns.ALL.get("CHANGED");
-        return (row, nowNanos) ->
-                cell.setText(row.isGone() && row.holder() == null ? "" : column.text(row.state(), nowNanos));
+        return (row, nowNanos) -> cell.setText(row.isGone() ? "" : column.text(row.state(), nowNanos));
     }
 
     private void markLowerBound(LiveCell<KeyRow> cell, KeyRow row) {
@@ -119,23 +130,6 @@ final class KeyCells {
         boolean isGone = holder != null && holder.presence() == ObservedHolder.Presence.GONE;
         cell.icon(isGone ? MaterialDesignL.LINK_VARIANT_OFF : null, "mark-alarm");
         cell.hint(isGone, () -> isGone ? texts.text("gone.hint") : "");
-    }
-
-    /**
-     * Renders the time of the grant. The text is computed only once per grant, because the offset between the monotonic
-     * clock and the wall clock varies slightly and the seconds would flicker.
-     */
-    private LiveCell.Renderer<KeyRow> since(LiveCell<KeyRow> cell) {
-        return (row, _) -> {
-            ObservedHolder holder = row.holder();
-            if (holder == null) {
-                cell.setText(null);
-            } else if ((cell.getText() == null || !holder.equals(cell.getUserData()))
-                    && now.get().time(holder.grantedNanos()) instanceof Cell.Time(long wallMillis)) {
-                cell.setUserData(holder);
-                cell.setText(Formats.clockTime(wallMillis));
-            }
-        };
     }
 
     private static void copy(MouseEvent click) {

@@ -40,6 +40,16 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
         }
     }
 
+    /** Returns whether the filter lets only keys in a certain state pass, which a free key never is. */
+    boolean needsState() {
+        return contendedOnly || expiredOnly || oursOnly || goneOnly;
+    }
+
+    /** Returns the text, unless it is a regular expression. */
+    String plainText() {
+        return isRegex() ? "" : text.strip();
+    }
+
     private boolean isRegex() {
         return text.length() > 1 && text.startsWith("/") && text.endsWith("/") && !text.contains("/**");
     }

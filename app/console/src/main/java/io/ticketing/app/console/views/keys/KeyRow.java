@@ -2,8 +2,11 @@ package io.ticketing.app.console.views.keys;
 
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.List;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,17 @@ public final class KeyRow {
         this.state = state;
     }
 
+    /** Returns the row of a key that the server does not have. */
+    static KeyRow free(Key key, LongPredicate isOurToken) {
+        KeyRow row = new KeyRow(freeState(key), isOurToken);
+        row.gone = true;
+        return row;
+    }
+
+    private static ReportedKey freeState(Key key) {
+        return new ReportedKey(key, ObservedKey.Holding.FREE, null, 0, 0, 0, MatrixRow.R2, List.of(), List.of());
+    }
+
     public Key key() {
         return state.key();
     }
@@ -66,7 +80,7 @@ public final class KeyRow {
         return holder != null && isOurToken.test(holder.fencingToken());
     }
 
-    /** Returns whether the server has dropped the key. The row then remains only to keep its position in the table. */
+    /** Returns whether the key is free, so that the server does not have it. */
     boolean isGone() {
         return gone;
     }
@@ -78,10 +92,12 @@ public final class KeyRow {
 
     void drop() {
         gone = true;
+        state = freeState(key());
     }
 
     /** Returns the key's status at the given time. */
     public KeyStatus status(long nowNanos) {
-        return gone ? KeyStatus.RELEASED : KeyStatus.of(state, nowNanos);
+        ReportedKey seen = state;
+        return gone ? KeyStatus.RELEASED : KeyStatus.of(seen, nowNanos);
     }
 }

@@ -1,6 +1,9 @@
 package io.ticketing.app.console.views.keys;
 
 import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.operations.state.HistoryEvents;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -8,15 +11,19 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Holds a row for each key of the server, and updates the rows in place. Only one thread at a time may write, but any
- * thread may read.
+ * Holds a row for each key of the server, and updates the rows in place. A key that was used recently keeps its row
+ * while it is free. Only one thread at a time may write, but any thread may read.
  */
 final class KeyRows {
-    private volatile Map<Key, KeyRow> leaving = new ConcurrentHashMap<>();
+
+    private final RecentKeys recent = new RecentKeys();
     private final LongPredicate isOurToken;
     private volatile Map<Key, KeyRow> rows = new ConcurrentHashMap<>();
 
@@ -26,12 +33,13 @@ final class KeyRows {
     private volatile boolean isPreview;
     private int round = 1;
     private boolean rowsAddedOrRemoved;
+    private volatile HistoryEvents earlier = HistoryEvents.NONE;
 
     KeyRows(LongPredicate isOurToken) {
         this.isOurToken = isOurToken;
     }
 
-    /** Returns a live view of all rows. */
+    /** Returns a live view of the rows of the keys that the server has. */
     Collection<KeyRow> all() {
         return rows.values();
     }
@@ -40,14 +48,36 @@ final class KeyRows {
         return Optional.ofNullable(rows.get(key));
     }
 
-    /** Returns the row that now represents the given row's key. */
-    KeyRow current(KeyRow row) {
-        return row.isGone() ? rows.getOrDefault(row.key(), leaving.getOrDefault(row.key(), row)) : row;
+    /** Returns the row of any key, which is a new one if the key is neither on the server nor remembered. */
+    KeyRow rowOf(Key key) {
+        return find(key).or(() -> recent.find(key)).orElseGet(() -> KeyRow.free(key, isOurToken));
     }
 
-    /** Returns the number of rows that applying the frame would touch. */
+    /** Returns the row that now represents the given row's key. */
+    KeyRow current(KeyRow row) {
+        return row.isGone() ? find(row.key()).or(() -> recent.find(row.key())).orElse(row) : row;
+    }
+
+    RecentKeys recent() {
+        return recent;
+    }
+
+    /** Returns the keys that a search can find, each once: those that were used recently, and those of the server. */
+    Stream<Key> knownKeys() {
+        // A busy key may come or go during the search, so it is taken from the copy that does not change.
+        Set<Key> remembered = recent.all().stream().map(KeyRow::key).collect(Collectors.toSet());
+        return Stream.concat(remembered.stream(), rows.keySet().stream().filter(key -> !remembered.contains(key)));
+    }
+
+    /** Returns how many rows and events applying the frame would touch. */
     int cost(Frame frame) {
-        return frame.snapshot().size() + frame.keys().size() + (frame.replaceAll() ? rows.size() : 0);
+        int events = frame.events().size()
+                + newHistoryIn(frame).mapToInt(batch -> batch.events().size()).sum();
+        return frame.snapshot().size() + frame.keys().size() + (frame.replaceAll() ? rows.size() : 0) + events;
+    }
+
+    private Stream<HistoryEvents.Batch> newHistoryIn(Frame frame) {
+        return earlier.equals(frame.state().earlier()) ? Stream.empty() : frame.state().earlier().batches().stream();
     }
 
     /** Returns whether the rows are only the first keys of a snapshot that has not arrived completely. */
@@ -75,19 +105,32 @@ final class KeyRows {
         if (frame.replaceAll()) {
             isPreview = false;
         }
+        if (frame.newServer()) {
+            recent.clear();
+        }
+        newHistoryIn(frame).forEach(batch -> batch.events().forEach(this::noteUse));
+        earlier = frame.state().earlier();
+        frame.events().forEach(this::noteUse);
         return rowsAddedOrRemoved;
+    }
+
+    /** A short hold may begin and end between two reports of the keys, so that only its events tell of it. */
+    private void noteUse(ReportedEvent event) {
+        if (event.kind() == ObservedEvent.Kind.GRANTED || event.kind() == ObservedEvent.Kind.BUSY) {
+            event.keys().forEach(key -> recent.used(rowOf(key), event.atNanos()));
+        }
     }
 
     private void put(ReportedKey state) {
         KeyRow row = rows.get(state.key());
         if (row == null) {
-            // A key that disappears and reappears between two sorts keeps its row, and so its position.
-            KeyRow left = leaving.remove(state.key());
-            row = left == null ? new KeyRow(state, isOurToken) : left;
+            row = recent.find(state.key()).orElseGet(() -> new KeyRow(state, isOurToken));
+            row.update(state);
             rows.put(row.key(), row);
             rowsAddedOrRemoved = true;
+        } else {
+            row.update(state);
         }
-        row.update(state);
         row.isMissing = false;
         noteChanged(row);
     }
@@ -96,7 +139,7 @@ final class KeyRows {
         KeyRow row = rows.remove(key);
         if (row != null) {
             row.drop();
-            leaving.put(key, row);
+            recent.remember(row);
             rowsAddedOrRemoved = true;
             noteChanged(row);
         }
@@ -109,14 +152,11 @@ final class KeyRows {
         }
     }
 
-    /**
-     * Returns the rows that were added, changed or removed since the last call. Removed rows are not reused after this
-     * call.
-     */
+    /** Returns the rows that were added, changed or removed since the last call. */
     List<KeyRow> takeChanged() {
         List<KeyRow> taken = changed;
         changed = new ArrayList<>();
-        leaving = new ConcurrentHashMap<>();
+
         round++;
         return taken;
     }

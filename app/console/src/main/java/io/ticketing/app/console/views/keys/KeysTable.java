@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.keys;
 
 import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.Layout;
@@ -30,17 +31,18 @@ final class KeysTable extends LiveTable<KeyRow> {
     private boolean focusDue;
     private boolean scrollDue;
 
-    KeysTable(KeysViewModel model, Supplier<ClockMapping> now, ColumnPreferences preferences) {
+    KeysTable(
+            KeysViewModel model, Supplier<ClockMapping> now, ColumnPreferences preferences, CurrentFindings findings) {
         super("keys-table", KeyColumns.ALL, model.shown(), KeyRow::state, () -> now.get()
                 .nowNanos());
         this.model = model;
         this.marking = new MarkingGestures(model);
         marking.addTo(this);
         rowState("marked", row -> row.isMarked);
-        new KeyCells(now, model::state, this::names).addTo(this);
+        new KeyCells(model::state, this::names, findings).addTo(this);
         arrange(preferences);
         fitter().onDrag(preferences::setWidth);
-        sortBy(model::sortBy, KeysViewModel.CONTENDED_FIRST, true);
+        sortBy(model::sortBy, KeySort.USUAL.column(), KeySort.USUAL.isAscending());
         followSelection();
         holdOrderWhileUsed();
         model.onReveal(() -> {
@@ -72,6 +74,8 @@ final class KeysTable extends LiveTable<KeyRow> {
             }
         });
         model.selectedKeyProperty().addListener((_, _, _) -> {
+            // A free key may never get a row, and the next row that is clicked must not be scrolled to in its place.
+            scrollDue = false;
             if (!restoreDue) {
                 restoreSelection();
             }
@@ -171,6 +175,6 @@ final class KeysTable extends LiveTable<KeyRow> {
     @Nullable
     KeyRow selectedRow() {
         Key selected = model.selectedKeyProperty().get();
-        return selected == null ? null : model.row(selected).orElse(null);
+        return selected == null ? null : model.row(selected).orElseGet(() -> KeyRow.free(selected, _ -> false));
     }
 }

@@ -5,11 +5,13 @@ import io.ticketing.app.console.kit.Clipboards;
 import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.kit.Ems;
 import io.ticketing.app.console.kit.Fonts;
+import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
@@ -30,6 +33,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
@@ -42,6 +46,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Font;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /**
@@ -51,10 +56,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 public final class KeysView extends BorderPane {
     private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
     private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
-    // In a narrower view, two labels and then the unused filter buttons give their space to the filter field.
-    private static final double MENU_TEXT_EMS = 76;
+    // In a narrower view, three labels and then the unused filter buttons give their space to the filter field.
+    private static final double MENU_TEXT_EMS = 86;
     private static final double ACQUIRE_TEXT_EMS = 62;
-    private static final double CHIPS_EMS = 52;
+    private static final double CHIPS_EMS = 56;
 
     /** The width of the filter field that its icons and padding take from the prompt. */
     private static final double FILTER_FRAME_EMS = 5;
@@ -69,6 +74,8 @@ public final class KeysView extends BorderPane {
     private final ToggleButton expired = new ToggleButton(texts.text("filter.expired"));
     private final ToggleButton ours = new ToggleButton(texts.text("filter.ours"));
     private final ToggleButton gone = new ToggleButton(texts.text("filter.gone"));
+    private final ToggleButton events =
+            new ToggleButton(texts.text("events"), Icons.of(MaterialDesignF.FORMAT_LIST_BULLETED));
     private final List<ToggleButton> switches = List.of(contended, expired, gone, ours);
     private final Tooltip filterHint = new Tooltip(texts.text("filter.hint"));
     private final Tooltip filterProblem = new Tooltip();
@@ -87,9 +94,10 @@ public final class KeysView extends BorderPane {
             Supplier<ClockMapping> now,
             ColumnPreferences columns,
             Runnable connect,
-            Node acquireButton) {
+            Node acquireButton,
+            CurrentFindings findings) {
         this.model = model;
-        this.table = new KeysTable(model, now, columns);
+        this.table = new KeysTable(model, now, columns, findings);
 
         this.pinned = new PinnedBar(model);
         this.connect = connect;
@@ -113,13 +121,7 @@ public final class KeysView extends BorderPane {
     private Toolbar bar(ColumnPreferences columns, Node acquireButton) {
         Label count = Labels.uncut("", "count");
         Retranslation.bind(
-                count.textProperty(),
-                () -> texts.text(
-                        "count",
-                        Formats.count(model.passingProperty().get()),
-                        Formats.count(model.totalProperty().get())),
-                model.passingProperty(),
-                model.totalProperty());
+                count.textProperty(), () -> counted(model.orderedProperty().get()), model.orderedProperty());
 
         HBox chips = new HBox(contended, expired, gone, ours);
         gone.setId("filter-gone");
@@ -142,16 +144,33 @@ public final class KeysView extends BorderPane {
                 filterField.fontProperty());
         filterField.setTooltip(filterHint);
         ColumnsMenu menu = new ColumnsMenu(table.fitter(), columns);
-        menu.contentDisplayProperty()
-                .bind(Bindings.createObjectBinding(
-                        () -> isAtLeast(MENU_TEXT_EMS) ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY,
-                        widthProperty(),
-                        filterField.fontProperty()));
+        for (Labeled part : List.of(menu, events)) {
+            part.contentDisplayProperty()
+                    .bind(Bindings.createObjectBinding(
+                            () -> isAtLeast(MENU_TEXT_EMS) ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY,
+                            widthProperty(),
+                            filterField.fontProperty()));
+        }
+        events.setId("keys-events");
+        events.setMinWidth(USE_PREF_SIZE);
+        events.setTooltip(new Tooltip(texts.text("events.hint")));
         Runnable fit = () -> pseudoClassStateChanged(NARROW, !isAtLeast(ACQUIRE_TEXT_EMS));
         widthProperty().addListener(_ -> fit.run());
         filterField.fontProperty().addListener(_ -> fit.run());
         return new Toolbar(
-                Labels.of(texts.text("title"), "view-title"), filterField, chips, amount, menu, acquireButton);
+                Labels.of(texts.text("title"), "view-title"), filterField, chips, amount, events, menu, acquireButton);
+    }
+
+    /** A search counts its free keys too. Otherwise the text would change with each grant, and move the buttons. */
+    private String counted(OrderedRows rows) {
+        return rows.isSearch()
+                ? texts.text("count.found", Formats.count(rows.passing()))
+                : texts.text("count", Formats.count(rows.passing()), Formats.count(rows.total()));
+    }
+
+    /** Returns whether the operator wants to see the events below the table. */
+    public BooleanProperty eventsWantedProperty() {
+        return events.selectedProperty();
     }
 
     private String prompt() {

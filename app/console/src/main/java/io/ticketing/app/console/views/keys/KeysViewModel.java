@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -42,24 +43,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeysViewModel {
     /**
-     * The pseudo column id of the default order: keys with waiters first, then the others, each group sorted by name.
-     */
-    static final String CONTENDED_FIRST = "";
-
-    private static final long STRUCTURE_EVERY_NANOS = 200_000_000L;
-    private static final long RESORT_EVERY_NANOS = 1_000_000_000L;
-
-    /**
-     * The minimum pause between two sorts, per row. Each sort visits all rows, so a million rows are sorted every two
-     * seconds.
-     */
-    private static final long PAUSE_NANOS_PER_ROW = 2_000;
-
-    /**
      * The most rows that one batch of changes may touch on the JavaFX thread, which takes a few milliseconds. The
      * worker applies larger batches.
      */
     static final int MAX_ROWS_AT_ONCE = 10_000;
+
+    /** So few rows are sorted at once on the JavaFX thread, which spares the window a second frame for their order. */
+    private static final int FEW_ROWS = 200;
+
+    /** A table without a tick for this long is not on the screen. */
+    private static final long HIDDEN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final KeyRows rows = new KeyRows(this::isOurToken);
     private final RowOrder rowOrder = new RowOrder();
@@ -69,47 +62,39 @@ public final class KeysViewModel {
     private final ObjectProperty<@Nullable Key> selectedKey = new SimpleObjectProperty<>();
     private final ObjectProperty<KeyFilter> filter = new SimpleObjectProperty<>(KeyFilter.NONE);
     private final ReadOnlyObjectWrapper<@Nullable KeyScope> scope = new ReadOnlyObjectWrapper<>();
-    private final ReadOnlyIntegerWrapper passing = new ReadOnlyIntegerWrapper();
+    private final ReadOnlyObjectWrapper<OrderedRows> ordered = new ReadOnlyObjectWrapper<>(OrderedRows.NONE);
     private final AtomicInteger searches = new AtomicInteger();
     private final StationaryRows stationaryRows;
     private final NameLookup lookup;
     private final WindowClocks clocks;
     private final Executor worker;
     private final Executor fx;
-    private String sortColumn = CONTENDED_FIRST;
-    private boolean ascending = true;
-    private boolean structureChanged;
-    private boolean valuesChanged;
-    private boolean ordering;
-    private boolean isNewColumn;
-    private boolean showsPreview;
+    private final OrderSchedule schedule;
+    private KeySort sort = KeySort.USUAL;
     private int framesAtWorker;
+    private int runningSorts;
+    private long tickedNanos;
     private ConsoleState state = ConsoleState.EMPTY;
-    /**
-     * Whether no row keeps its position in the next order, because the operator chose another order or another server.
-     */
-    private boolean ordersFromScratch;
-
-    private long orderedNanos;
 
     /**
      * The operator's own filter, which is suspended while the table shows only the keys that another view asked for.
      */
     private KeyFilter filterBeforeScope = KeyFilter.NONE;
 
-    private boolean selectsFirstOfScope;
-    private boolean revealsNewPin;
+    private Sequel sequel = Sequel.NOTHING;
     private PinnedKeys pins = PinnedKeys.NONE;
-    private List<KeyRow> pinnedRows = List.of();
-
-    /** The rows that are shown only because they are pinned. Exports and "select all" leave them out. */
-    private List<KeyRow> onlyPinned = List.of();
-
     private int examinations;
     private long examinedNanos;
 
     private Runnable revealed = () -> {};
     private volatile Set<Long> ourTokens = Set.of();
+
+    /** What happens once the rows are in their next order. */
+    private enum Sequel {
+        NOTHING,
+        SELECT_FIRST,
+        SCROLL_TO_SELECTION
+    }
 
     /**
      * Creates an empty model.
@@ -121,10 +106,11 @@ public final class KeysViewModel {
         this.clocks = clocks;
         this.worker = worker;
         this.fx = fx;
-        this.orderedNanos = clocks.paceNanos() - RESORT_EVERY_NANOS;
+        this.schedule = new OrderSchedule(clocks.pace());
+        this.tickedNanos = clocks.paceNanos() - 2 * HIDDEN_AFTER_NANOS;
         this.lookup = lookup;
         this.stationaryRows = new StationaryRows(clocks.pace());
-        this.examinedNanos = orderedNanos;
+        this.examinedNanos = clocks.paceNanos() - OrderSchedule.pauseNanos(0);
         filter.addListener((_, _, _) -> {
             marked.clear();
             orderFromScratch();
@@ -142,7 +128,7 @@ public final class KeysViewModel {
         return shown;
     }
 
-    /** Returns the keys that pass the filter, in display order. Writing the result fails until all keys are loaded. */
+    /** Returns the server's keys that pass the filter, in display order. Writing fails until all keys are loaded. */
     Sheet<ReportedKey> sheet(ClockMapping now) {
         Sheet<ReportedKey> sheet = KeyColumns.ALL.sheet(
                 passingRows().filter(row -> !row.isGone()).map(KeyRow::state).toList(), now);
@@ -155,7 +141,8 @@ public final class KeysViewModel {
     }
 
     private Stream<KeyRow> passingRows() {
-        return shown.stream().filter(row -> !row.isPinned || !onlyPinned.contains(row));
+        return shown.stream()
+                .filter(row -> !row.isPinned || !ordered.get().onlyPinned().contains(row));
     }
 
     /** Returns the keys that stay at the top, whatever the filter and the order, even while nobody holds them. */
@@ -175,7 +162,7 @@ public final class KeysViewModel {
         List<Key> next = new ArrayList<>(pins.keys());
         if (!next.remove(key)) {
             next.add(key);
-            revealsNewPin = true;
+            sequel = Sequel.SCROLL_TO_SELECTION;
         }
         setPinnedKeys(next);
     }
@@ -190,9 +177,9 @@ public final class KeysViewModel {
         return total.getReadOnlyProperty();
     }
 
-    /** Returns the number of keys that passed the filter. */
-    ReadOnlyIntegerProperty passingProperty() {
-        return passing.getReadOnlyProperty();
+    /** Returns the result of the latest sort. */
+    ReadOnlyObjectProperty<OrderedRows> orderedProperty() {
+        return ordered.getReadOnlyProperty();
     }
 
     /** Returns whether there are currently no keys at all, regardless of the filter. */
@@ -207,12 +194,19 @@ public final class KeysViewModel {
         return selectedKey;
     }
 
-    /** Selects a key and scrolls to it. If the filter would hide the key, the table shows this key alone. */
+    /**
+     * Selects any key, even one that is free or was never seen, and scrolls to it. If the filter would hide the key, the
+     * table shows this key alone.
+     */
     public void reveal(Key key) {
-        if (isHidden(key)) {
+        KeyRow row = rows.rowOf(key);
+        rows.recent().remember(row);
+        if (isHidden(row)) {
             showOnly(KeyText.escaped(key), key::equals);
+        } else if (isSearch()) {
+            schedule.note(OrderSchedule.Change.ROWS);
         }
-        selectsFirstOfScope = false;
+        sequel = Sequel.NOTHING;
         marked.clear();
         selectedKey.set(key);
         revealed.run();
@@ -222,14 +216,14 @@ public final class KeysViewModel {
      * Returns whether the filter hides a key. The filter for disconnected holders needs a scan of all keys, so that
      * filter is assumed to hide every key that is not already shown.
      */
-    private boolean isHidden(Key key) {
-        if (pins.contains(key)) {
+    private boolean isHidden(KeyRow row) {
+        if (pins.contains(row.key())) {
             return false;
         }
         if (filter.get().goneOnly()) {
-            return shown.indexOfKey(key) < 0;
+            return shown.indexOfKey(row.key()) < 0;
         }
-        return isNarrowed() && rows.find(key).filter(passes().get()).isEmpty();
+        return isNarrowed() && !passes().get().test(row);
     }
 
     /**
@@ -242,16 +236,16 @@ public final class KeysViewModel {
     public void showOnly(String title, Predicate<Key> keys) {
         filterBeforeScope = ownFilter();
         selectedKey.set(null);
-        selectsFirstOfScope = true;
         scope.set(new KeyScope(title, keys));
         filter.set(KeyFilter.NONE);
+        sequel = Sequel.SELECT_FIRST;
         orderFromScratch();
     }
 
     /** Shows all keys again, with the filter that was set before {@link #showOnly}. */
     public void leaveScope() {
         if (scope.get() != null) {
-            selectsFirstOfScope = false;
+            sequel = Sequel.NOTHING;
             scope.set(null);
             filter.set(filterBeforeScope);
             orderFromScratch();
@@ -269,6 +263,23 @@ public final class KeysViewModel {
 
     private boolean isNarrowed() {
         return scope.get() != null || !filter.get().equals(KeyFilter.NONE);
+    }
+
+    /** Returns whether keys are sought by name, so that the table also shows those that were used recently. */
+    private boolean isSearch() {
+        KeyFilter wanted = filter.get();
+        boolean hasText = !wanted.text().isBlank() && wanted.problem().isEmpty();
+        return !wanted.needsState() && (hasText || scope.get() != null);
+    }
+
+    /**
+     * Returns the text that finds the events of the keys in the table. The search for events knows only plain text, so
+     * under any other filter this is the selected key.
+     */
+    public String eventSearch() {
+        String text = filter.get().plainText();
+        Key selected = selectedKey.get();
+        return text.isEmpty() && isNarrowed() && selected != null ? KeyText.escaped(selected) : text;
     }
 
     /**
@@ -291,15 +302,15 @@ public final class KeysViewModel {
     }
 
     /**
-     * Searches on the worker for the keys that match a text best, ignoring the filter. Only the newest search is
-     * answered.
+     * Searches on the worker for the keys that match a text best, among those of the server and those that were used
+     * recently. It ignores the filter. Only the newest search is answered.
      */
     public void search(String part, int max, Consumer<KeySearch.Result> answer) {
         int mine = searches.incrementAndGet();
         worker.execute(() -> {
             if (mine == searches.get()) {
-                Stream<KeyRow> whileNewest = rows.all().stream().takeWhile(_ -> mine == searches.get());
-                KeySearch.Result found = KeySearch.among(whileNewest.map(KeyRow::key), part, max);
+                Stream<Key> whileNewest = rows.knownKeys().takeWhile(_ -> mine == searches.get());
+                KeySearch.Result found = KeySearch.among(whileNewest, part, max);
                 fx.execute(() -> {
                     if (mine == searches.get()) {
                         answer.accept(found);
@@ -337,8 +348,7 @@ public final class KeysViewModel {
      * time has passed since the previous examination. That time grows with the table's size.
      */
     public void examineThrottled(Function<LiveKeys, Runnable> work) {
-        long rest = Math.max(STRUCTURE_EVERY_NANOS, total.get() * PAUSE_NANOS_PER_ROW);
-        if (examinations == 0 && clocks.paceNanos() - examinedNanos >= rest) {
+        if (examinations == 0 && clocks.paceNanos() - examinedNanos >= OrderSchedule.pauseNanos(total.get())) {
             examine(work);
         }
     }
@@ -351,14 +361,18 @@ public final class KeysViewModel {
         return marked;
     }
 
-    /** Selects all rows that pass the filter. It does nothing until all keys are loaded. */
+    /** Selects all of the server's keys that pass the filter. It does nothing until all keys are loaded. */
     public void markAll() {
         if (isPartial()) {
             return;
         }
-        List<KeyRow> all = onlyPinned.isEmpty() ? shown : passingRows().toList();
+        List<KeyRow> onlyPinned = ordered.get().onlyPinned();
+        List<KeyRow> all = isNarrowed() || !onlyPinned.isEmpty()
+                ? passingRows().filter(row -> !row.isGone()).toList()
+                : shown;
         int selected = shown.indexOfKey(selectedKey.get());
-        if (!all.isEmpty() && (selected < 0 || onlyPinned.contains(shown.get(selected)))) {
+        if (!all.isEmpty()
+                && (selected < 0 || shown.get(selected).isGone() || onlyPinned.contains(shown.get(selected)))) {
             selectedKey.set(all.getFirst().key());
         }
         marked.set(all);
@@ -380,6 +394,13 @@ public final class KeysViewModel {
         return rows.find(key);
     }
 
+    /** Returns whether a key without a {@link #row} is known to have been free at the last update. */
+    public boolean areAllKeysKnown() {
+        return !rows.isPreview()
+                && (!rows.all().isEmpty()
+                        || (framesAtWorker == 0 && state.link().isLive()));
+    }
+
     /** Returns the console's state as last received. */
     public ConsoleState state() {
         return state;
@@ -391,7 +412,7 @@ public final class KeysViewModel {
         ourTokens = frame.state().ourTokens();
         int cost = rows.cost(frame);
         if (cost == 0 && !frame.replaceAll()) {
-            orderWhenDue(false);
+            orderUnlessTicked();
         } else if (framesAtWorker == 0 && cost <= MAX_ROWS_AT_ONCE) {
             applied(rows.apply(frame));
         } else {
@@ -416,13 +437,12 @@ public final class KeysViewModel {
 
     /** Returns whether the table shows only the first keys of the server, because the others are not loaded yet. */
     public boolean isPartial() {
-        return rows.isPreview() || showsPreview;
+        return rows.isPreview() || ordered.get().isPreview();
     }
 
     private void applied(boolean cameOrWent) {
-        structureChanged |= cameOrWent;
-        valuesChanged = true;
-        orderWhenDue(false);
+        schedule.note(cameOrWent ? OrderSchedule.Change.ROWS : OrderSchedule.Change.VALUES);
+        orderUnlessTicked();
     }
 
     /**
@@ -432,8 +452,7 @@ public final class KeysViewModel {
     public void leaveServer() {
         selectedKey.set(null);
         leaveScope();
-        ordersFromScratch = true;
-        structureChanged = true;
+        schedule.note(OrderSchedule.Change.EVERYTHING);
     }
 
     private boolean isOurToken(long token) {
@@ -442,19 +461,17 @@ public final class KeysViewModel {
 
     /** Sorts by the column with the given id at once. */
     public void sortBy(String column, boolean isAscending) {
+        KeySort next = new KeySort(column, isAscending);
         // The table also calls this method whenever its items change.
-        if (column.equals(sortColumn) && isAscending == ascending) {
-            return;
+        if (!next.equals(sort)) {
+            sort = next;
+            orderFromScratch();
         }
-        sortColumn = column;
-        isNewColumn = true;
-        ascending = isAscending;
-        orderFromScratch();
     }
 
     private void orderFromScratch() {
-        ordersFromScratch = true;
-        orderNow();
+        schedule.note(OrderSchedule.Change.EVERYTHING);
+        orderWhenDue(true);
     }
 
     StationaryRows stationaryRows() {
@@ -463,96 +480,77 @@ public final class KeysViewModel {
 
     /** Sorts the rows again if that is due. */
     public void tick() {
+        tickedNanos = clocks.paceNanos();
         orderWhenDue(true);
     }
 
-    private void orderWhenDue(boolean isOnScreen) {
-        long since = clocks.paceNanos() - orderedNanos;
-        // A hidden table is still sorted now and then, because exports and the palette read its order.
-        boolean isAwaited = isOnScreen || ordersFromScratch || shown.isEmpty();
-        boolean structureDue = structureChanged && since >= (isAwaited ? STRUCTURE_EVERY_NANOS : RESORT_EVERY_NANOS);
-        boolean valuesDue = isOnScreen && valuesChanged && since >= RESORT_EVERY_NANOS;
-        boolean hasRested = ordersFromScratch || since >= total.get() * PAUSE_NANOS_PER_ROW;
-        if ((structureDue || valuesDue) && hasRested) {
-            orderNow();
+    /** A table on the screen is sorted only by its ticks, so that new rows and new values appear in one frame. */
+    private void orderUnlessTicked() {
+        if (schedule.isOutdated() || shown.isEmpty() || clocks.paceNanos() - tickedNanos > HIDDEN_AFTER_NANOS) {
+            orderWhenDue(shown.isEmpty());
         }
     }
 
-    private void orderNow() {
-        if (ordering || framesAtWorker > 0) {
-            structureChanged = true;
+    private void orderWhenDue(boolean isAwaited) {
+        if (runningSorts + framesAtWorker == 0 && schedule.isDue(isAwaited, total.get())) {
+            order(schedule.begin());
+        }
+    }
+
+    private void order(OrderSchedule.Change change) {
+        RowOrder.Request request = new RowOrder.Request(
+                rows.takeChanged(),
+                sort,
+                isNarrowed() ? Optional.of(passes()) : Optional.empty(),
+                isSearch() ? Optional.of(rows.recent()) : Optional.empty(),
+                pins.rowsIn(rows, areAllKeysKnown()),
+                rows.isPreview(),
+                clocks.shownNanos());
+        runningSorts++;
+        if (!isNarrowed() && total.get() + request.changed().size() <= FEW_ROWS) {
+            show(rowOrder.order(request), change);
             return;
         }
-        ordering = true;
-        structureChanged = false;
-        valuesChanged = false;
-        orderedNanos = clocks.paceNanos();
-        List<KeyRow> changed = rows.takeChanged();
-        boolean isPreview = rows.isPreview();
-        boolean sortsAll = isNewColumn;
-        isNewColumn = false;
-        Optional<Supplier<Predicate<KeyRow>>> wanted = isNarrowed() ? Optional.of(passes()) : Optional.empty();
-        long now = clocks.shownNanos();
-        boolean isAfresh = ordersFromScratch;
-        ordersFromScratch = false;
-        Comparator<ReportedKey> byColumn = sortColumn.equals(CONTENDED_FIRST)
-                ? (one, other) -> Boolean.compare(one.waiters() == 0, other.waiters() == 0)
-                : KeyColumns.ALL.get(sortColumn).order(ascending, now);
-        List<KeyRow> pinned = pins.rowsIn(rows, !isPreview && (state.link().isLive() || !isEmpty()));
         worker.execute(() -> {
-            List<KeyRow> all = rowOrder.update(changed, byColumn, sortsAll);
-            Optional<Predicate<KeyRow>> test = wanted.map(Supplier::get);
-            List<KeyRow> passed = test.map(rowOrder::passing).orElse(all);
-            List<KeyRow> failed = pinned.stream()
-                    .filter(row ->
-                            row.isGone() || (test.isPresent() && !test.get().test(row)))
-                    .toList();
-            List<KeyRow> order = rowOrder.pinnedFirst(pinned, passed);
-            fx.execute(() -> {
-                showsPreview = isPreview;
-                total.set(all.size());
-                passing.set(passed.size());
-                markPinned(pinned, failed);
-                ordered(order, isAfresh);
-            });
+            OrderedRows result = rowOrder.order(request);
+            fx.execute(() -> show(result, change));
         });
     }
 
-    private void markPinned(List<KeyRow> pinned, List<KeyRow> notPassing) {
-        pinnedRows.forEach(row -> row.isPinned = false);
-        pinned.forEach(row -> row.isPinned = true);
-        pinnedRows = pinned;
-        onlyPinned = notPassing;
-    }
-
-    private void ordered(List<KeyRow> order, boolean isAfresh) {
+    private void show(OrderedRows result, OrderSchedule.Change change) {
+        ordered.get().pinned().forEach(row -> row.isPinned = false);
+        result.pinned().forEach(row -> row.isPinned = true);
+        ordered.set(result);
+        total.set(result.total());
         marked.dropGone();
         shown.swap(next -> {
-            if (isAfresh) {
-                order.forEach(next::add);
+            if (change == OrderSchedule.Change.EVERYTHING) {
+                next.addAll(result.rows());
             } else {
-                stationaryRows.arrange(
-                        shown,
-                        order,
-                        pinnedRows.stream().map(KeyRow::key).toList(),
-                        selectedKey.get(),
-                        rows::current,
-                        next);
+                stationaryRows.arrange(shown, result, selectedKey.get(), rows::current, next);
             }
         });
-        // Rows that were held in place must move once they are no longer held, even on an idle server.
-        valuesChanged |= !shown.hasOrder(order);
-        ordering = false;
-        if (ordersFromScratch) {
-            // The filter or the set of keys to show changed while the worker was busy, so this order is already out of
-            // date.
-            orderNow();
-        } else if (selectsFirstOfScope && shown.size() > onlyPinned.size()) {
-            selectsFirstOfScope = false;
-            selectedKey.set(passingRows().findFirst().orElseThrow().key());
-            revealed.run();
-        } else if (revealsNewPin) {
-            revealsNewPin = false;
+        if (!shown.hasOrder(result.rows())) {
+            // Rows that were held in place must move once they are no longer held, even on an idle server.
+            schedule.note(OrderSchedule.Change.VALUES);
+        }
+        runningSorts--;
+        if (schedule.isOutdated()) {
+            orderWhenDue(true);
+        } else {
+            playSequel();
+        }
+    }
+
+    private void playSequel() {
+        if (sequel == Sequel.SELECT_FIRST) {
+            passingRows().findFirst().ifPresent(first -> {
+                selectedKey.set(first.key());
+                sequel = Sequel.SCROLL_TO_SELECTION;
+            });
+        }
+        if (sequel == Sequel.SCROLL_TO_SELECTION) {
+            sequel = Sequel.NOTHING;
             revealed.run();
         }
     }

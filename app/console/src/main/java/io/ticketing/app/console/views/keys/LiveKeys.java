@@ -39,6 +39,11 @@ public final class LiveKeys {
         return rows.isPreview() ? Stream.empty() : rows.all().stream().map(row -> corrected(row.state()));
     }
 
+    /** Returns the keys of the server and the free keys that were used recently, in no particular order. */
+    public Stream<Key> knownKeys() {
+        return rows.knownKeys();
+    }
+
     /** Returns the key without any connection and address that the server has wrongly attributed to its holder. */
     public ReportedKey corrected(ReportedKey key) {
         ObservedHolder holder = key.holder();

@@ -1,9 +1,6 @@
 package io.ticketing.app.console.views.keys;
 
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.MatrixRow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,15 +16,7 @@ final class PinnedKeys {
     private final Map<Key, KeyRow> placeholders = new LinkedHashMap<>();
 
     PinnedKeys(List<Key> keys) {
-        keys.forEach(key -> placeholders.put(key, placeholder(key)));
-    }
-
-    private static KeyRow placeholder(Key key) {
-        KeyRow row = new KeyRow(
-                new ReportedKey(key, ObservedKey.Holding.FREE, null, 0, 0, 0, MatrixRow.R2, List.of(), List.of()),
-                _ -> false);
-        row.drop();
-        return row;
+        keys.forEach(key -> placeholders.put(key, KeyRow.free(key, _ -> false)));
     }
 
     List<Key> keys() {

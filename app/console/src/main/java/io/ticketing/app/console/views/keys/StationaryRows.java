@@ -9,13 +9,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps some rows at their positions when the table is sorted again: the selected row, the row under the pointer and,
- * for a while after the user has moved in the table, all rows down to the bottom of the viewport. These rows stay even
- * if their keys are gone. Use this class only on the JavaFX thread.
+ * Keeps some rows at their positions when the table is sorted again: the selected row, the row under the pointer, the
+ * busy keys that a search has found and, for a while after the user has moved in the table, all rows down to the bottom
+ * of the viewport. These rows stay even if their keys are gone. Use this class only on the JavaFX thread.
  */
 final class StationaryRows {
     static final int NO_ROW = -1;
     private static final long HOLD_NANOS = 3_000_000_000L;
+
+    /** Busy keys keep their positions among this many rows. Looking through a million would stall the window. */
+    private static final int STEADY_ROWS = 200;
 
     private final LongSupplier nanoTime;
     private int pointedAt = NO_ROW;
@@ -42,18 +45,20 @@ final class StationaryRows {
      * Fills the empty list {@code next} with the sorted rows, arranged around the rows that keep their positions. A
      * kept row moves up only if too few rows remain to fill the positions above it.
      *
-     * @param pinned the keys at the top of {@code sorted}, whose positions no other row may keep
      * @param current maps a displayed row to the row that now represents its key
      */
     void arrange(
             RowList shown,
-            List<KeyRow> sorted,
-            List<Key> pinned,
+            OrderedRows ordered,
             @Nullable Key selected,
             UnaryOperator<KeyRow> current,
             List<KeyRow> next) {
+        List<KeyRow> sorted = ordered.rows();
+        List<Key> pinned = ordered.pinned().stream().map(KeyRow::key).toList();
         int held = nanoTime.getAsLong() - heldUntilNanos < 0 ? heldRows : 0;
-        IntStream below = IntStream.of(pointedAt, shown.indexOfKey(selected))
+        IntStream steady = IntStream.range(0, Math.min(shown.size(), STEADY_ROWS))
+                .filter(place -> ordered.steady().contains(shown.get(place).key()));
+        IntStream below = IntStream.concat(steady, IntStream.of(pointedAt, shown.indexOfKey(selected)))
                 .filter(place -> place >= held)
                 .sorted()
                 .distinct();
@@ -62,7 +67,7 @@ final class StationaryRows {
                 .filter(place -> !pinned.contains(shown.get(place).key()))
                 .toArray();
         if (places.length == 0) {
-            sorted.forEach(next::add);
+            next.addAll(sorted);
             return;
         }
         List<KeyRow> staying =

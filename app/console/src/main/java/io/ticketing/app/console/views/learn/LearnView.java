@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.learn;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
@@ -40,7 +41,7 @@ public final class LearnView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(LearnView.class);
     private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.LESSONS);
     private final Map<Mode, Node> parts = new EnumMap<>(Mode.class);
-    private final MatrixView live;
+    private final SpecificationPane specification;
     private final Executor worker;
     private final Executor fx;
     private final LongSupplier nanoTime;
@@ -49,10 +50,9 @@ public final class LearnView extends BorderPane implements View {
     enum Mode {
         LESSONS,
         PUZZLES,
-        SCENARIOS,
+        SPECIFICATION,
         OWN,
-        CLASS,
-        LIVE
+        CLASS
     }
 
     /**
@@ -70,18 +70,25 @@ public final class LearnView extends BorderPane implements View {
             Executor fx,
             LongSupplier nanoTime,
             BooleanSupplier isMotionReduced) {
-        this.live = new MatrixView(events);
+        this.specification = new SpecificationPane(
+                events,
+                () -> new ScenarioPane(
+                        new ScenarioCatalog(ScenarioFiles.ofSpecification(), worker, fx), isMotionReduced));
         this.worker = worker;
         this.fx = fx;
         this.nanoTime = nanoTime;
         this.isMotionReduced = isMotionReduced;
-        parts.put(Mode.LIVE, live);
+        parts.put(Mode.SPECIFICATION, specification);
         getStyleClass().add("learn-view");
         setMinSize(0, 0);
-        live.setMinSize(0, 0);
+        Button scenarios = specification.switchButton();
+        scenarios.visibleProperty().bind(mode.isEqualTo(Mode.SPECIFICATION));
+        scenarios.managedProperty().bind(scenarios.visibleProperty());
         setTop(new Toolbar(
                 Labels.uncut(texts.text("title"), "view-title"),
-                Segments.of("learn", one -> texts.text("mode." + one), mode)));
+                Segments.of("learn", one -> texts.text("mode." + one), mode),
+                Panes.spacer(),
+                scenarios));
         mode.addListener((_, _, _) -> showMode());
         // Listen on the scene, because the navigation bar keeps the focus when it opens this view.
         EventHandler<KeyEvent> keys = this::press;
@@ -105,11 +112,9 @@ public final class LearnView extends BorderPane implements View {
         return switch (part) {
             case LESSONS -> new ScenarioPane(new ScenarioCatalog(ScenarioFiles.lessons(), worker, fx), isMotionReduced);
             case PUZZLES -> new PuzzlePane(fx, isMotionReduced);
-            case SCENARIOS ->
-                new ScenarioPane(new ScenarioCatalog(ScenarioFiles.ofSpecification(), worker, fx), isMotionReduced);
             case OWN -> new CustomStepsPane(isMotionReduced);
             case CLASS -> new ClassroomView(fx, nanoTime, ClassroomServer::networkHosts);
-            case LIVE -> live;
+            case SPECIFICATION -> specification;
         };
     }
 
@@ -120,10 +125,11 @@ public final class LearnView extends BorderPane implements View {
     private void press(KeyEvent event) {
         KeyCode code = event.getCode();
         boolean steps = code == KeyCode.SPACE || code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP;
+        Node shown = mode.get() == Mode.SPECIFICATION ? specification.getCenter() : getCenter();
         if (steps
                 && Shortcut.isPlain(event)
                 && !keepsKeys(getScene().getFocusOwner())
-                && parts.get(mode.get()) instanceof StoryPane story) {
+                && shown instanceof StoryPane story) {
             story.move(code != KeyCode.PAGE_UP && !event.isShiftDown());
             event.consume();
         }
@@ -147,12 +153,13 @@ public final class LearnView extends BorderPane implements View {
 
     @Override
     public void showPart(String formerId) {
-        mode.set(Mode.LIVE);
+        mode.set(Mode.SPECIFICATION);
+        specification.showMatrix();
     }
 
     @Override
     public void accept(Frame frame) {
-        live.accept(frame);
+        specification.accept(frame);
     }
 
     @Override

@@ -66,12 +66,19 @@ final class LiveExchanges {
         return new Exchange(
                 row,
                 formatter.keys(keys),
-                asked.map(formatter::request).orElse(texts.text("request.unseen")),
+                asked.map(formatter::request).orElseGet(() -> withoutRequest(event)),
                 state("before.", event),
                 state("after.", event),
                 answered.map(formatter::reply).orElse(texts.text("reply.none")),
                 WireBytes.frames(asked, answered),
                 false);
+    }
+
+    private String withoutRequest(ReportedEvent event) {
+        if (event.kind() == ObservedEvent.Kind.EXPIRED) {
+            return formatter.noRequest();
+        }
+        return texts.text(event.row() == MatrixRow.DISCONNECT ? "request.closed" : "request.unseen");
     }
 
     private static SentRequest toSentRequest(ReportedEvent request, KeySet keys) {

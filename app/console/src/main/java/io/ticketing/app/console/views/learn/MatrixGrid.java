@@ -1,6 +1,8 @@
 package io.ticketing.app.console.views.learn;
 
+import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -10,16 +12,17 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /**
  * Shows the rules of the specification as buttons: the table for acquires, the table for releases, and below them other
@@ -33,8 +36,15 @@ final class MatrixGrid extends VBox {
     private final Map<MatrixRow, Button> rows = new EnumMap<>(MatrixRow.class);
     private final Map<MatrixRow, Label> counts = new EnumMap<>(MatrixRow.class);
     private final Map<MatrixRow, Label> marks = new EnumMap<>(MatrixRow.class);
+    private final Optional<Consumer<MatrixRow>> play;
 
     MatrixGrid(Consumer<MatrixRow> clicked) {
+        this(clicked, Optional.empty());
+    }
+
+    /** Creates the grid. If {@code play} is present, each rule also gets a button that plays its scenario. */
+    MatrixGrid(Consumer<MatrixRow> clicked, Optional<Consumer<MatrixRow>> play) {
+        this.play = play;
         getStyleClass().add("matrix-grid");
         add("acquire", EnumSet.range(MatrixRow.A1, MatrixRow.A5), clicked);
         add("release", EnumSet.range(MatrixRow.R1, MatrixRow.R4), clicked);
@@ -43,11 +53,26 @@ final class MatrixGrid extends VBox {
 
     private void add(String table, Set<MatrixRow> ofTable, Consumer<MatrixRow> clicked) {
         getChildren().add(Labels.paragraph(texts.text("table." + table), "matrix-heading"));
-        ofTable.forEach(row -> getChildren().add(button(row, clicked)));
+        for (MatrixRow row : ofTable) {
+            Button rule = button(row, clicked);
+            HBox.setHgrow(rule, Priority.ALWAYS);
+            HBox line = Panes.row(2, rule);
+            play.ifPresent(action -> line.getChildren().add(playButton(row, action)));
+            getChildren().add(line);
+        }
+    }
+
+    private Button playButton(MatrixRow row, Consumer<MatrixRow> action) {
+        Button button = Buttons.icon("play-" + row, "", MaterialDesignP.PLAY, () -> action.accept(row));
+        button.getStyleClass().add("matrix-play");
+        button.setMaxHeight(Double.MAX_VALUE);
+        Retranslation.bind(button.accessibleTextProperty(), () -> texts.text("play", texts.text("row." + row + ".id")));
+        button.getTooltip().textProperty().bind(button.accessibleTextProperty());
+        return button;
     }
 
     private Button button(MatrixRow row, Consumer<MatrixRow> clicked) {
-        Label mark = Labels.of("", "matrix-mark");
+        Label mark = Labels.uncut("", "matrix-mark");
         Label count = Labels.uncut("", "matrix-count");
         VBox line = new VBox(
                 new HBox(
@@ -61,11 +86,10 @@ final class MatrixGrid extends VBox {
                         wrappingLabel(row, ".does", "matrix-does"),
                         Labels.uncut(texts.text("row." + row + ".reply"), "matrix-reply")));
         line.getStyleClass().add("matrix-line");
-        Button button = new Button("", line);
+        Button button = new WrappingButton(line);
         button.setId("row-" + row);
-        button.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+
         button.getStyleClass().add("matrix-row");
-        button.setMaxWidth(Double.MAX_VALUE);
         Retranslation.bind(
                 button.accessibleTextProperty(),
                 () -> String.join(
@@ -73,12 +97,6 @@ final class MatrixGrid extends VBox {
                         texts.text("row." + row + ".id"),
                         texts.text("row." + row + ".state"),
                         texts.text("row." + row + ".does")));
-        // Bind the height, because a button does not measure its graphic again after the text in it has wrapped.
-        button.setMinWidth(0);
-        button.setPrefWidth(0);
-        line.prefWidthProperty().bind(button.widthProperty());
-        button.minHeightProperty().bind(line.heightProperty());
-        button.prefHeightProperty().bind(line.heightProperty());
         button.setOnAction(_ -> clicked.accept(row));
         rows.put(row, button);
         counts.put(row, count);
@@ -93,7 +111,7 @@ final class MatrixGrid extends VBox {
     }
 
     void count(MatrixRow row, long count) {
-        label(row, counts).setText(count == 0 ? "" : Formats.count(count));
+        label(row, counts).setText(texts.text("count", Formats.count(count)));
     }
 
     /** Highlights these rules of the specification and no others. */

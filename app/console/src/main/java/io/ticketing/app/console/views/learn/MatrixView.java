@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
@@ -31,22 +32,23 @@ final class MatrixView extends BorderPane implements View {
     private final MatrixViewModel live = new MatrixViewModel();
     private final EventsViewModel events;
     private final EventsView eventsPane;
-    private final MatrixGrid grid = new MatrixGrid(this::clicked);
+    private final MatrixGrid grid;
     private final ExchangePane exchange = new ExchangePane();
 
     private final Label missed = Labels.paragraph("", "hint", "matrix-missed");
     private final Map<MatrixRow, Long> litUntilNanos = new EnumMap<>(MatrixRow.class);
     private final Set<MatrixRow> firedSinceTick = EnumSet.noneOf(MatrixRow.class);
 
-    private boolean changed;
+    private boolean changed = true;
     private long nextShowNanos = Long.MIN_VALUE;
 
-    /** Creates the view. A click on a rule of the specification filters {@code events} by that rule. */
-    MatrixView(EventsViewModel events) {
+    /** Creates the view. A click on a rule filters {@code events} by that rule, and its button calls {@code play}. */
+    MatrixView(EventsViewModel events, Consumer<MatrixRow> play) {
+        this.grid = new MatrixGrid(this::clicked, Optional.of(play));
         this.events = events;
         this.eventsPane = EventsView.ofRawEvents(events);
-        SplitPane sides = new SplitPane(Panes.scrolling(grid), Panes.split(0.6, exchange, eventsPane));
-        sides.setDividerPositions(0.36);
+        SplitPane sides = new SplitPane(Panes.scrolling(grid), Panes.split(0.55, exchange, eventsPane));
+        sides.setDividerPositions(0.38);
         setCenter(sides);
         setBottom(missed);
         events.rowProperty().addListener((_, _, row) -> {
@@ -65,7 +67,7 @@ final class MatrixView extends BorderPane implements View {
             grid.count(row, live.count(row));
         }
         grid.choose(events.rowProperty().get());
-        missed.setText(live.missed() == 0 ? "" : texts.text("missed", Formats.count(live.missed())));
+        missed.setText(live.missed() == 0 ? texts.text("counted") : texts.text("missed", Formats.count(live.missed())));
         if (!events.pausedProperty().get()) {
             showLiveExchange();
         }

@@ -13,7 +13,7 @@ final class ScenarioBox extends ComboBox<Scenario> {
 
     ScenarioBox(ScenarioCatalog catalog) {
         setId("scenario-choice");
-        setAccessibleText(Texts.forPackageOf(ScenarioBox.class).text("mode.SCENARIOS"));
+        setAccessibleText(Texts.forPackageOf(ScenarioBox.class).text("scenario.files"));
         setMaxWidth(Double.MAX_VALUE);
         setMinWidth(0);
         setItems(catalog.all());

@@ -12,6 +12,8 @@ import io.ticketing.app.learn.handout.Handout;
 import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.MatrixRow;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
@@ -46,8 +48,22 @@ final class ScenarioPane extends StoryPane {
                 .addListener((_, _, chosen) -> act(() -> model.choose(ScenarioFiles.inCurrentLanguage(chosen))));
         Retranslation.onLanguageChange(this, () -> act(model::translate));
         catalog.problemsProperty().addListener(_ -> refresh());
-        Inputs.acceptFiles(this, files -> files.forEach(catalog::open));
+        Inputs.acceptFiles(this, this::open);
         layOut(side);
+    }
+
+    /** Plays the scenario of a row of the specification from its start. */
+    void play(MatrixRow row) {
+        catalog.chooseOwnOf(row);
+        act(() -> {
+            model.restart();
+            model.play(true);
+        });
+        focusStage();
+    }
+
+    void open(List<Path> files) {
+        files.forEach(catalog::open);
     }
 
     private MenuButton saveMenu() {

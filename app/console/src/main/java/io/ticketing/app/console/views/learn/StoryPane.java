@@ -146,13 +146,18 @@ abstract class StoryPane extends BorderPane implements View {
     final void move(boolean forward) {
         // A button that becomes disabled at the end would pass the focus, and so the next Space, to its neighbor.
         if (!back.isFocusVisible() && !step.isFocusVisible()) {
-            stage.requestFocus();
+            focusStage();
         }
         if (forward) {
             act(model.isMoving() ? model::finishMoving : this::forward);
         } else {
             act(model::back);
         }
+    }
+
+    /** Gives the focus to the stage, so that Space takes the next step. */
+    final void focusStage() {
+        stage.requestFocus();
     }
 
     void forward() {

@@ -14,16 +14,19 @@ import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeyText;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +41,7 @@ public final class ActivityCharts {
 
     private final Texts texts = Texts.forPackageOf(ActivityCharts.class);
     private final OverviewSnapshot snapshot;
+    private final Map<Metric, Series> series = new EnumMap<>(Metric.class);
     private final long fromNanos;
     private final long untilNanos;
     private final List<Note> notes;
@@ -86,6 +90,9 @@ public final class ActivityCharts {
     /** Chooses the span of the charts, and collects their markers. */
     public ActivityCharts(OverviewSnapshot snapshot) {
         this.snapshot = snapshot;
+        for (Metric metric : Metric.values()) {
+            series.put(metric, completeSeries(metric));
+        }
         Series any = series(Metric.WAITING);
         int first = any.unobservedAtStart();
         boolean hasData = first < any.values().size();
@@ -129,7 +136,9 @@ public final class ActivityCharts {
     }
 
     private Note note(Finding finding) {
-        String about = (snapshot.formatter().title(finding) + " " + KeyText.escaped(finding.subject())).strip();
+        String about = (snapshot.formatter().title(finding) + " "
+                        + snapshot.formatter().subject(finding))
+                .strip();
         return note(
                 finding.sinceNanos(),
                 MarkerSymbol.FINDING,
@@ -144,8 +153,12 @@ public final class ActivityCharts {
                 key);
     }
 
-    /** Returns the complete time intervals of a metric. The newest interval is included only until there is a line. */
     private Series series(Metric metric) {
+        return series.getOrDefault(metric, Series.NONE);
+    }
+
+    /** Returns the complete time intervals of a metric. The newest interval is included only until there is a line. */
+    private Series completeSeries(Metric metric) {
         Series all = seriesUpToNow(metric);
         Series complete = all.completeAt(snapshot.insight().statisticsNanos());
         return complete.values().size() - complete.unobservedAtStart() < 2 ? all : complete;
@@ -170,11 +183,28 @@ public final class ActivityCharts {
         return snapshot.now().wallMillisAt(untilNanos);
     }
 
-    /** Returns whether these charts have the same points and markers as the other charts, and so need no redrawing. */
-    boolean looksLike(ActivityCharts other) {
-        return Stream.of(Metric.values()).allMatch(metric -> series(metric).equals(other.series(metric)))
-                && placeholder().equals(other.placeholder())
-                && descriptions().equals(other.descriptions());
+    /**
+     * Returns whether these charts tell nothing that the drawn ones do not. Lines that only go on at the same height
+     * are worth a new drawing once a minute.
+     */
+    boolean looksLike(ActivityCharts drawn) {
+        long laterNanos = untilNanos - drawn.untilNanos;
+        return laterNanos >= 0
+                && laterNanos < MINUTE_NANOS
+                && Stream.of(Metric.values()).allMatch(metric -> onlyProlongs(series(metric), drawn.series(metric)))
+                && placeholder().equals(drawn.placeholder())
+                && descriptions().equals(drawn.descriptions());
+    }
+
+    private static boolean onlyProlongs(Series next, Series drawn) {
+        if (drawn.values().isEmpty() || next.slotNanos() != drawn.slotNanos() || next.fromNanos() < drawn.fromNanos()) {
+            return next.equals(drawn);
+        }
+        long scrolled = (next.fromNanos() - drawn.fromNanos()) / next.slotNanos();
+        int last = drawn.values().size() - 1;
+        return IntStream.range(0, next.values().size())
+                .allMatch(slot ->
+                        next.values().get(slot).equals(drawn.values().get((int) Math.min(last, slot + scrolled))));
     }
 
     private List<String> descriptions() {
@@ -215,13 +245,21 @@ public final class ActivityCharts {
      * and held keys match those in the top bar, and the other metrics come from the chart's newest time interval.
      */
     public double now(Metric metric) {
-        if (!snapshot.state().link().isLive()) {
+        return now(metric, snapshot.state());
+    }
+
+    double now(Metric metric, ConsoleState state) {
+        if (!state.link().isLive()) {
             return Double.NaN;
         }
-        ServerFacts facts = snapshot.state().facts();
+        ServerFacts facts = state.facts();
         if (facts.statisticsNanos() == 0 || (metric != Metric.WAITING && metric != Metric.HELD)) {
             List<Double> values = series(metric).values();
-            return values.isEmpty() ? Double.NaN : values.getLast();
+            double newest = values.isEmpty() ? Double.NaN : values.getLast();
+            // The number of waiters is ahead of the events, from which their waits are known.
+            boolean isUnknown =
+                    metric == Metric.WAIT && newest == 0 && facts.figures().getWaiters() > 0;
+            return isUnknown ? Double.NaN : newest;
         }
         return metric == Metric.WAITING
                 ? facts.figures().getWaiters()

@@ -1,7 +1,9 @@
 package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
@@ -17,15 +19,34 @@ public final class FindingContacts {
 
     /** Returns a line that names the first few clients involved in a finding, or an empty string if there are none. */
     public static String line(Finding finding, NameLookup lookup) {
+        return linkedLine(finding, lookup).plain();
+    }
+
+    static LinkedText linkedLine(Finding finding, NameLookup lookup) {
         Texts texts = Texts.forPackageOf(FindingContacts.class);
         List<String> all = finding.clients().stream().anyMatch(client -> lookup.isOwn(client.address()))
                 ? withPorts(finding.clients())
                 : addresses(finding);
-        String some = all.stream().limit(MAX_NAMED).map(lookup::client).collect(Collectors.joining(", "));
         if (all.isEmpty()) {
-            return "";
+            return LinkedText.EMPTY;
         }
-        return all.size() > MAX_NAMED ? texts.text("clients.some", some) : texts.text("clients", all.size(), some);
+        LinkedText.Builder links = new LinkedText.Builder();
+        String some = all.stream()
+                .limit(MAX_NAMED)
+                .map(address -> links.link(subjectAt(address, finding), lookup.client(address)))
+                .collect(Collectors.joining(", "));
+        return links.build(
+                all.size() > MAX_NAMED ? texts.text("clients.some", some) : texts.text("clients", all.size(), some));
+    }
+
+    /** A client without an address is known only by its owner. */
+    private static Subject subjectAt(String address, Finding finding) {
+        return finding.clients().stream()
+                .filter(client ->
+                        client.address().equals(address) || client.host().equals(address))
+                .map(client -> client.address().isEmpty() ? client.subject() : new Subject.OfAddress(client.host()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /**

@@ -2,13 +2,15 @@ package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Icons;
+import io.ticketing.app.console.kit.SeverityStyles;
+import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +22,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
  * open. Use it only on the JavaFX thread.
  */
 public final class FindingNotifier {
+    private static final PseudoClass ACKNOWLEDGED = PseudoClass.getPseudoClass("acknowledged");
+
     private final Texts texts = Texts.forPackageOf(FindingNotifier.class);
     private final OverviewViewModel model;
     private final BooleanSupplier isQuiet;
-    private final Consumer<String> showNotice;
+    private final Notifier notifier;
     private final FontIcon icon = Icons.of(MaterialDesignA.ALERT);
     private final Button badge;
     private FindingAnnouncer announcer = new FindingAnnouncer();
@@ -33,22 +37,20 @@ public final class FindingNotifier {
      * Creates a notifier for the model's findings.
      *
      * @param isQuiet returns whether notices are turned off
-     * @param showNotice shows a notice
      * @param open opens the view of the findings
      */
-    public FindingNotifier(
-            OverviewViewModel model, BooleanSupplier isQuiet, Consumer<String> showNotice, Runnable open) {
+    public FindingNotifier(OverviewViewModel model, BooleanSupplier isQuiet, Notifier notifier, Runnable open) {
         this.model = model;
         this.isQuiet = isQuiet;
-        this.showNotice = showNotice;
+        this.notifier = notifier;
         this.badge = Buttons.badge("alarm-badge", texts.text("badge.hint"), MaterialDesignA.ALERT, open);
         badge.setGraphic(icon);
         model.target().addListener((_, _, _) -> announcer = new FindingAnnouncer());
     }
 
     /**
-     * Returns the badge that shows the number of active warnings and critical problems. It is hidden while there are
-     * none.
+     * Returns the badge that shows the number of active warnings and critical problems. It is muted once all are
+     * acknowledged, and hidden while there are none.
      */
     public Node badge() {
         return badge;
@@ -67,21 +69,33 @@ public final class FindingNotifier {
         List<Finding> urgent = snapshot.unanswered().stream()
                 .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
                 .toList();
-        badge.setText(urgent.isEmpty() ? "" : texts.text("badge", urgent.size()));
-        urgent.stream().findFirst().map(Finding::severity).ifPresent(worst -> {
-            SeverityStyles.mark(badge, worst);
-            icon.setIconCode(SeverityStyles.icon(worst));
-        });
+        showBadge(urgent, snapshot);
         List<Finding> due = announcer.due(urgent, snapshot::isLastSeen, nowNanos);
         if (!due.isEmpty() && !isQuiet.getAsBoolean()) {
-            showNotice.accept(notice(due, snapshot.formatter()));
+            notifier.show(due.getFirst().severity(), notice(due, snapshot.formatter()));
+        }
+    }
+
+    private void showBadge(List<Finding> urgent, OverviewSnapshot snapshot) {
+        badge.pseudoClassStateChanged(ACKNOWLEDGED, urgent.isEmpty());
+        if (urgent.isEmpty()) {
+            long acknowledged = snapshot.diagnosis().active().stream()
+                    .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
+                    .count();
+            badge.setText(acknowledged == 0 ? "" : texts.text("badge.acknowledged", acknowledged));
+            icon.setIconCode(SeverityStyles.ACKNOWLEDGED_ICON);
+        } else {
+            Severity worst = urgent.getFirst().severity();
+            badge.setText(texts.text("badge", urgent.size()));
+            SeverityStyles.mark(badge, worst);
+            icon.setIconCode(SeverityStyles.icon(worst));
         }
     }
 
     private String notice(List<Finding> due, FindingFormatter formatter) {
         Finding first = due.getFirst();
         String one = texts.text(
-                "notice", formatter.title(first), formatter.severity(first.severity()), formatter.summary(first));
+                "notice", formatter.title(first), formatter.severity(first.severity()), formatter.lead(first));
         return due.size() == 1 ? one : texts.text("notice.many", one, due.size() - 1);
     }
 }

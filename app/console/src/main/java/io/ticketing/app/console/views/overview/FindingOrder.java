@@ -6,10 +6,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +20,6 @@ final class FindingOrder {
     static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private List<Entry> entries = List.of();
-    private Set<Long> acknowledged = Set.of();
     private long lastId;
     private long sortedNanos;
     private boolean isSortDue;
@@ -33,16 +30,6 @@ final class FindingOrder {
      * @param id stays the same for as long as the finding is listed
      */
     record Entry(long id, Finding finding) {}
-
-    /** Makes the next arrangement sort the findings if they are not acknowledged as before. */
-    void noteAcknowledged(List<Finding> findings, OverviewSnapshot snapshot) {
-        Set<Long> next = findings.stream()
-                .filter(snapshot::isAcknowledged)
-                .map(Finding::number)
-                .collect(Collectors.toSet());
-        isSortDue |= !next.equals(acknowledged);
-        acknowledged = next;
-    }
 
     /**
      * Returns the findings in display order.

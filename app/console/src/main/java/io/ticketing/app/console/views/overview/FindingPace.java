@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the cards of findings are updated. The ages and counts in their sentences change every second, which is
+ * Decides when the headline, the cards and the charts are updated. Their ages and counts change every second, which is
  * restless to read and costly to draw, so they follow in steps of five seconds. Anything that could change what the
  * user should do is shown at once.
  */
@@ -25,9 +25,9 @@ final class FindingPace {
     private boolean isExact;
 
     /**
-     * Returns whether the cards must be updated from this snapshot, and assumes that they then are.
+     * Returns whether the view must be updated from this snapshot, and assumes that it then is.
      *
-     * @param isPaused whether the displayed time stands still, in which case the cards must match it exactly
+     * @param isPaused whether the displayed time stands still, in which case the view must match it exactly
      */
     @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     boolean isDue(OverviewSnapshot snapshot, boolean isPaused) {
@@ -35,10 +35,12 @@ final class FindingPace {
             return false;
         }
         List<Object> outline = outline(snapshot);
-        isExact = isPaused || !outline.equals(shown);
+        boolean isDue = isPaused || !outline.equals(shown);
+        // While time runs, even an update that is due may leave the charts as they are.
+        isExact = isPaused;
         examined = snapshot;
         shown = outline;
-        return isExact;
+        return isDue;
     }
 
     /** Returns the values whose change must be shown. */
@@ -47,11 +49,21 @@ final class FindingPace {
                 Math.floorDiv(snapshot.insight().statisticsNanos(), STEP_NANOS),
                 Locale.getDefault(),
                 snapshot.state().target(),
+                snapshot.state().link(),
                 snapshot.seesKeys(),
+                snapshot.faults(),
+                snapshot.diagnosis().scope().isLoadingHistory(),
+                Verdict.tone(snapshot),
+                snapshot.insight().activity().markers(),
                 snapshot.activeFindings().stream()
                         .map(snapshot.acknowledgements()::of)
                         .toList(),
-                snapshot.allFindings().stream().map(FindingPace::outline).toList());
+                snapshot.activeFindings().stream().map(FindingPace::outline).toList(),
+                snapshot.diagnosis().ended().size(),
+                snapshot.diagnosis().ended().stream()
+                        .limit(1)
+                        .map(FindingPace::outline)
+                        .toList());
     }
 
     private static List<Object> outline(Finding finding) {

@@ -9,13 +9,17 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.ExportedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.MissingLeader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,11 +52,18 @@ public record OverviewSnapshot(
 
     /**
      * Returns the active findings. Those confirmed by current data come before those based only on the last data
-     * received, and acknowledged ones come last.
+     * received. An acknowledged one keeps its place, because the operator is about to work with it.
      */
     public List<Finding> activeFindings() {
         return diagnosis.active().stream()
-                .sorted(Comparator.comparing(this::isAcknowledged).thenComparing(this::isLastSeen))
+                .sorted(Comparator.comparing(this::isLastSeen))
+                .toList();
+    }
+
+    /** Returns the ended findings, the most severe first and then the newest, so that notices never hide an outage. */
+    List<Finding> endedFindings() {
+        return diagnosis.ended().stream()
+                .sorted(Comparator.comparing(Finding::severity))
                 .toList();
     }
 
@@ -110,6 +121,24 @@ public record OverviewSnapshot(
         boolean isAboutNodes = finding.nextStep() instanceof NextStep.ShowNodes
                 || finding.nextStep() instanceof NextStep.CheckConnection;
         return finding.isActive() && !isAboutNodes && !seesKeys();
+    }
+
+    /** Returns the advice of a finding, unless that is a force release which cannot be made or justified now. */
+    LinkedText advice(Finding finding) {
+        if (!(finding.nextStep() instanceof NextStep.Release && isLastSeen(finding))) {
+            return formatter().linkedAdvice(finding);
+        }
+        boolean lacksMajority = state.nodes().missingLeader().orElse(null) instanceof MissingLeader.NoMajority;
+        return new LinkedText.Builder()
+                .build(Texts.forPackageOf(OverviewSnapshot.class)
+                        .text(lacksMajority ? "advice.majority" : "advice.unconfirmed"));
+    }
+
+    /** Returns whether a critical finding says that the service itself is down. */
+    public boolean isServiceDown() {
+        return diagnosis.active().stream()
+                .anyMatch(finding -> finding.severity() == Severity.CRITICAL
+                        && (finding.kind() == FindingKind.NO_LEADER || finding.kind() == FindingKind.UNREACHABLE));
     }
 
     /** Formats when a finding started, with a note if it has ended or is based only on the last data received. */

@@ -27,7 +27,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** The first view of a server. It lists the findings, with the charts of the last hour next to or below them. */
 public final class OverviewView extends BorderPane implements View {
@@ -35,6 +34,7 @@ public final class OverviewView extends BorderPane implements View {
     private static final double WIDE_EMS = 88;
 
     private static final double HIGH_EMS = 48;
+    private static final int FIRST_ENDED = 3;
     private static final int CHART_COLUMNS = 3;
     private static final double TILE_EMS = 20;
 
@@ -42,7 +42,7 @@ public final class OverviewView extends BorderPane implements View {
     private final OverviewViewModel model;
     private final NodesLine nodes;
     private final FindingPace pace = new FindingPace();
-    private final Headline headline = new Headline();
+    private final Headline headline = new Headline(false);
     private final FindingList activeList;
     private final FindingList ended;
     private final Optional<ExpectedList> expected;
@@ -71,13 +71,10 @@ public final class OverviewView extends BorderPane implements View {
         this.alarms = alarms;
         this.nodes = new NodesLine(routes);
         this.charts = new ChartsPane(model.situation(), routes, TILE_EMS);
-        this.activeList = new FindingList("findings-standing", routes, paceNanos);
+        this.activeList = new FindingList("findings-standing", FindingList.PAGE, routes, paceNanos);
         this.ended = new FindingList(
-                "findings-ended",
-                routes,
-                paceNanos,
-                new VBox(Labels.title(texts.text("ended")), Labels.paragraph(texts.text("ended.hint"), "hint")));
-        this.content = new VBox(headline, activeList, charts, ended, alarmsSwitch, alarms);
+                "findings-ended", FIRST_ENDED, routes, paceNanos, Labels.of(texts.text("ended"), "hint"));
+        this.content = new VBox(headline, activeList, ended, charts, alarmsSwitch, alarms);
         this.expected = routes.answers().map(answers -> new ExpectedList(answers.names(), answers.openNames()));
         expected.ifPresent(
                 list -> content.getChildren().add(content.getChildren().indexOf(charts), list));
@@ -92,7 +89,6 @@ public final class OverviewView extends BorderPane implements View {
                         texts.text("wall"),
                         MaterialDesignF.FULLSCREEN,
                         () -> WallDisplay.show(getScene().getWindow(), model, routes, dress)),
-                Buttons.of("overview-thresholds", texts.text("thresholds"), MaterialDesignT.TUNE, routes.thresholds()),
                 saveIncident);
         bar.getStyleClass().add("overview-bar");
         setTop(bar);
@@ -128,33 +124,34 @@ public final class OverviewView extends BorderPane implements View {
         if (snapshot != shown) {
             shown = snapshot;
             nodes.show(snapshot);
-            headline.show(Verdict.coarse(snapshot));
-            charts.show(snapshot);
-            nameAlarmsSwitch();
+            charts.showValues(snapshot.state());
         }
         if (pace.isDue(snapshot, model.isPaused())) {
+            headline.show(snapshot);
             activeList.show(snapshot.activeFindings(), snapshot);
-            ended.show(snapshot.diagnosis().ended(), snapshot);
+            ended.show(snapshot.endedFindings(), snapshot);
+            charts.show(snapshot, model.isPaused());
+            nameAlarmsSwitch();
+            placeCharts();
         }
         expected.ifPresent(ExpectedList::refresh);
-        placeCharts();
         alarms.tick(nowNanos);
     }
 
     /**
-     * Positions the charts. They fill the view while no problems are listed, and otherwise move next to or below the
+     * Positions the charts. They fill the view while no problem is active, and otherwise move next to or below the
      * active problems.
      */
     private void placeCharts() {
         double em = alarmsSwitch.getFont().getSize();
-        boolean hasFindings = activeList.isVisible() || ended.isVisible();
+        boolean hasFindings = activeList.isVisible();
         boolean isBeside = hasFindings && getWidth() >= WIDE_EMS * em && getHeight() >= HIGH_EMS * em;
         if (isBeside && getRight() == null) {
             content.getChildren().remove(charts);
             setRight(charts);
         } else if (!isBeside && getRight() != null) {
             setRight(null);
-            content.getChildren().add(content.getChildren().indexOf(ended), charts);
+            content.getChildren().add(content.getChildren().indexOf(alarmsSwitch), charts);
         }
         Priority growth = hasFindings ? Priority.NEVER : Priority.ALWAYS;
         if (VBox.getVgrow(charts) != growth) {

@@ -5,8 +5,10 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.Link;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * The overall assessment of the server, in the current language. This record is immutable.
  *
- * @param headline a few words
+ * @param headline one short sentence
  * @param scope sentences on what was examined and what could not be
  * @param fault sentences on the faults that this console causes in the server; empty if there are none
  */
@@ -46,12 +48,17 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         return of(snapshot, snapshot.formatter()::coarseScope);
     }
 
+    /** Returns the assessment with a scope that is empty unless something could not be examined. */
+    static Verdict brief(OverviewSnapshot snapshot) {
+        return of(snapshot, snapshot.formatter()::blindSpots);
+    }
+
     private static Verdict of(OverviewSnapshot snapshot, Function<DiagnosisScope, String> formatScope) {
         VerdictLevel level = tone(snapshot);
         return new Verdict(level, headline(level, snapshot), scope(snapshot, formatScope), fault(snapshot.faults()));
     }
 
-    private static VerdictLevel tone(OverviewSnapshot snapshot) {
+    static VerdictLevel tone(OverviewSnapshot snapshot) {
         Diagnosis diagnosis = snapshot.diagnosis();
         if (count(snapshot, Severity.CRITICAL) > 0) {
             return VerdictLevel.CRITICAL;
@@ -88,7 +95,13 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         if (!diagnosis.active().isEmpty()) {
             return texts.text("verdict.notices", diagnosis.active().size());
         }
-        return texts.text(diagnosis.ended().isEmpty() ? "verdict.calm" : "verdict.calm.again");
+        if (!diagnosis.ended().isEmpty()) {
+            return texts.text("verdict.calm.again");
+        }
+        long minutes = diagnosis.scope().minutes();
+        return minutes > 1
+                ? texts.text("verdict.calm", Formats.duration(Duration.ofMinutes(minutes)))
+                : texts.text("verdict.calm.young");
     }
 
     private static String counts(OverviewSnapshot snapshot) {
@@ -128,7 +141,7 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         if (diagnosis.leftOut() > 0) {
             sentences.add(texts.text("scope.unlisted", diagnosis.leftOut()));
         }
-        return String.join(" ", sentences);
+        return String.join(" ", sentences).strip();
     }
 
     private static String fault(InjectedFaults faults) {

@@ -42,7 +42,7 @@ final class WallDisplay extends VBox {
     private final Texts texts = Texts.forPackageOf(WallDisplay.class);
     private final NodesLine nodes;
     private final Label clock = Labels.uncut("", "view-title");
-    private final Headline headline = new Headline();
+    private final Headline headline = new Headline(true);
     private final WallFindings findings = new WallFindings();
     private final FindingPace pace = new FindingPace();
     private final ChartsPane charts;
@@ -72,11 +72,12 @@ final class WallDisplay extends VBox {
             // A running clock shows that the display is not frozen.
             clock.setText(now.state().target().map(new LinkFormatter()::name).orElse("") + "   "
                     + Formats.clockTime(now.now().nowWallMillis()));
-            headline.show(Verdict.coarse(now));
-            charts.show(now);
+            charts.showValues(now.state());
         }
         if (pace.isDue(now, false)) {
+            headline.show(now);
             findings.show(now);
+            charts.show(now, false);
         }
         findings.fit();
         charts.fit(

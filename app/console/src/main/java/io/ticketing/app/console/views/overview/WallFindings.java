@@ -1,10 +1,10 @@
 package io.ticketing.app.console.views.overview;
 
+import io.ticketing.app.console.kit.Card;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.platform.words.Texts;
-import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
@@ -21,17 +21,33 @@ final class WallFindings extends VBox {
 
     private final Texts texts = Texts.forPackageOf(WallFindings.class);
     private final FindingOrder order = new FindingOrder();
-    private final List<FindingText> cards =
-            Stream.generate(FindingText::new).limit(MAX_CARDS).toList();
+    private final List<WallCard> cards =
+            Stream.generate(WallCard::new).limit(MAX_CARDS).toList();
     private final Label rest = Labels.of("", "strip-title", Labels.CUT_AT_END);
     private List<String> titles = List.of();
+
+    /** Tells the whole summary, because nobody opens anything on a wall. */
+    private static final class WallCard extends Card {
+        private final FindingHeading heading = new FindingHeading();
+        private final Label summary = Labels.paragraph("", "finding");
+
+        WallCard() {
+            getStyleClass().add("finding-card");
+            getChildren().addAll(heading, summary);
+        }
+
+        void show(Finding finding, OverviewSnapshot snapshot) {
+            heading.show(finding, snapshot, this);
+            summary.setText(
+                    LinkedParagraph.withWholeDurations(snapshot.formatter().summary(finding)));
+        }
+    }
 
     WallFindings() {
         getStyleClass().add("finding-list");
         setMinHeight(0);
         rest.setId("wall-rest");
-        for (FindingText card : cards) {
-            card.getStyleClass().addAll("card", "finding-card");
+        for (WallCard card : cards) {
             card.setVisible(false);
             card.managedProperty().bind(card.visibleProperty());
         }
@@ -41,18 +57,17 @@ final class WallFindings extends VBox {
     }
 
     void show(OverviewSnapshot snapshot) {
-        order.noteAcknowledged(snapshot.activeFindings(), snapshot);
         List<Finding> findings = order
                 .arrange(snapshot.activeFindings(), false, snapshot.now().nowNanos())
                 .stream()
                 .map(FindingOrder.Entry::finding)
                 .toList();
         for (int i = 0; i < Math.min(MAX_CARDS, findings.size()); i++) {
-            cards.get(i).show(findings.get(i), snapshot, cards.get(i));
+            cards.get(i).show(findings.get(i), snapshot);
         }
         FindingFormatter formatter = snapshot.formatter();
         titles = findings.stream()
-                .map(finding -> (formatter.title(finding) + " " + KeyText.escaped(finding.subject())).strip())
+                .map(finding -> (formatter.title(finding) + " " + formatter.subject(finding)).strip())
                 .toList();
         setVisible(!findings.isEmpty());
         // With few problems listed, the charts get the remaining space. With many, the list takes all the space that

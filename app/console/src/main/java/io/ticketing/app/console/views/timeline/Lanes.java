@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.timeline;
 
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.analysis.statistics.timeline.ClientSpans;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -73,9 +73,7 @@ final class Lanes {
         if (client.address().isEmpty()) {
             return new Lane(Lane.Kind.OWNER, id, Formats.unsigned(client.owner()));
         }
-        return isByHost
-                ? Lane.named(Lane.Kind.ADDRESS, client.host())
-                : new Lane(Lane.Kind.ADDRESS, id, client.address());
+        return isByHost ? Lane.named(Lane.Kind.HOST, client.host()) : new Lane(Lane.Kind.ADDRESS, id, client.address());
     }
 
     private static Map<Lane, List<LockSpan>> byKey(List<LockSpan> bars, Map<Key, KeyPattern> patterns) {
@@ -85,7 +83,7 @@ final class Lanes {
         Map<Lane, List<LockSpan>> lanes = new HashMap<>();
         ofKey.keySet().stream()
                 .collect(Collectors.groupingBy(key -> ofKey.size() > MAX_KEYS
-                        ? patterns.getOrDefault(key, PatternTracker.OTHERS).text()
+                        ? patterns.getOrDefault(key, PatternAccounts.OTHERS).text()
                         : key.text()))
                 .forEach((pattern, keys) -> lanes.put(
                         keys.size() == 1

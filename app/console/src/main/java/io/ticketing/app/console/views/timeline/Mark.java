@@ -19,6 +19,8 @@ enum Mark {
     RELEASED_BY_OTHER,
     /** A hold or wait whose start or end was not observed. */
     UNCERTAIN,
+    /** The time until a new leader or a restarted server took over. */
+    TAKEOVER,
     GAP;
 
     /** A gap narrower than this many pixels is filled, because hatching would not be recognizable. */
@@ -60,6 +62,10 @@ enum Mark {
                 builder.add(new DrawingElement.Sector(right, middle, radius, 0, 1, ThemeColour.TEXT));
             }
             case UNCERTAIN -> builder.outline(x + 0.5, y - 0.5, width - 1, height + 1, ThemeColour.TEXT, true);
+            case TAKEOVER -> {
+                builder.box(x, y, width, height, ThemeColour.ACCENT, 0.15);
+                builder.box(right - 2, y, 2, height, ThemeColour.ACCENT);
+            }
             case GAP -> drawGap(builder, x, y, width, height);
         }
     }

@@ -21,7 +21,7 @@ final class QueueDepth {
      * @param unseen the waiters that have no bar
      */
     QueueDepth(List<LockSpan> bars, List<WaiterGroup> unseen) {
-        unseen.forEach(group -> steps.add(new Step(group.fromNanos(), group.count())));
+        unseen.forEach(group -> steps.add(new Step(group.sinceNanos(), group.count())));
         for (LockSpan span : bars) {
             if (span.kind() == LockSpan.Kind.WAIT) {
                 steps.add(new Step(span.fromNanos(), 1));

@@ -1,11 +1,12 @@
 package io.ticketing.app.console.views.timeline;
 
 import io.ticketing.app.console.status.LowerBounds;
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Gap;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
+import io.ticketing.app.operations.analysis.statistics.activity.Marker;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.analysis.statistics.timeline.WallClockJump;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -40,11 +41,11 @@ final class TimelineFormatter {
 
     String name(Lane lane) {
         return switch (lane.kind()) {
-            case ADDRESS -> lookup.client(lane.name());
+            case ADDRESS, HOST -> lookup.client(lane.name());
             case OWNER -> texts.text("owner", lane.name());
             case KEY -> lookup.key(Key.of(lane.name()));
             case PATTERN ->
-                lane.name().equals(PatternTracker.OTHERS.text())
+                lane.name().equals(PatternAccounts.OTHERS.text())
                         ? texts.text("lane.others")
                         : KeyText.escaped(lane.name());
         };
@@ -229,12 +230,27 @@ final class TimelineFormatter {
         return texts.text("unseen");
     }
 
-    String gap(Gap gap) {
-        return gap.missed() == 0 ? texts.text("gap.outage") : texts.text("gap", gap.missed());
+    /** Names and explains a period that was not observed. */
+    Details details(Gap gap, TimelineViewModel model) {
+        Marker takeover = model.takeoverIn(gap).orElse(null);
+        if (takeover instanceof Marker.NewLeader leader) {
+            return new Details(
+                    texts.text("gap.failover", leader.node()),
+                    texts.text("gap.failover.why", leader.node(), Formats.timeOfDay(model.wallAt(leader.atNanos()))));
+        }
+        if (takeover instanceof Marker.Restart restart) {
+            return new Details(
+                    texts.text("gap.restart"),
+                    texts.text(restart.keptLocks() ? "gap.restart.kept" : "gap.restart.lost"));
+        }
+        return gap.missed() == 0
+                ? new Details(texts.text("gap.outage"), texts.text("gap.outage.why"))
+                : new Details(texts.text("gap", gap.missed()), texts.text("gap.why"));
     }
 
-    Details details(Gap gap) {
-        return new Details(gap(gap), gap.missed() == 0 ? texts.text("gap.outage.why") : texts.text("gap.why"));
+    /** Says where a lane's label leads. */
+    Details link(Lane lane) {
+        return new Details(name(lane), texts.text("lane.open"));
     }
 
     String length(Span span) {

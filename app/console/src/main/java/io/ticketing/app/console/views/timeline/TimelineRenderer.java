@@ -79,12 +79,11 @@ final class TimelineRenderer {
         drawWaiters();
         Set<Mark> used = EnumSet.noneOf(Mark.class);
         used.addAll(drawBars());
-        if (drawGaps()) {
-            used.add(Mark.GAP);
-        }
+        used.addAll(drawGaps());
         drawHeading();
         drawForcedReleases();
         drawNow();
+        nameTakeovers();
         builder.put(legend.draw(used), 0, layout.bottom());
     }
 
@@ -170,7 +169,10 @@ final class TimelineRenderer {
             Row row = rows.get(i);
             double top = layout.rowsTop() + i * layout.rowHeight();
             if (i == 0 || !row.lane().equals(rows.get(i - 1).lane())) {
-                label(top + layout.rowHeight() / 2, formatter.name(row.lane()), ThemeColour.TEXT);
+                label(
+                        top + layout.rowHeight() / 2,
+                        formatter.name(row.lane()),
+                        row.lane().subject().isPresent() ? ThemeColour.ACCENT : ThemeColour.TEXT);
             }
             if (i + 1 == rows.size() || !row.lane().equals(rows.get(i + 1).lane())) {
                 builder.box(0, top + layout.rowHeight() - 1, layout.width(), 1, ThemeColour.TRACK, 0.7);
@@ -228,6 +230,7 @@ final class TimelineRenderer {
         return model.gaps().stream()
                 .filter(gap -> gap.toNanos() >= model.span().beginNanos()
                         && gap.fromNanos() <= model.span().endNanos())
+                .sorted(Comparator.comparingLong(Gap::fromNanos))
                 .toList();
     }
 
@@ -235,21 +238,51 @@ final class TimelineRenderer {
         return Math.max(layout.x(gap.toNanos()), layout.x(gap.fromNanos()) + TOLERANCE);
     }
 
-    /** Draws the periods that were not observed, and returns whether there are any. */
-    private boolean drawGaps() {
-        List<Gap> gaps = gapsInSight().stream()
-                .sorted(Comparator.comparingLong(Gap::fromNanos))
-                .toList();
+    /** Draws the periods that were not observed, and returns the marks that it has used. */
+    private Set<Mark> drawGaps() {
+        Set<Mark> used = EnumSet.noneOf(Mark.class);
         double drawnTo = 0;
-        for (Gap gap : gaps) {
+        for (Gap gap : gapsInSight()) {
             double from = Math.max(drawnTo, layout.x(gap.fromNanos()));
             if (endOf(gap) > from) {
                 drawnTo = endOf(gap);
-                Mark.GAP.draw(builder, from, layout.holdersTop(), drawnTo - from, plotHeight());
-                caption(from, drawnTo - from, formatter.gap(gap));
+                Mark mark = model.takeoverIn(gap).isPresent() ? Mark.TAKEOVER : Mark.GAP;
+                mark.draw(builder, from, layout.holdersTop(), drawnTo - from, plotHeight());
+                used.add(mark);
+                if (mark == Mark.GAP) {
+                    caption(from, drawnTo - from, formatter.details(gap, model).summary());
+                }
             }
         }
-        return !gaps.isEmpty();
+        return used;
+    }
+
+    /** Names each failover and restart beside its end, because most are too short for a caption. */
+    private void nameTakeovers() {
+        double freeFrom = layout.left();
+        for (Gap gap : gapsInSight()) {
+            if (model.takeoverIn(gap).isPresent()) {
+                String name = formatter.details(gap, model).summary();
+                double width = builder.widthOf(name) + builder.em();
+                double x = Math.min(endOf(gap), layout.width() - width);
+                if (x >= freeFrom) {
+                    caption(x, width, name);
+                    freeFrom = x + width;
+                }
+            }
+        }
+    }
+
+    /** Returns the lane whose label is at the given point, if that label leads somewhere. */
+    Optional<Lane> linkAt(double x, double y) {
+        return rowAt(y).map(Row::lane)
+                .filter(lane -> x < layout.left() && lane.subject().isPresent());
+    }
+
+    private Optional<Row> rowAt(double y) {
+        int row = (int) Math.floor((y - layout.rowsTop()) / layout.rowHeight());
+        List<Row> rows = rowsInSight();
+        return row >= 0 && row < rows.size() ? Optional.of(rows.get(row)) : Optional.empty();
     }
 
     /** Returns the unobserved period that is drawn at the given x coordinate. */
@@ -271,9 +304,7 @@ final class TimelineRenderer {
                     .toList();
             return nearest(late, x, true).or(() -> nearest(model.holds(), x, false));
         }
-        int row = (int) Math.floor((y - layout.rowsTop()) / layout.rowHeight());
-        List<Row> rows = rowsInSight();
-        return row >= 0 && row < rows.size() ? nearest(rows.get(row).bars(), x, true) : Optional.empty();
+        return rowAt(y).flatMap(row -> nearest(row.bars(), x, true));
     }
 
     private Optional<LockSpan> nearest(List<LockSpan> bars, double x, boolean includesOverrun) {

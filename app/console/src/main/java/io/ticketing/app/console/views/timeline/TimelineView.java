@@ -8,6 +8,7 @@ import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.kit.FilterKeys;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Links;
 import io.ticketing.app.console.kit.MissingLetters;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
@@ -36,6 +37,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Orientation;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -43,6 +45,7 @@ import javafx.scene.control.ScrollBar;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.BorderPane;
@@ -88,6 +91,7 @@ public final class TimelineView extends BorderPane implements View {
     private final Label length = Labels.uncut("", "muted");
     private final Label summary = Labels.of("", Labels.CUT_AT_END);
     private final Label facts = Labels.of("", "hint", Labels.CUT_AT_END);
+    private final Button detailsButton = Buttons.of("timeline-open", texts.text("open"), this::openSubject);
     private final BorderPane chart = new BorderPane();
     private final EmptyView empty;
     private final KeySuggestions suggestions;
@@ -168,7 +172,12 @@ public final class TimelineView extends BorderPane implements View {
                 Labels.of(texts.text("title"), "view-title"),
                 Segments.of("timeline", value -> texts.text("subject." + value), kind),
                 subject,
+                detailsButton,
                 controls);
+    }
+
+    private void openSubject() {
+        open(model.subject());
     }
 
     private ToggleButton follow() {
@@ -251,6 +260,11 @@ public final class TimelineView extends BorderPane implements View {
             pointer = Optional.of(new Point2D(event.getX(), event.getY()));
             showDetails();
         });
+        canvas.addEventHandler(MouseEvent.MOUSE_CLICKED, event -> {
+            if (event.getButton() == MouseButton.PRIMARY && event.isStillSincePress()) {
+                open(renderer.linkAt(event.getX(), event.getY()).flatMap(Lane::subject));
+            }
+        });
         canvas.setOnMouseExited(_ -> {
             pointer = Optional.empty();
             model.highlight(Optional.empty());
@@ -292,6 +306,7 @@ public final class TimelineView extends BorderPane implements View {
             case DOWN -> scroll(1);
             case PAGE_UP -> scroll(-renderer.layout().rowCapacity());
             case PAGE_DOWN -> scroll(renderer.layout().rowCapacity());
+            case ENTER -> open(model.highlightedLane().flatMap(Lane::subject));
             case SPACE ->
                 model.followingProperty().set(!model.followingProperty().get());
             default -> {
@@ -299,6 +314,10 @@ public final class TimelineView extends BorderPane implements View {
             }
         }
         event.consume();
+    }
+
+    private void open(Optional<Subject> linked) {
+        linked.ifPresent(found -> Links.open(this, found));
     }
 
     private void step(int direction, boolean isToNextBar) {
@@ -384,6 +403,10 @@ public final class TimelineView extends BorderPane implements View {
 
     private void showChartOrPlaceholder() {
         boolean isEmpty = model.subject().isEmpty() || model.hasNoActivity() || (!isConnected && !model.isReady());
+        // The details of an owner or a connection are this timeline.
+        detailsButton.setDisable(model.subject()
+                .filter(shown -> !(shown instanceof Subject.OfOwner || shown instanceof Subject.OfConnection))
+                .isEmpty());
         chart.setVisible(!isEmpty);
         empty.setVisible(isEmpty);
         if (!isEmpty) {
@@ -419,13 +442,20 @@ public final class TimelineView extends BorderPane implements View {
                 .map(bar -> formatter.details(bar, model))
                 .or(() -> pointer.flatMap(this::detailsOfBackground))
                 .orElseGet(formatter::hint);
+        canvas.setCursor(
+                pointer.flatMap(point -> renderer.linkAt(point.getX(), point.getY()))
+                                .isPresent()
+                        ? Cursor.HAND
+                        : null);
         summary.setText(details.summary());
         facts.setText(details.facts());
     }
 
     private Optional<TimelineFormatter.Details> detailsOfBackground(Point2D point) {
-        return renderer.gapAt(point.getX()).map(formatter::details).or(() -> renderer.waitersTimeAt(
-                        point.getX(), point.getY())
-                .map(nanos -> formatter.waitersAt(nanos, model)));
+        return renderer.linkAt(point.getX(), point.getY())
+                .map(formatter::link)
+                .or(() -> renderer.gapAt(point.getX()).map(gap -> formatter.details(gap, model)))
+                .or(() -> renderer.waitersTimeAt(point.getX(), point.getY())
+                        .map(nanos -> formatter.waitersAt(nanos, model)));
     }
 }

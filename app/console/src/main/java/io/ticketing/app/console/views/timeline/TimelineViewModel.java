@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Gap;
+import io.ticketing.app.operations.analysis.statistics.activity.Marker;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -220,6 +221,22 @@ public final class TimelineViewModel {
         }
         return Stream.concat(line().gaps().stream(), Stream.of(new Gap(scope.toNanos(), nowNanos, 0)))
                 .toList();
+    }
+
+    /** Returns the change of leader or the restart that explains a period that was not observed, if there is one. */
+    Optional<Marker> takeoverIn(Gap gap) {
+        return newest.activity().markers().reversed().stream()
+                .filter(marker -> gap.missed() == 0 && !(marker instanceof Marker.ForcedRelease))
+                .filter(marker -> marker.atNanos() >= gap.fromNanos() && marker.atNanos() <= gap.toNanos())
+                .findFirst();
+    }
+
+    /** Returns the lane of the highlighted bar. */
+    Optional<Lane> highlightedLane() {
+        return highlighted.flatMap(bar -> rows.stream()
+                .filter(row -> row.bars().contains(bar))
+                .findFirst()
+                .map(Row::lane));
     }
 
     /** Returns whether the newest data belongs to the chosen key or client. */

@@ -4,7 +4,6 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.shell.preferences.PreferencesDialog;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
@@ -85,15 +84,26 @@ class ConnectUiTest extends ConsoleTestBase {
         assertThat(onFx(() -> LayoutFaults.in(node))).isEmpty();
     }
 
+    private void edit(String name) {
+        robot.clickOn("#connect-list");
+        Node menu = await().until(
+                        () -> onFx(() -> console.window.lookupAll("#start-more").stream()
+                                .filter(button -> button.getAccessibleText().startsWith(name + " "))
+                                .findFirst()),
+                        Optional::isPresent)
+                .orElseThrow();
+        robot.clickOn(menu).clickOn("#start-edit");
+    }
+
     @Test
     void sectionsOpenForValuesAndErrorsAndCloseForANewServer() throws IOException {
         saveServers();
         console.open("connect");
         assertThat(openSections()).isEmpty();
 
-        robot.clickOn("staging");
+        edit("staging");
         assertThat(openSections()).containsExactly("advanced");
-        robot.clickOn("orders");
+        edit("orders");
         assertThat(openSections()).containsExactly("security", "advanced");
         assertThatItFits("connect-saved", console.window);
 
@@ -159,7 +169,7 @@ class ConnectUiTest extends ConsoleTestBase {
 
     @Test
     void theSettingsDialogFits() throws IOException {
-        robot.interact(() -> PreferencesDialog.show(console.scene.getWindow(), Settings.DEFAULT, _ -> {}));
+        robot.clickOn("#rail-preferences");
 
         assertThatItFits("preferences-fits", robot.lookup(".dialog-pane").query());
     }

@@ -301,8 +301,7 @@ class ConnectViewModelTest {
     void aForgottenServersTokensAreForgottenToo() {
         model.connect(profile(TokenStorage.KEY_RING), BOTH);
         answer();
-        model.askToForget(saved());
-        model.forget();
+        model.forget(saved());
         answer();
 
         assertThat(keyring.kept).isEmpty();
@@ -312,20 +311,6 @@ class ConnectViewModelTest {
 
     private Profile saved() {
         return model.profilesProperty().get().all().getFirst();
-    }
-
-    @Test
-    void noServerIsForgottenWithoutConfirmation() {
-        model.connect(profile(TokenStorage.KEY_RING), BOTH);
-        answer();
-        model.askToForget(saved());
-        assertThat(prompt()).isEqualTo(new Prompt.ConfirmForget(saved()));
-        model.cancel();
-        model.forget();
-        answer();
-
-        assertThat(model.profilesProperty().get().all()).hasSize(1);
-        assertThat(keyring.kept).hasSize(2);
     }
 
     @Test

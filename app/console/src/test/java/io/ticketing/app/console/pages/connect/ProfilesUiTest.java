@@ -62,10 +62,10 @@ class ProfilesUiTest extends ConsoleTestBase {
         connectedTo(1);
 
         robot.clickOn("#server-menu").clickOn("#server-connect").clickOn("#connect-address");
-        Screenshots.take("servers", robot.lookup("#saved-servers").query());
+        Screenshots.take("servers", console.window);
         assertThat(robot.lookup("#connect-client-token").<TextField>query().getText())
                 .isEmpty();
-        robot.clickOn("db7:6000").clickOn("#saved-connect");
+        robot.clickOn("#connect-list").clickOn("db7:6000");
         connectedTo(2);
 
         assertThat(console.network.targets).allSatisfy(target -> {
@@ -84,15 +84,36 @@ class ProfilesUiTest extends ConsoleTestBase {
         assertThat(console.network.targets.getFirst().name()).isEqualTo("orders");
         assertThat(console.network.targets.getFirst().safeguards().production()).isTrue();
 
-        robot.clickOn("#server-menu")
-                .clickOn("#server-connect")
-                .clickOn("orders.example:5225")
-                .type(KeyCode.DELETE);
-        Screenshots.take("forget", robot.lookup("#saved-servers").query());
+        robot.clickOn("#server-menu").clickOn("#server-start");
+        robot.interact(() -> robot.lookup("#start-servers").query().requestFocus());
+        robot.type(KeyCode.DELETE);
+        Screenshots.take("forget", robot.lookup("#remove-server").query());
         robot.type(KeyCode.ENTER);
         assertThat(saved()).containsExactlyInAnyOrder("orders", "stock");
-        robot.clickOn("orders.example:5225").type(KeyCode.DELETE).clickOn("#connect-forget");
+
+        robot.clickOn("#start-more").clickOn("#start-remove").clickOn("#remove-confirm");
         await().untilAsserted(() -> assertThat(saved()).containsExactly("stock"));
+    }
+
+    @Test
+    void editingChangesAServerAndDuplicatingAddsOneWithItsSettings() throws Exception {
+        save("orders", "prod/eu", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
+        robot.clickOn("#connect-list").clickOn("#start-more").clickOn("#start-edit");
+        write("#connect-address", "db1:5225");
+        robot.clickOn("#connect-save");
+        assertThat(UiRobot.isShown(robot, "orders was saved.")).isTrue();
+
+        robot.clickOn("#connect-list").clickOn("#start-more").clickOn("#start-duplicate");
+        write("#connect-address", "db2:5225");
+        robot.clickOn("#connect-save");
+
+        assertThat(saved()).containsExactlyInAnyOrder("orders", "db2:5225");
+        assertThat(console.servers.profilesProperty().get().all())
+                .allMatch(server ->
+                        server.folder().equals("prod/eu") && server.marks().production())
+                .extracting(Profile::client)
+                .containsExactlyInAnyOrder("db1:5225", "db2:5225");
+        assertThat(console.network.targets).isEmpty();
     }
 
     private List<String> saved() {
@@ -113,7 +134,7 @@ class ProfilesUiTest extends ConsoleTestBase {
                 .<Labeled>query()
                 .getText()
                 .contains("did not answer in time"));
-        Screenshots.take("key-ring", robot.lookup("#saved-servers").query());
+        Screenshots.take("key-ring", console.window);
         robot.clickOn("#connect-cancel").clickOn("#server-menu").clickOn("#server-sandbox-quiet");
         connectedTo(1);
     }
@@ -131,7 +152,7 @@ class ProfilesUiTest extends ConsoleTestBase {
     }
 
     private void open(String name, int count) {
-        robot.clickOn("#server-menu").clickOn("#server-connect").clickOn(name).type(KeyCode.ENTER);
+        robot.clickOn("#server-menu").clickOn("#server-start").clickOn(name);
         connectedTo(count);
         robot.clickOn("#rail-keys");
     }

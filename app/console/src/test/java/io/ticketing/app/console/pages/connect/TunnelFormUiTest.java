@@ -139,7 +139,7 @@ class TunnelFormUiTest extends ConsoleTestBase {
         Profile imported =
                 Profile.of(target, "", ProfileMarks.NONE, TokenStorage.NONE).withTunnelConfirmed(false);
         robot.interact(() -> console.servers.save(imported, Tokens.NONE));
-        console.open("connect");
+        console.open("start");
         robot.clickOn("theirs");
         fill("#connect-address", "db7:5225");
         robot.clickOn("#connect-button");

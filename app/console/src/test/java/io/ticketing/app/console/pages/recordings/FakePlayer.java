@@ -1,5 +1,6 @@
 package io.ticketing.app.console.pages.recordings;
 
+import io.ticketing.app.operations.recording.replay.FindingMark;
 import io.ticketing.app.operations.recording.replay.Player;
 import io.ticketing.app.operations.recording.replay.ReplayStatus;
 import java.util.ArrayList;
@@ -15,6 +16,16 @@ final class FakePlayer implements Player {
     @Override
     public ReplayStatus status() {
         return status;
+    }
+
+    @Override
+    public List<FindingMark> findings() {
+        return List.of();
+    }
+
+    @Override
+    public boolean isSearchingFindings() {
+        return false;
     }
 
     @Override

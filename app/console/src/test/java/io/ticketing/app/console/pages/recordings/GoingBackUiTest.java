@@ -29,9 +29,14 @@ import io.ticketing.server.loop.Clocks;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
@@ -96,8 +101,38 @@ class GoingBackUiTest extends ConsoleTestBase {
         return (ConsoleWindow) console.stage.getScene().getRoot();
     }
 
+    private List<String> visibleLabels() {
+        return shown().lookupAll(".label").stream()
+                .filter(label ->
+                        Stream.iterate(label, Objects::nonNull, Node::getParent).allMatch(Node::isVisible))
+                .flatMap(node -> node instanceof Label label ? Stream.ofNullable(label.getText()) : Stream.empty())
+                .toList();
+    }
+
     private void awaitKey(Key key) {
         await().until(() -> UiRobot.onFx(() -> shown().keys().row(key).isPresent()));
+    }
+
+    @Test
+    void untilTheHistoryHasArrivedTheWindowSaysOnlyThatItIsLoading() {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+
+        CompletableFuture<List<String>> atFirst = new CompletableFuture<>();
+        robot.interact(() -> {
+            console.stage.sceneProperty().addListener((_, _, _) -> {
+                shown().tick(0);
+                shown().applyCss();
+                shown().layout();
+                atFirst.complete(visibleLabels());
+            });
+            console.history.goTo(whileHeld, Optional.empty());
+        });
+
+        assertThat(atFirst.join()).contains("Loading…", "Looking for findings…").doesNotContain("Not connected");
+        awaitKey(KEY);
+        await().untilAsserted(() ->
+                assertThat(UiRobot.onFx(this::visibleLabels)).doesNotContain("Loading…", "Looking for findings…"));
     }
 
     @Test
@@ -114,13 +149,34 @@ class GoingBackUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void cancellingTheLoadingStaysWithLiveDataAndAllowsAnotherAttempt() {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+        Button cancel = robot.lookup("#go-back-stop").queryButton();
+
+        assertThat(UiRobot.onFx(() -> {
+                    console.history.goTo(whileHeld, Optional.empty());
+                    boolean wasOffered = cancel.getParent().isVisible();
+                    cancel.fire();
+                    return wasOffered && !cancel.getParent().isVisible();
+                }))
+                .isTrue();
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().equals("console-history")));
+        assertThat(UiRobot.onFx(this::shown)).isSameAs(console.window);
+
+        robot.interact(() -> console.history.goTo(whileHeld, Optional.empty()));
+        awaitKey(KEY);
+    }
+
+    @Test
     void aNoticeAboutThePresentAlsoAppearsWhileAnEarlierMomentIsShown() {
         console.connect(target);
         awaitKey(Key.of("today"));
         robot.interact(() -> console.history.goTo(whileHeld, Optional.empty()));
         awaitKey(KEY);
 
-        robot.interact(() -> console.window.showNotice("n2 is the new leader."));
+        robot.interact(() -> console.window.notifier().inform("n2 is the new leader."));
 
         assertThat(UiRobot.onFx(() -> ShownTexts.of(shown().getBottom()))).contains("n2 is the new leader.");
     }
@@ -185,7 +241,7 @@ class GoingBackUiTest extends ConsoleTestBase {
                 .containsExactly("payment:settle 1", "payment:settle 2", "today 1", "today 2"));
 
         Path file = folder.resolve("hour.rec");
-        HistoryRecordings.saveLastHour(console.history.live(), file).join();
+        console.history.saveLastHour(file).join();
 
         try (Recording recording = Recording.open(file)) {
             assertThat(recording.defects()).isEmpty();
@@ -210,8 +266,8 @@ class GoingBackUiTest extends ConsoleTestBase {
     void closingAHistoryReplayDeletesItsFiles() {
         console.connect(target);
         awaitKey(Key.of("today"));
-        HistoryReplay history =
-                HistoryRecordings.replayAt(console.history.live(), whileHeld).join();
+        HistoryReplay history = HistoryRecordings.replayAt(console.history.live(), List.of(), whileHeld, _ -> {})
+                .join();
         Path files = history.replay().metadata().file().getParent();
         assertThat(files).isNotEmptyDirectory();
 

@@ -7,7 +7,6 @@ import io.ticketing.app.console.testing.TestHistoryDirectory;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.recording.Recording;
-import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireRequest;
@@ -71,7 +70,7 @@ class PartialHistoryUiTest extends ConsoleTestBase {
     private List<Integer> totalsInHistory() throws IOException {
         Path file = folder.resolve("hour.rec");
         Files.deleteIfExists(file);
-        HistoryRecordings.saveLastHour(console.history.live(), file).join();
+        console.history.saveLastHour(file).join();
         List<Integer> totals = new ArrayList<>();
         try (Recording recording = Recording.open(file)) {
             recording.forEach(entry -> {

@@ -25,10 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import javafx.scene.control.Menu;
-import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +86,19 @@ class StartUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void theOpenServerGetsNoAllClearFromTheQuickCheck() {
+        show(1, Settings.Theme.LIGHT, 1_280, 800);
+        assertThat(UiRobot.isShown(robot, "Quick check found nothing")).isTrue();
+
+        console.connectAtKeys(server(0).target().orElseThrow());
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        UiRobot.settle();
+        console.open("start");
+
+        await().until(() -> UiRobot.isShown(robot, "Open here: see the Overview"));
+    }
+
+    @Test
     void everyKindOfStatusFitsIntoASmallGermanWindow() throws IOException {
         show(6, Settings.Theme.LIGHT, 1_024, 640);
         switchLanguage(Language.GERMAN);
@@ -100,24 +109,14 @@ class StartUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void twoHundredServersAreAllCheckedAndAreAllInTheMenuAndThePalette() throws IOException {
+    void twoHundredServersAreAllCheckedAndAreInThePalette() throws IOException {
         show(200, Settings.Theme.DARK, 1_280, 800);
         await().until(() -> UiRobot.isShown(robot, "134 of 200 checked, 66 need attention"));
         assertThatItFits("start-200");
-
-        List<MenuItem> menu = onFx(() -> List.copyOf(((MenuButton) console.window.lookup("#server-menu")).getItems()));
-        assertThat(leavesOf(menu).map(MenuItem::getText).filter(text -> text != null && text.startsWith("orders")))
-                .hasSize(200)
-                .isSorted();
 
         robot.push(KeyCode.CONTROL, KeyCode.K);
         robot.write("orders-150\n");
         await().untilAsserted(() ->
                 assertThat(console.network.targets).extracting(Target::name).containsExactly("orders-150"));
-    }
-
-    private static Stream<MenuItem> leavesOf(List<MenuItem> items) {
-        assertThat(items).hasSizeLessThanOrEqualTo(22);
-        return items.stream().flatMap(item -> item instanceof Menu menu ? leavesOf(menu.getItems()) : Stream.of(item));
     }
 }

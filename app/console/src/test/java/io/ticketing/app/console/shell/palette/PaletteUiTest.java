@@ -26,6 +26,9 @@ import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the command palette. */
 @Tag("window")
@@ -73,6 +76,32 @@ class PaletteUiTest extends ConsoleTestBase {
 
         await().until(() -> Key.of("stock:A")
                 .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"' never:seen ', never:seen", "'order:', 'order:'", "job\\u{202E}1, job\u202E1"})
+    void aKeyThatWasNeverSeenIsOfferedLastAndNotCalledFree(String typed, String key) {
+        open();
+        robot.interact(
+                () -> robot.lookup("#palette-typed").queryTextInputControl().setText(typed));
+
+        await().until(() -> onFx(() -> !found().getItems().isEmpty()));
+        assertThat(found().getItems().getLast().note()).isEqualTo("no key of this name was seen");
+        robot.type(KeyCode.DOWN, KeyCode.ENTER);
+        assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
+                .isEqualTo(Key.of(key));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"order:1", "order 1"})
+    void neitherAKnownKeyNorAnInvalidNameIsOfferedAsUnseen(String typed) {
+        open();
+        robot.interact(
+                () -> robot.lookup("#palette-typed").queryTextInputControl().setText(typed));
+
+        await().untilAsserted(() -> assertThat(onFx(() -> List.copyOf(found().getItems())))
+                .extracting(PaletteCommand::title)
+                .containsExactly("order:1"));
     }
 
     @Test
@@ -182,7 +211,7 @@ class PaletteUiTest extends ConsoleTestBase {
         open();
         robot.write("tenant");
 
-        await().until(() -> onFx(() -> found().getItems().size()) == 21);
+        await().until(() -> onFx(() -> found().getItems().size()) == 22);
         assertThat(found().getItems().getLast().title()).isEqualTo("5 more keys match");
         UiRobot.settle();
         Screenshots.save("palette-long-keys", console.window);

@@ -58,7 +58,7 @@ class TourUiTest extends ConsoleTestBase {
                 return ShownTexts.of(words);
             }));
         }
-        assertThat(explained).hasSize(13).anySatisfy(words -> assertThat(words).contains("Lease", "Holder gone"));
+        assertThat(explained).hasSize(12).anySatisfy(words -> assertThat(words).contains("Lease", "Holder gone"));
     }
 
     @Test

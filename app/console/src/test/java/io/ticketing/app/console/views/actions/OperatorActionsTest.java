@@ -11,11 +11,14 @@ import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import javafx.scene.control.TextField;
@@ -46,7 +49,7 @@ class OperatorActionsTest extends ConsoleTestBase {
         await().until(() -> isShown(robot, "granted with token 12"));
         robot.clickOn("#rail-keys");
         select();
-        await().until(() -> isShown(robot, "You hold this key, and nobody is waiting."));
+        await().until(() -> isShown(robot, "You hold order:1, and nobody is waiting."));
 
         robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.L);
 
@@ -60,7 +63,7 @@ class OperatorActionsTest extends ConsoleTestBase {
         robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.L);
         UiRobot.settle();
 
-        assertThat(robot.lookup("#own-key").query().isVisible()).isFalse();
+        assertThat(robot.lookup("#own-requests").query().isVisible()).isFalse();
         assertThat(console.network.releases).isEmpty();
     }
 
@@ -100,14 +103,80 @@ class OperatorActionsTest extends ConsoleTestBase {
     }
 
     @Test
-    void theReasonIsShownWithTheRequest() throws Exception {
+    void aForceReleaseIsListedOnceWithItsHolderAndReason() throws Exception {
         connect();
         openForceRelease();
         robot.clickOn("#force-reason").write("holder hangs").clickOn("#force-release");
         await().until(() -> !console.network.releases.isEmpty());
         robot.clickOn("#rail-actions");
 
-        await().until(() -> isShown(robot, "Token 12 · Reason: holder hangs"));
+        String holder = held("order:1", 12, 0).holder().address();
+        await().until(() -> isShown(robot, "holder hangs") && isShown(robot, holder) && isShown(robot, "released"));
+        assertThat(rows()).isEqualTo(1);
+
+        robot.clickOn("#actions-filter").write("nothing");
+        await().until(() -> isShown(robot, "No matching request"));
+    }
+
+    private int rows() {
+        return onFx(
+                () -> robot.lookup("#actions-table").queryTableView().getItems().size());
+    }
+
+    private void acquireInActions(String key) {
+        robot.clickOn("#rail-actions").clickOn("#actions-acquire").write(key).type(KeyCode.ENTER);
+    }
+
+    @Test
+    void aLockIsReleasedFromItsDetailsButNotByTyping() throws Exception {
+        console.network.acquireOutcome = new AcquireOutcome.Granted(12);
+        connect();
+        acquireInActions("order:1");
+        await().until(() -> isShown(robot, "granted with token 12"));
+        robot.interact(() -> robot.lookup("#request-release").query().requestFocus());
+        robot.type(KeyCode.SPACE, KeyCode.ENTER);
+        UiRobot.settle();
+        assertThat(console.network.releases).isEmpty();
+
+        robot.clickOn("#request-release");
+        await().untilAsserted(() -> assertThat(console.network.releases).containsExactly(FORCED));
+        await().until(() -> rows() == 2);
+    }
+
+    @Test
+    void aWaitIsCancelledFromItsDetails() throws Exception {
+        console.network.answersAcquires = false;
+        connect();
+        acquireInActions("order:1");
+        await().until(() -> isShown(robot, "waiting for the reply"));
+
+        robot.clickOn("#request-cancel");
+        await().until(() -> console.network.unanswered.getFirst().isDone());
+        await().until(() -> !robot.lookup("#request-cancel").query().isVisible());
+        assertThat(rows()).isEqualTo(1);
+    }
+
+    @Test
+    void aKeyInTheTableOpensItsDetails() throws Exception {
+        console.network.acquireOutcome = new AcquireOutcome.Granted(12);
+        connect();
+        acquireInActions("order:1");
+        await().until(() -> isShown(robot, "granted with token 12"));
+
+        robot.interact(() -> robot.lookup("#actions-table").query().requestFocus());
+        robot.type(KeyCode.ENTER);
+        await().until(() -> Key.of("order:1")
+                .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
+        assertThat(robot.lookup("#actions-table").tryQuery()).isEmpty();
+    }
+
+    @Test
+    void aTypedReleaseDoesNotOutliveItsServer() throws Exception {
+        connect();
+        robot.clickOn("#rail-actions").clickOn("#actions-release").write("order:1");
+
+        robot.interact(() -> console.servers.connect(Target.at(new HostPort("db9", 5225)), Tokens.NONE));
+        await().until(() -> robot.lookup("#release-dialog").tryQuery().isEmpty());
     }
 
     @Test
@@ -163,7 +232,6 @@ class OperatorActionsTest extends ConsoleTestBase {
         robot.clickOn("#rail-actions").clickOn("#actions-acquire").write("k").clickOn("#acquire-button");
 
         await().until(() -> isShown(robot, "granted with token 99"));
-        robot.clickOn("Bytes");
 
         await().until(() -> isShown(robot, "00 0a") && isShown(robot, "wait 10") && isShown(robot, "token 99"));
     }
@@ -171,7 +239,7 @@ class OperatorActionsTest extends ConsoleTestBase {
     @Test
     void anInvalidFieldShowsTheReasonAndDisablesTheButton() throws Exception {
         connect();
-        robot.clickOn("#rail-actions").clickOn("#release-key").write("k");
+        robot.clickOn("#rail-actions").clickOn("#actions-release").write("k");
         robot.clickOn("#release-token").write("0");
 
         await().until(() -> isShown(robot, "Enter the token as a whole number above 0."));

@@ -15,6 +15,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.FakeNetwork;
+import io.ticketing.app.console.testing.ShownRows;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.state.Observations;
 import io.ticketing.observer.ReportedKey;
@@ -23,7 +24,7 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
@@ -111,7 +112,15 @@ class ClusterUiTest extends ConsoleTestBase {
                         robot.lookup("10.0.3.12:4000 (last known)").queryAll())
                 .as("in the table and in the details")
                 .hasAtLeastOneElementOfType(TableCell.class)
-                .hasAtLeastOneElementOfType(Label.class));
+                .hasAtLeastOneElementOfType(Hyperlink.class));
+
+        robot.clickOn("#action-force").clickOn("#force-release");
+        await().until(() -> !network.releases.isEmpty());
+        console.open("actions");
+        await().untilAsserted(() -> assertThat(ShownRows.of(console.window, "actions-table"))
+                .as("the audit names the holder that the dialog showed")
+                .singleElement()
+                .satisfies(row -> assertThat(row).containsValue("10.0.3.12:4000")));
     }
 
     @Test

@@ -19,16 +19,18 @@ import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
+import io.ticketing.app.drills.results.GrantGap;
 import io.ticketing.app.drills.run.ApplicationSnapshots;
 import io.ticketing.app.drills.run.ApplicationStatus;
 import io.ticketing.app.drills.run.ClientSpans;
 import io.ticketing.app.drills.run.DrillStories;
 import io.ticketing.app.drills.run.FakeDrills;
-import io.ticketing.app.drills.run.GrantGap;
 import io.ticketing.app.drills.run.LabStatus;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.analysis.TestTraffic;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.drawing.DrawingElement;
+import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.settings.Settings;
@@ -41,6 +43,7 @@ import io.ticketing.observer.proto.Role;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -72,6 +75,7 @@ import org.testfx.framework.junit5.Start;
 class FailoverUiTest {
     private static final long TENTH = 100_000_000L;
     private static final long DAY_MILLIS = 86_400_000L;
+    private static final Key TEST_KEY = Key.of("drill-" + TestTraffic.KEY_TAG + "1");
     private static final int NOBODY = -1;
 
     private final UiRobot robot = new UiRobot();
@@ -82,6 +86,7 @@ class FailoverUiTest {
     private final Steps steps = new Steps(now::get);
     private final List<GrantGap> gaps = new CopyOnWriteArrayList<>();
     private final List<NodeFailure> failures = new CopyOnWriteArrayList<>();
+    private Key grantedKey = TEST_KEY;
     private ClusterView view;
 
     @Start
@@ -106,13 +111,14 @@ class FailoverUiTest {
         assertThat(drills.lab.calls).containsExactly("sigkill 0");
         long killed = killLeader();
         assertThat(text("#cluster-headline"))
-                .isEqualTo("No grant seen for 1.2 s. None of the nodes that answer knows a leader.");
+                .isEqualTo("No grant to the test clients for 1.2 s. None of the nodes that answer knows a leader.");
         assertThat(robot.lookup("#lab-kill-leader").query().isDisabled()).isTrue();
         assertThat(robot.lookup("#faults-node-0").<MenuButton>query().getItems())
                 .filteredOn(item -> !item.isDisable())
                 .extracting(MenuItem::getText)
                 .containsExactly("Restart");
 
+        gaps.add(new GrantGap(killed, killed + 13 * TENTH));
         pass(40, 2, 5, 1, 2);
         assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText())
                 .isEqualTo("n0: Unreachable, n1: Follower, n2: Leader");
@@ -135,15 +141,45 @@ class FailoverUiTest {
         long killed = killLeader();
         gaps.add(new GrantGap(killed - 4_000_000, killed + 1_408_000_000));
         pass(40, 2, 5, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.412 s without a grant.");
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.412 s without a grant to the test clients.");
 
         gaps.add(new GrantGap(now.get(), now.get() + 6 * TENTH));
         pass(5, 2, 0, 1, 2);
         pass(10, 2, 5, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.412 s without a grant.");
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.412 s without a grant to the test clients.");
         assertThat(drawn("cluster-lanes"))
                 .filteredOn(text -> text.matches("[\\d.]+ m?s"))
                 .containsExactly("1.412 s");
+    }
+
+    @Test
+    void grantsToOtherClientsNeitherEndTheOutageOfTheTestClientsNorStandInItsBand() {
+        connectToLab();
+        long killed = killLeader();
+        grantedKey = Key.of("order:1");
+        pass(10, 2, 50, 1, 2);
+        assertThat(text("#cluster-headline")).isEqualTo("No grant to the test clients for 2.2 s");
+
+        // The replies to the first of these grants are lost.
+        grantedKey = TEST_KEY;
+        gaps.add(new GrantGap(killed, killed + 29 * TENTH + 1));
+        pass(40, 2, 5, 1, 2);
+
+        assertThat(text("#cluster-headline")).endsWith("2.9 s without a grant to the test clients.");
+        assertThat(drawn("cluster-lanes")).contains("Grants to test clients", "up to 50 per second");
+        DrawingElement.Box band = boxes(ThemeColour.ALARM)
+                .max(Comparator.comparingDouble(DrawingElement.Box::height))
+                .orElseThrow();
+        assertThat(boxes(ThemeColour.ACCENT))
+                .isNotEmpty()
+                .noneMatch(bar -> bar.x() + bar.width() > band.x() + 0.5 && bar.x() < band.x() + band.width() - 0.5);
+    }
+
+    private Stream<DrawingElement.Box> boxes(ThemeColour colour) {
+        return elements("cluster-lanes").stream()
+                .flatMap(each -> each instanceof DrawingElement.Box box && box.colour() == colour
+                        ? Stream.of(box)
+                        : Stream.empty());
     }
 
     @Test
@@ -154,7 +190,7 @@ class FailoverUiTest {
         pass(20, 0, 5, 0, 1, 2);
         keep(0, begun, 375);
 
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 375 ms without a grant.");
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 375 ms without a grant to the test clients.");
     }
 
     @Test
@@ -163,6 +199,7 @@ class FailoverUiTest {
         Injection cut = new Injection(Fault.CUT_CLIENTS, 0, now.get());
         lab(Set.of(Fault.CUT_CLIENTS), List.of(cut), List.of());
         pass(99, 0, 0, 0, 1, 2);
+        gaps.add(new GrantGap(cut.atNanos(), now.get() + TENTH));
         lab(Set.of(), List.of(cut.undoneAt(now.get())), List.of());
         pass(100, 0, 5, 0, 1, 2);
 
@@ -206,7 +243,7 @@ class FailoverUiTest {
         gaps.add(new GrantGap(now.get() + TENTH, now.get() + 3 * TENTH));
         pass(20, 0, 5, 0, 1, 2);
 
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 200 ms without a grant.");
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 200 ms without a grant to the test clients.");
     }
 
     @Test
@@ -283,11 +320,12 @@ class FailoverUiTest {
     @Test
     void theApplicationsStandstillComesBeforeTheClustersOutage() {
         connectToLab();
-        killLeader();
+        long killed = killLeader();
+        gaps.add(new GrantGap(killed, killed + 13 * TENTH));
         pass(115, 2, 5, 1, 2);
         showApplication(List.of(ApplicationSnapshots.served(1, Condition.SILENT, 9, 10, 11, 12, 24.7)));
         assertThat(text("#cluster-headline")).isEqualTo("Your application stood still for 12.7 s.");
-        assertThat(text("#cluster-subline")).endsWith("Last outage: 1.3 s without a grant.");
+        assertThat(text("#cluster-subline")).endsWith("Last outage: 1.3 s without a grant to the test clients.");
         assertThat(drawn("cluster-lanes")).contains("12.7 s", "1.3 s");
     }
 
@@ -354,6 +392,20 @@ class FailoverUiTest {
         pass(1, 1, 0, 1, 2);
         assertThat(text("#cluster-headline")).endsWith("1 s without a known leader.");
         assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText()).startsWith("n0: No data");
+    }
+
+    @Test
+    void onABusyRealClusterTheOutageLiesBetweenTwoGrantsOfItsClients() {
+        grantedKey = Key.of("order:1");
+        connect();
+        send(0, ClusterObservations.lost(0, now.get()));
+        pass(9, NOBODY, 0, 1, 2);
+        pass(3, 1, 0, 1, 2);
+        pass(20, 1, 5, 1, 2);
+        pass(20, 1, 0, 1, 2);
+        pass(1, 1, 5, 1, 2);
+
+        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.3 s without a grant.");
     }
 
     @Test
@@ -471,7 +523,7 @@ class FailoverUiTest {
                         false,
                         false,
                         Map.of(),
-                        Collections.nCopies(grants, Observations.granted(Key.of("k"), 1, 0, 1, at)),
+                        Collections.nCopies(grants, Observations.granted(grantedKey, 1, 0, 1, at)),
                         0));
             }
             view.tick(now.get());
@@ -488,12 +540,17 @@ class FailoverUiTest {
         return robot.lookup(id).<Labeled>query().getText();
     }
 
-    private List<String> drawn(String chart) {
+    private List<DrawingElement> elements(String chart) {
         return onFx(() -> view.exports(() -> new ClockMapping(0, 0)).stream()
                 .filter(each -> each.id().equals(chart))
                 .flatMap(each -> ((Exportable.Chart) each).drawing().get().elements().stream())
+                .toList());
+    }
+
+    private List<String> drawn(String chart) {
+        return elements(chart).stream()
                 .filter(DrawingElement.Text.class::isInstance)
                 .map(element -> ((DrawingElement.Text) element).fullText())
-                .toList());
+                .toList();
     }
 }

@@ -92,7 +92,7 @@ class ArchiveViewModelTest {
         assertThat(RequestScript.described(model.rows(false))).containsExactly("GRANTED [1, 2, 5]");
 
         form.clear();
-        form.outcomeProperty().set(ObservedEvent.Kind.QUEUED);
+        form.outcomeProperty().set(EventChoice.of(ObservedEvent.Kind.QUEUED));
         assertThat(RequestScript.described(model.rows(false))).containsExactly("GRANTED [1, 2, 5]", "UNKNOWN [3, 4]");
 
         form.clear();

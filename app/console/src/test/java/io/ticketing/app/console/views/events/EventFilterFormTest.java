@@ -64,9 +64,9 @@ class EventFilterFormTest {
     @Test
     void rowAndOutcomeMustBothMatch() {
         form.rowProperty().set(MatrixRow.A1);
-        form.outcomeProperty().set(ObservedEvent.Kind.GRANTED);
+        form.outcomeProperty().set(EventChoice.of(ObservedEvent.Kind.GRANTED));
         assertThat(passes()).isTrue();
-        form.outcomeProperty().set(ObservedEvent.Kind.BUSY);
+        form.outcomeProperty().set(EventChoice.of(ObservedEvent.Kind.BUSY));
         assertThat(passes()).isFalse();
 
         form.clear();

@@ -4,29 +4,38 @@ import static io.ticketing.app.operations.testing.Observed.granted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.console.kit.Links;
 import io.ticketing.app.console.testing.BusyServer;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -164,24 +173,93 @@ class EventsUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void aRequestAndItsAuditEntryFitWithTheirDetailsOpen() throws Exception {
+    void aRequestFitsWithItsDetailsOpen() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(17_982_345_600_001L);
         console.connectAndAwaitKeys();
         robot.clickOn("#rail-actions").clickOn("#actions-acquire");
         TextInputControl key = robot.lookup("#acquire-key").query();
         robot.interact(() -> key.setText(BusyServer.UUID_KEY));
         robot.clickOn("#acquire-button");
-        await().until(() ->
-                robot.lookup(".request-card .status-good").tryQuery().isPresent());
-        robot.clickOn("Bytes");
+        await().until(() -> robot.lookup(".request-bytes .label").tryQuery().isPresent());
         assertFits("request-light-1240");
+    }
 
-        robot.clickOn("#actions-audit");
-        await().until(() -> rows("#audit-table") == 1);
-        TableView<?> audit = robot.lookup("#audit-table").query();
-        robot.interact(() -> audit.getSelectionModel().selectFirst());
-        assertThat(robot.lookup("#audit-details").query().isVisible()).isTrue();
-        assertFits("audit-details-light-1240");
+    @Test
+    void aKeyAndAClientLeadToTheirDetailsByMouseAndByKeyboard() {
+        console.connectAndAwaitKeys();
+        console.open("events");
+        List<Subject> opened = new CopyOnWriteArrayList<>();
+        robot.interact(() -> Links.follow(robot.lookup(".event-search").query(), opened::add));
+        console.network.send(new Signal.Events(
+                new EventScript(System.nanoTime())
+                        .from("10.0.3.7:4000")
+                        .granted(7, 1, "order:1")
+                        .take(),
+                0));
+        await().until(() -> isInTable("granted"));
+        Subject key = new Subject.OfKey(Key.of("order:1"));
+        Subject client = new Subject.OfAddress("10.0.3.7");
+
+        robot.clickOn("granted");
+        assertThat(robot.lookup("#event-details").query().isVisible()).isTrue();
+        assertThat(opened).isEmpty();
+
+        robot.type(KeyCode.ENTER);
+        robot.interact(robot.lookup(".event-facts .link").nth(1).query()::requestFocus)
+                .type(KeyCode.SPACE);
+        robot.clickOn(robot.lookup(".events-table .linked .text")
+                .match(node -> ((Text) node).getText().equals("10.0.3.7:4000"))
+                .<Node>query());
+
+        assertThat(opened).containsExactly(key, client, client);
+    }
+
+    @Test
+    void onlyTheGrantWhoseHolderHasTheKeyNowIsMarkedAsStillHeld() throws Exception {
+        console.connectAndAwaitKeys();
+        console.open("events");
+        console.network.script(granted(1, "pay", 41), granted(2, "pay", 42));
+        console.network.snapshot(Observed.held("pay", 42, System.nanoTime() + 30 * Observed.SECOND));
+
+        await().until(() -> isInTable("still held"));
+        assertThat(isInTable("Requested")).isTrue();
+        assertThat(UiRobot.onFx(() -> robot.lookup(".event-search .table-cell:still-held").queryAll().stream()
+                        .map(cell -> ((TableCell<?, ?>) cell).getIndex())
+                        .distinct()
+                        .toList()))
+                .containsExactly(1);
+        assertFits("events-still-held-light-1240");
+
+        console.network.drop("pay");
+        await().until(() -> !isInTable("still held"));
+    }
+
+    @Test
+    void aSelectedForceReleaseShowsItsReasonAndTheListOffersToFollowAgain() throws Exception {
+        console.connectAndAwaitKeys();
+        console.network.snapshot(Observed.held("order:1", 12, System.nanoTime() + 600 * Observed.SECOND));
+        await().until(() -> UiRobot.onFx(() -> console.window.keys().shown().size()) == 1);
+        robot.interact(() -> console.window.show(Key.of("order:1")));
+        UiRobot.settle();
+        robot.clickOn("#action-force").clickOn("#force-reason").write("Hangs.").clickOn("#force-release");
+        await().until(() -> !console.network.releases.isEmpty());
+        console.open("events");
+        EventScript script = new EventScript(System.nanoTime()).released(MatrixRow.R2, 7, 12, 900, "order:1");
+        console.network.send(new Signal.Events(script.take(), 0));
+        await().until(() -> isInTable("force release"));
+        Labeled follow = robot.lookup(".event-search #events-held-back").query();
+        assertThat(follow.isVisible()).isFalse();
+
+        robot.clickOn("force release");
+        assertThat(robot.lookup(".event-search #event-note").<Labeled>query().getText())
+                .isEqualTo("The reason given for this force release: Hangs.");
+        assertThat(follow.getText()).isEqualTo("Follow again");
+        assertFits("events-reason-light-1240");
+
+        robot.clickOn(follow);
+        assertThat(robot.lookup(".event-search #event-details").query().isVisible())
+                .isFalse();
+        assertThat(follow.isVisible()).isFalse();
     }
 
     private void assertFits(String picture) throws Exception {
@@ -200,5 +278,29 @@ class EventsUiTest extends ConsoleTestBase {
 
     private static Bounds onScreen(Node node) {
         return UiRobot.onFx(() -> node.localToScreen(node.getBoundsInLocal()));
+    }
+
+    @Test
+    void theDetailsKnowTheirHeightBeforeTheyGetAnotherWidth() {
+        console.connectAndAwaitKeys();
+        console.open("events");
+        console.network.script(granted(1, BusyServer.UUID_KEY, 12));
+        await().until(() -> isInTable("granted"));
+        robot.clickOn("granted");
+        Region details = robot.lookup("#event-details").query();
+        Region facts = robot.lookup(".event-facts").query();
+
+        robot.interact(() -> {
+            for (int width : List.of(300, 1_400, 300)) {
+                double height = details.prefHeight(width);
+                details.resize(width, height);
+                details.layout();
+                details.requestLayout();
+                assertThat(details.prefHeight(width)).isEqualTo(height);
+                assertThat(facts.getChildrenUnmodifiable())
+                        .allMatch(fact -> fact.getBoundsInParent().getMaxX() <= facts.getWidth() + 1
+                                && fact.getLayoutY() + fact.getLayoutBounds().getHeight() <= facts.getHeight());
+            }
+        });
     }
 }

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.operations.output.export.ExportedText;
+import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
@@ -183,5 +188,37 @@ class EventsViewModelTest {
 
     private static Frame frame(long missed, ReportedEvent... events) {
         return new Frame(ConsoleState.EMPTY, false, false, Map.of(), List.of(events), missed);
+    }
+
+    @Test
+    void aForceReleaseOfThisConsoleIsShownAsOneAndAnotherHostsReleaseIsNot() {
+        Store store = Store.onCallingThread(() -> 0);
+        store.dispatch(new Action.RequestStarted(
+                RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, Key.of("b"), 2, "", 0)));
+        EventScript script = new EventScript(0)
+                .granted(1, 1, "a")
+                .granted(2, 2, "b")
+                .granted(3, 3, "c")
+                .released(MatrixRow.R2, 1, 1, 5, "a");
+        script.from("10.9.9.9:1")
+                .released(MatrixRow.R2, 2, 2, 5, "b")
+                .from("10.9.9.9:1")
+                .released(MatrixRow.R2, 3, 3, 5, "c");
+        model.accept(new Frame(store.state(), false, false, Map.of(), script.take(), 0));
+        EventList requests = model.newList(false);
+        requests.update(0, false);
+
+        assertThat(requests.rows())
+                .extracting(EventRow::outcome)
+                .endsWith(Outcome.RELEASED, Outcome.FORCED, Outcome.RELEASED_ELSEWHERE);
+
+        model.form().outcomeProperty().set(EventChoice.FORCED);
+        assertThat(linesOf(requests)).isEqualTo(shown()).singleElement().satisfies(line -> assertThat(
+                        new EventFormatter().line(line, NameTable.EMPTY))
+                .contains("released by force from this console"));
+
+        model.form().clear();
+        model.filterProperty().set("force");
+        assertThat(linesOf(requests)).hasSize(1);
     }
 }

@@ -213,7 +213,8 @@ class RequestPairingTest {
         script.request(1, 7, "k").asksToRelease(-1).isNotHeld(-1);
 
         assertThat(paired()).containsExactly("KEEP_ALIVE [1, 2]", "NOT_HELD [3, 4]");
-        assertThat(new RequestRowColumns(false, new ResumedWaits()).line(rows.getFirst(), 0, NameTable.EMPTY))
+        assertThat(new RequestRowColumns(false, new ResumedWaits(), _ -> false)
+                        .line(rows.getFirst(), 0, NameTable.EMPTY))
                 .endsWith("\tkeep-alive\t\t\t");
         assertThat(new EventFormatter().describe(rows.getFirst().latest())).startsWith("keep-alive");
     }
@@ -222,7 +223,7 @@ class RequestPairingTest {
     void aCopiedRowHasEveryColumn() {
         Request waiter = script.request(1, 7, "a", "b").arrives().queues();
         paired();
-        RequestRowColumns columns = new RequestRowColumns(false, new ResumedWaits());
+        RequestRowColumns columns = new RequestRowColumns(false, new ResumedWaits(), _ -> false);
         assertThat(columns.line(rows.getFirst(), script.after(2_400).nowNanos(), NameTable.EMPTY))
                 .endsWith("\tacquire\ta + b\t10.0.3.1:4000\twaiting\t2 s\t\t");
 

@@ -51,7 +51,7 @@ class KeyColumnsUiTest extends ConsoleTestBase {
     private static final String IPV4 = "192.168.100.200:54000";
     private static final String IPV6 = "[2001:db8:85a3:8d3:1319:8a2e:370:7348]:54000";
     private static final long TOKEN = 17_982_345_608_002L;
-    private static final List<String> ESSENTIAL = List.of("KEY", "ADDRESS", "TOKEN", "REMAINING", "WAITERS");
+    private static final List<String> ESSENTIAL = List.of("KEY", "ADDRESS", "SINCE", "REMAINING", "WAITERS");
 
     private TableView<?> table;
 
@@ -72,7 +72,7 @@ class KeyColumnsUiTest extends ConsoleTestBase {
 
     @Test
     void holdersLoseTheStartOfTheirAddressesFirstAtTheLargestTextSize() throws IOException {
-        open(1_024, 700, Language.ENGLISH, "comfort: {percent: 200}");
+        open(945, 700, Language.ENGLISH, "comfort: {percent: 200}");
         show(key("a", "checkout@" + IPV4, 0), key("b", "search-indexer@" + IPV6, 0));
 
         await().untilAsserted(() ->
@@ -96,7 +96,7 @@ class KeyColumnsUiTest extends ConsoleTestBase {
 
     @Test
     void holdersWhoseAddressesEndAlikeKeepTheirName() throws IOException {
-        open(1_024, 700, Language.ENGLISH, "comfort: {percent: 200}");
+        open(920, 700, Language.ENGLISH, "comfort: {percent: 200}");
         show(key("a", "checkout@192.168.100.200:54000", 0), key("b", "checkout@192.168.101.200:54000", 0));
 
         await().untilAsserted(() -> assertThat(drawnHolders("a", "b")).containsOnly("checkout (…200:54000)"));
@@ -107,12 +107,12 @@ class KeyColumnsUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void keyHolderTokenLeaseAndWaitersAreWholeInGermanAt1024By700WithTheDetailsOpen() throws IOException {
+    void keyHolderAgeLeaseAndWaitersAreWholeInGermanAt1024By700WithTheDetailsOpen() throws IOException {
         open(1_024, 700, Language.GERMAN, "");
         double topWithoutDetails = onFx(() -> table.localToScene(0, 0).getY());
         // The other keys bring a scroll bar, which takes some of the width.
         show(Stream.concat(
-                        Stream.of(key(UUID, IPV4, 1_204), key(LONG_KEY, IPV6, 2)),
+                        Stream.of(key(UUID, IPV4, 2), key(LONG_KEY, IPV6, 1_204)),
                         IntStream.range(0, 60).mapToObj(number -> key("order:" + number, IPV4, 0)))
                 .toArray(ReportedKey[]::new));
         select(UUID);
@@ -124,9 +124,10 @@ class KeyColumnsUiTest extends ConsoleTestBase {
                 .satisfiesExactly(
                         key -> assertThat(key).isEqualTo(UUID),
                         holder -> assertThat(holder).isEqualTo(IPV4),
-                        token -> assertThat(token).isEqualTo("17982345608002"),
+                        age -> assertThat(age).matches("3 min \\d\\d s"),
                         lease -> assertThat(lease).matches("\\d min \\d\\d s"),
-                        waiters -> assertThat(waiters).matches("1\\.?204"));
+                        waiters -> assertThat(waiters).isEqualTo("2"));
+        assertThat(drawnRow(LONG_KEY).get(4)).matches("1\\.?204");
         assertThat(drawnRow(LONG_KEY).get(0)).matches("tenant:3f2b.*….*:2026-12");
         assertThat(drawnRow(LONG_KEY).get(1)).matches("\\[2001:.*….*]:54000");
         assertThat(faultsIn(".keys-view")).isEmpty();
@@ -144,7 +145,7 @@ class KeyColumnsUiTest extends ConsoleTestBase {
         assertThat(faultsIn(".details-view")).isEmpty();
         assertThat(onFx(() -> drawnTexts(robot.lookup(".details-view").query())))
                 .contains(LONG_KEY, IPV6, "17982345608002")
-                .doesNotContain("–", "Zusammen mit");
+                .doesNotContain("Zusammen mit");
 
         robot.interact(table::requestFocus).type(KeyCode.F);
         checkDialog("force-one-german");
@@ -163,6 +164,17 @@ class KeyColumnsUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void seldomNeededColumnsAreHiddenUntilTheOperatorChoosesThem() throws IOException {
+        open(1_280, 800, Language.ENGLISH, "");
+        show(key("order:1", IPV4, 1));
+        await().untilAsserted(() -> assertThat(shownColumns())
+                .containsExactly("KEY", "ADDRESS", "TOKEN", "SINCE", "REMAINING", "WAITERS", "LONGEST_WAIT", "STATE"));
+
+        robot.clickOn("#key-columns").clickOn("#column-OWNER");
+        await().untilAsserted(() -> assertThat(shownColumns()).contains("OWNER"));
+    }
+
+    @Test
     void theColumnsMenuHidesAColumnAndSaysWhichOnesHaveNoRoom() throws IOException {
         open(1_024, 700, Language.ENGLISH, "");
         show(key(UUID, IPV4, 1));
@@ -170,14 +182,13 @@ class KeyColumnsUiTest extends ConsoleTestBase {
         assertThat(menuItem("column-LONGEST_WAIT").getText()).isEqualTo("Longest wait (no room)");
         assertThat(menuItem("column-KEY").isDisable()).isTrue();
 
-        robot.clickOn("#key-columns").clickOn("#column-TOKEN");
-        await().untilAsserted(() ->
-                assertThat(shownColumns()).contains("LONGEST_WAIT").doesNotContain("TOKEN"));
-        assertThat(menuItem("column-TOKEN").getText()).isEqualTo("Token");
+        robot.clickOn("#key-columns").clickOn("#column-SINCE");
+        await().untilAsserted(() -> assertThat(shownColumns()).doesNotContain("SINCE"));
+        assertThat(menuItem("column-SINCE").getText()).isEqualTo("Held for");
         await().until(() ->
-                Files.exists(settings()) && Files.readString(settings()).contains("\"TOKEN\""));
+                Files.exists(settings()) && Files.readString(settings()).contains("\"SINCE\""));
 
-        robot.clickOn("#key-columns").clickOn("#column-TOKEN");
+        robot.clickOn("#key-columns").clickOn("#column-SINCE");
         await().untilAsserted(() -> assertThat(shownColumns()).isEqualTo(ESSENTIAL));
     }
 
@@ -244,10 +255,29 @@ class KeyColumnsUiTest extends ConsoleTestBase {
         select(UUID);
 
         assertThat(shownColumns()).isEqualTo(ESSENTIAL);
-        assertThat(drawnRow(UUID)).startsWith(UUID, IPV4, "17982345608002");
+        assertThat(drawnRow(UUID)).startsWith(UUID, IPV4);
         assertThat(menuItem("columns-reset").isDisable())
                 .as("the width of 400 is the user's own")
                 .isFalse();
+    }
+
+    @Test
+    void aClickAfterOpeningAKeyWithoutARowDoesNotScroll() throws IOException {
+        open(1_280, 800, Language.ENGLISH, "");
+        show(IntStream.range(10, 90)
+                .mapToObj(number -> key("order:" + number, IPV4, 0))
+                .toArray(ReportedKey[]::new));
+        robot.interact(() -> console.window.show(Key.of("free")));
+        settle();
+
+        robot.clickOn("order:32");
+        settle();
+        robot.interact(table::requestLayout);
+        settle();
+
+        assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
+                .isEqualTo(Key.of("order:32"));
+        assertThat(onFx(((KeysTable) table)::rowsAbove)).isZero();
     }
 
     @Test

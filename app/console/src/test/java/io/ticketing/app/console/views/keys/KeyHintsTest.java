@@ -8,7 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.WindowClocks;
+import io.ticketing.app.console.testing.FakeInsights;
 import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.console.views.findings.CurrentFindings;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.Layout;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -39,18 +43,26 @@ class KeyHintsTest {
 
     @Start
     void start(Stage stage) {
-        table = new KeysTable(model, () -> new ClockMapping(now, 0), new ColumnPreferences() {
-            @Override
-            public Layout.Column of(String id) {
-                return new Layout.Column(true, AUTOMATIC);
-            }
+        table = new KeysTable(
+                model,
+                () -> new ClockMapping(now, 0),
+                new ColumnPreferences() {
+                    @Override
+                    public Layout.Column of(String id) {
+                        return new Layout.Column(true, AUTOMATIC);
+                    }
 
-            @Override
-            public void setVisible(String id, boolean visible) {}
+                    @Override
+                    public void setVisible(String id, boolean visible) {}
 
-            @Override
-            public void setWidth(String id, double width) {}
-        });
+                    @Override
+                    public void setWidth(String id, double width) {}
+                },
+                new CurrentFindings(
+                        new FakeInsights(),
+                        new AnalysisRequest().alarmsFrom(() -> AlarmsSnapshot.NONE),
+                        NameTable.EMPTY,
+                        () -> new ClockMapping(now, 0)));
         stage.setScene(new Scene(table, 1_280, 200));
         stage.show();
     }

@@ -181,6 +181,7 @@ class KeysUiTest extends ConsoleTestBase {
         fill();
         console.names.use(new NameTable(List.of(new NameRow("payment:", "", new Service("billing", "Money", "", "")))));
         console.network.script(Observed.granted(1, "order:1042", 11), Observed.granted(2, SETTLE.text(), 12));
+        robot.clickOn("#keys-events");
         awaitShown(".events-table", "payment:settle (billing)");
 
         robot.clickOn("#event-filter").write("money");
@@ -191,7 +192,7 @@ class KeysUiTest extends ConsoleTestBase {
 
         assertThat(onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .contains("\tpayment:settle\t")
-                .endsWith("\tgranted\t0 s\t\t12\tbilling\t");
+                .endsWith("\tgranted\t0 s\tstill held\t12\tbilling\t");
     }
 
     @Test

@@ -8,12 +8,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.operations.columns.KeyStatus;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.HistoryEvents;
+import io.ticketing.app.operations.state.Steps;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
+import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -340,6 +348,118 @@ class KeysViewModelTest {
         }
         assertThat(large.shown()).hasSize(all.size() - 1);
         assertThat(large.shown().getFirst().key().text()).isEqualTo("k1");
+    }
+
+    @Test
+    void aBusyKeyKeepsItsPlaceInASearchWhileOtherKeysComeAndGo() {
+        accept(true, held("order:0", 1, now), held("order:z", 2, now));
+        use("order:hot", "order:hot");
+        search("order");
+        assertThat(shownKeys()).containsExactly("order:0", "order:hot", "order:z");
+        KeyRow row = model.shown().get(1);
+
+        for (int round = 1; round <= 40; round++) {
+            use("order:hot", "order:" + round);
+            accept(false, held("order:" + round, round, now));
+            switch (round % 3) {
+                case 0 -> gone("order:hot");
+                case 1 -> accept(false, held("order:hot", round, now + SECOND));
+                default -> accept(false, held("order:hot", round, now + SECOND, List.of(waiter(9, now))));
+            }
+            gone("order:" + (round - 2));
+            passMillis(250);
+
+            assertThat(model.shown().get(1)).isSameAs(row);
+            assertThat(shownKeys()).doesNotHaveDuplicates();
+            assertThat(row.status(now)).isEqualTo(round % 3 == 0 ? KeyStatus.RELEASED : KeyStatus.HELD);
+        }
+    }
+
+    @Test
+    void freeKeysFollowTheHeldOnesInASearchAndAreNeitherCountedNorExportedNorSelected() throws IOException {
+        accept(true, held("k:a", 1, now), held("k:z", 2, now));
+        gone("k:a");
+        use("k:b");
+        passSeconds(1);
+        assertThat(shownKeys()).containsExactly("k:z");
+
+        search("k:");
+        model.markAll();
+
+        assertThat(shownKeys()).containsExactly("k:z", "k:a", "k:b");
+        assertThat(model.shown().get(1).holder()).isNull();
+        assertThat(model.totalProperty().get()).isEqualTo(1);
+        assertThat(model.marked().countProperty().get()).isEqualTo(1);
+        List<Key> exported = new ArrayList<>();
+        model.sheet(new ClockMapping(now, 0)).source().forEach(key -> exported.add(key.key()));
+        assertThat(exported).containsExactly(Key.of("k:z"));
+    }
+
+    @Test
+    void aKeyThatIsFoundByItsHolderLeavesWithThatHolder() {
+        use("a", "a");
+        accept(true, held("a", 987_654, now));
+        search("987654");
+        assertThat(shownKeys()).containsExactly("a");
+
+        accept(false, held("a", 3, now));
+        passSeconds(1);
+
+        assertThat(shownKeys()).isEmpty();
+    }
+
+    @Test
+    void aFloodOfKeysThatAreUsedOnceDisplacesNoKeyThatIsUsedAgain() {
+        use("job", "job");
+        for (int key = 0; key < 3 * RecentKeys.LIMIT; key++) {
+            use("visitor:" + key);
+        }
+
+        List<KeySearch.Result> found = new ArrayList<>();
+        model.search("job", 5, found::add);
+        assertThat(found.getFirst().best()).containsExactly(Key.of("job"));
+        assertThat(model.liveKeys().knownKeys()).hasSize(RecentKeys.LIMIT + 1);
+    }
+
+    @Test
+    void theRecentKeysBeginWithTheHistoryAndEndWithTheServer() {
+        accept(true, held("a", 1, now));
+        HistoryEvents.Batch batch = new HistoryEvents.Batch(
+                "", new EventScript(now).granted(1, 1, "old").take());
+        Steps steps = new Steps(() -> now);
+        try (Store past = new Store(() -> now)) {
+            steps.reduce(new Action.HistoryRead(() -> true, new HistoryEvents(List.of(batch), Map.of()), past));
+        }
+        model.accept(Frame.unchanged(steps.state()));
+        assertThat(model.liveKeys().knownKeys()).containsExactlyInAnyOrder(Key.of("a"), Key.of("old"));
+
+        model.accept(new Frame(ConsoleState.EMPTY, true, true, Map.of(), List.of(), 0));
+        assertThat(model.liveKeys().knownKeys()).isEmpty();
+    }
+
+    @Test
+    void aKeyThatWasNeverSeenIsRevealedAsFreeDespiteTheFilter() {
+        accept(true, held("a", 1, now));
+        search("a");
+
+        model.reveal(Key.of("new"));
+
+        assertThat(shownKeys()).containsExactly("new");
+        assertThat(model.shown().getFirst().status(now)).isEqualTo(KeyStatus.RELEASED);
+        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("new"));
+    }
+
+    private void search(String text) {
+        model.filterProperty().set(new KeyFilter(text, false, false, false));
+    }
+
+    /** Reports a grant of each key by its event alone, as happens to a hold that ends before the next report of the keys. */
+    private void use(String... keys) {
+        EventScript script = new EventScript(now);
+        for (String key : keys) {
+            script.granted(1, 1, key);
+        }
+        model.accept(new Frame(ConsoleState.EMPTY, false, false, Map.of(), script.take(), 0));
     }
 
     private List<String> shownKeys() {

@@ -15,6 +15,9 @@ import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Motion;
 import io.ticketing.app.operations.settings.Settings.Theme;
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.Signal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +28,8 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,8 +89,41 @@ class LearnUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void theEventsBesideTheRulesShowTheirClientsWhole() throws Exception {
+        console.connectAndAwaitKeys();
+        robot.interact(() -> console.window.open("rows"));
+        String key = "payment:settle:eur";
+        EventScript script = new EventScript(System.nanoTime()).from("127.0.2.21:41795");
+        console.network.send(
+                new Signal.Events(script.tried(7, key).granted(7, 4_795, key).take(), 0));
+        await().until(() -> shownEvents() == 2);
+        UiRobot.settleTables();
+        Screenshots.save("specification-events-light-1280", console.window);
+
+        assertThat(UiRobot.onFx(() ->
+                        robot.lookup(".learn-view .events-table .table-cell .text").queryAllAs(Text.class).stream()
+                                .map(Text::getText)
+                                .toList()))
+                .contains("127.0.2.21:41795", key);
+    }
+
+    @Test
+    void aRowHasItsLiveCountAndPlaysItsScenario() {
+        console.connectAndAwaitKeys();
+        robot.clickOn("#rail-learn").clickOn("#learn-specification").clickOn("#play-R1");
+        assertThat(text(".story-title")).isEqualTo("A release hands the key to the head waiter");
+        await().until(() -> !robot.lookup("#story-back").query().isDisabled());
+
+        console.network.script(granted(1, "order:1", 12));
+        robot.clickOn("Back to the rules");
+        await().untilAsserted(() -> assertThat(text("#row-A1 .matrix-count")).isEqualTo("1×"));
+        assertThat(text("#row-R1 .matrix-count")).isEqualTo("0×");
+    }
+
+    @Test
     void aScenarioIsPredictedRequestByRequestAndCountsCorrectGuesses() {
         robot.clickOn("#rail-learn")
+                .clickOn("#learn-specification")
                 .clickOn("#learn-scenarios")
                 .clickOn("#story-rows")
                 .clickOn("#story-predict");
@@ -145,7 +183,7 @@ class LearnUiTest extends ConsoleTestBase {
         robot.clickOn("#rail-learn").clickOn("#story-rows");
         enlargeInGerman();
         awaitUntruncatedRows(".tab-pane .matrix-row");
-        robot.clickOn("#learn-live");
+        robot.clickOn("#learn-specification");
         awaitUntruncatedRows(".matrix-row");
     }
 
@@ -252,9 +290,27 @@ class LearnUiTest extends ConsoleTestBase {
         robot.clickOn("#rail-learn").clickOn("#learn-own").clickOn("#own-ask").clickOn("#story-rows");
         Screenshots.take("learn-own", console.window);
         enlargeInGerman();
-        for (String part : List.of("own", "lessons", "live")) {
+        for (String part : List.of("own", "lessons", "specification")) {
             robot.clickOn("#learn-" + part);
             Screenshots.take("learn-" + part + "-200", console.window);
         }
+    }
+
+    @Test
+    void aRuleHasTheHeightOfItsTextAfterOneLayoutPass() {
+        robot.clickOn("#rail-learn").clickOn("#learn-specification");
+        Button rule = robot.lookup("#row-A4").queryButton();
+        Region grid = robot.lookup(".matrix-grid").query();
+
+        robot.interact(() -> {
+            List<Double> heights = new ArrayList<>();
+            for (int width : List.of(900, 240, 900)) {
+                grid.resize(width, grid.prefHeight(width));
+                grid.layout();
+                heights.add(rule.getHeight());
+            }
+            assertThat(heights.get(1)).isGreaterThan(heights.get(0));
+            assertThat(heights.get(2)).isEqualTo(heights.get(0));
+        });
     }
 }

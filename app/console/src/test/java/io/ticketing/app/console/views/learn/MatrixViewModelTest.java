@@ -85,8 +85,20 @@ class MatrixViewModelTest {
     void anOutcomeWhoseRequestWasNotSeenIsMarkedAsSuch() {
         script(LearnTestEvents.event(Kind.RELEASED, MatrixRow.R1, 5));
 
-        assertThat(lastOf(MatrixRow.R1).request()).startsWith("unknown; it arrived before");
+        assertThat(lastOf(MatrixRow.R1).request()).startsWith("unknown; this console has no record");
         assertThat(bytes(lastOf(MatrixRow.R1), WireVersion.V0_3)).containsExactly("5200000000000000056b0a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EXPIRED, EXPIRY, none; only time passed",
+        "GRANT_RETURNED, DISCONNECT, none; a connection was closed",
+        "WAITER_DROPPED, DISCONNECT, none; a connection was closed"
+    })
+    void aRuleThatNeedsNoRequestDoesNotMissOne(Kind kind, MatrixRow row, String request) {
+        script(LearnTestEvents.event(kind, row, 5));
+
+        assertThat(lastOf(row).request()).isEqualTo(request);
     }
 
     @Test
@@ -136,7 +148,7 @@ class MatrixViewModelTest {
                 LearnTestEvents.event(Kind.RELEASED, MatrixRow.R1, 1),
                 LearnTestEvents.event(Kind.RELEASED, MatrixRow.R2, 3_000));
 
-        assertThat(lastOf(MatrixRow.R1).request()).startsWith("unknown; it arrived before");
+        assertThat(lastOf(MatrixRow.R1).request()).startsWith("unknown; this console has no record");
         assertThat(lastOf(MatrixRow.R2).request()).isEqualTo("release k with token 3000");
     }
 }

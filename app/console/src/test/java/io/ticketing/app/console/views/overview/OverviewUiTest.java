@@ -28,12 +28,14 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.DoubleAccumulator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.event.EventType;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;
 import javafx.scene.input.KeyCode;
@@ -73,7 +75,7 @@ class OverviewUiTest extends ConsoleTestBase {
     private static Stream<String> findings(Node root) {
         return onFx(() -> ShownTexts.nodes(root)
                         .filter(node -> node.getStyleClass().contains("finding"))
-                        .map(node -> ((Labeled) node).getText())
+                        .map(node -> node instanceof Labeled label ? label.getText() : node.getAccessibleText())
                         .toList())
                 .stream();
     }
@@ -83,12 +85,19 @@ class OverviewUiTest extends ConsoleTestBase {
         open(Settings.Theme.LIGHT, 1_280, 800);
         await().untilAsserted(() -> assertThat(findings(console.window))
                 .satisfiesExactlyInAnyOrder(
-                        hanging -> assertThat(hanging).contains("has held payment:settle", "clients are blocked"),
-                        gone -> assertThat(gone).contains("refund:batch", "3 clients"),
+                        hanging -> assertThat(hanging).contains("has held payment:settle"),
+                        gone -> assertThat(gone).contains("refund:batch", "disconnected"),
                         cycle -> assertThat(cycle).contains("wait for each other", "account:alice", "account:bob")));
         await().until(() ->
                 robot.lookup("#alarm-badge").queryLabeled().getText().endsWith(" findings"));
 
+        Node hangingCard = onFx(() -> cardOf("payment:settle"));
+        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(hangingCard)))
+                .contains("Held for", "Waiting", "Waited in total", "Lease left")
+                .anyMatch(text -> text.startsWith("usual "))
+                .noneMatch(text -> text.contains("clients are blocked")));
+        robot.clickOn(onFx(() -> hangingCard.lookup("#finding-open")));
+        assertThat(onFx(() -> ShownTexts.of(hangingCard))).anyMatch(text -> text.contains("clients are blocked"));
         Node keysButton = onFx(() -> cardOf("payment:settle").lookup("#finding-keys"));
         robot.interact(keysButton::requestFocus);
         List<String> before = findings(console.window).toList();
@@ -96,7 +105,7 @@ class OverviewUiTest extends ConsoleTestBase {
         assertThat(onFx(console.scene::getFocusOwner)).isSameAs(keysButton);
 
         Node wall = openWall();
-        assertThat(findings(wall)).first().asString().contains("has held payment:settle");
+        assertThat(findings(wall)).first().asString().contains("has held payment:settle", "clients are blocked");
         assertThat(onFx(() ->
                         ((Labeled) wall.lookup("#overview-sentence")).getFont().getSize()
                                 / wall.getScene().getHeight()))
@@ -113,10 +122,37 @@ class OverviewUiTest extends ConsoleTestBase {
                 .doesNotContain("refund:batch"));
 
         robot.clickOn("#rail-overview");
+        robot.interact(() -> ((Hyperlink) cardOf("refund:batch").lookupAll(".finding .link").stream()
+                        .filter(link -> ((Hyperlink) link).getText().equals("refund:batch"))
+                        .findFirst()
+                        .orElseThrow())
+                .fire());
+        await().until(
+                        () -> onFx(() ->
+                                console.window.keys().selectedKeyProperty().get()),
+                        Key.of("refund:batch")::equals);
+
+        robot.clickOn("#rail-overview");
         Node chart = robot.lookup("#chart-waiting .tile-chart").query();
         robot.clickOn(onFx(() -> robot.point(chart).atPosition(0.85, 0.5).query()));
         await("the window goes back in time")
                 .until(() -> robot.lookup(".past").tryQuery().isPresent());
+    }
+
+    /** A wrong height stays until a text changes, so every frame counts. */
+    @Test
+    void aCardHasTheHeightOfItsContentFromItsFirstFrameOn() {
+        openConsole(Settings.Theme.LIGHT, 1_280, 800);
+        DoubleAccumulator tallest = new DoubleAccumulator(Math::max, 0);
+        robot.interact(() -> console.scene.addPostLayoutPulseListener(() -> console.window
+                .lookupAll(".finding-card")
+                .forEach(card -> tallest.accumulate(card.getLayoutBounds().getHeight()))));
+
+        console.connect(server.target());
+
+        await().until(() -> findings(console.window).count() >= 3);
+        UiRobot.settle();
+        assertThat(tallest.get()).as("three cards fit").isBetween(60.0, 200.0);
     }
 
     @Test
@@ -156,9 +192,6 @@ class OverviewUiTest extends ConsoleTestBase {
                         TimeUnit.DAYS.toSeconds(1)))
                 .as("the middle of a slot of five seconds")
                 .isBetween(1L, 4L);
-        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(past.lookup(".keys-table"))))
-                .as("held since")
-                .containsAnyElementsOf(server.clockTimesOf(5)));
 
         robot.clickOn("#rail-overview");
         await().untilAsserted(() -> assertThat(findings(past))
@@ -166,6 +199,7 @@ class OverviewUiTest extends ConsoleTestBase {
                 .anyMatch(sentence -> sentence.contains("wait for each other")));
         assertThat(onFx(() -> ShownTexts.of(past.lookup("#findings-standing"))))
                 .anyMatch(text -> text.contains("has held payment:settle"))
+                .anyMatch(text -> server.clockTimesOf(5).stream().anyMatch(time -> text.contains("since " + time)))
                 .noneMatch(text -> text.startsWith("Force release "));
         Screenshots.take("overview-past", past);
     }
@@ -202,8 +236,6 @@ class OverviewUiTest extends ConsoleTestBase {
                         console.window.lookup(".overview-content"),
                         console.window.lookup(".status-bar"))
                 .flatMap(ShownTexts::nodes)
-                // The line of clients may be truncated, because names can be long. It then has a tooltip.
-                .filter(node -> !node.getParent().getStyleClass().contains("finding-clients"))
                 .filter(node -> node instanceof Text text
                         && (text.getText().endsWith("...")
                                 || text.localToScene(text.getLayoutBounds()).getMaxX() > console.scene.getWidth()))
@@ -239,8 +271,8 @@ class OverviewUiTest extends ConsoleTestBase {
         robot.clickOn("#force-reason").write(reason).clickOn("#force-release");
         await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
         robot.clickOn("#rail-overview");
-        await().until(() ->
-                findings(robot.lookup("#findings-ended").query()).anyMatch(sentence -> sentence.contains(key)));
+        await().until(() -> onFx(() -> ShownTexts.of(console.window.lookup("#findings-ended")))
+                .contains(key));
     }
 
     @Test
@@ -250,11 +282,16 @@ class OverviewUiTest extends ConsoleTestBase {
         robot.type(KeyCode.SPACE);
         confirmRelease("payment:settle", "it hangs");
         Node ended = robot.lookup("#findings-ended").query();
-        assertThat(onFx(() -> ShownTexts.of(ended)))
-                .anyMatch(text -> text.startsWith("Ended"))
-                .noneMatch(text -> text.startsWith("Force release "));
+        await().untilAsserted(() ->
+                assertThat(onFx(() -> ShownTexts.of(ended))).contains("It ended with your force release."));
+        UiRobot.settle();
+        assertThat(onFx(() -> ended.lookup(".finding-card").getLayoutBounds().getHeight()))
+                .as("one line")
+                .isLessThan(36);
+        robot.interact(() -> ((Hyperlink) ended.lookup("#finding-open")).fire());
+        assertThat(onFx(() -> ShownTexts.of(ended))).noneMatch(text -> text.startsWith("Force release "));
 
-        robot.interact(() -> ((Button) ended.lookup("#finding-back")).fire());
+        robot.interact(() -> ((Button) ended.lookup("#finding-step")).fire());
 
         await().untilAsserted(() -> assertThat(
                         findings(robot.lookup(".past #findings-standing").query()))
@@ -290,6 +327,7 @@ class OverviewUiTest extends ConsoleTestBase {
                         "Team Payments",
                         "Ended findings",
                         "refund:batch",
+                        "a force release from the console that wrote this file",
                         "Waiters: ",
                         "<svg",
                         "refund:batch was released by force",

@@ -14,28 +14,34 @@ import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.KeyFacts;
 import io.ticketing.app.operations.analysis.account.ServiceLevel;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.activity.Marker;
-import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.drawing.LineChart;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -48,6 +54,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +64,8 @@ class OverviewViewModelTest {
 
     private final EventScript script = new EventScript(START);
     private final Store store = Store.onCallingThread(() -> script.now);
-    private final Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+    private final AnalysisRequest request = new AnalysisRequest();
+    private final Analysis analysis = new Analysis(request, _ -> 0);
     private final FakeInsights insights = new FakeInsights();
     private final FakeAlarms alarms = new FakeAlarms();
     private InjectedFaults faults = InjectedFaults.NONE;
@@ -115,7 +123,7 @@ class OverviewViewModelTest {
                 none.queue(),
                 none.patterns(),
                 List.of(),
-                KeyProfile.UNKNOWN,
+                KeyFacts.NONE,
                 Map.of(),
                 diagnosis);
         return new OverviewSnapshot(
@@ -135,7 +143,15 @@ class OverviewViewModelTest {
                 List.of(),
                 0,
                 new DiagnosisScope(
-                        state, START - 60 * SECOND, START, 0, 7, isLoading, OptionalLong.empty(), ServiceLevel.NONE));
+                        state,
+                        START - 60 * SECOND,
+                        START,
+                        0,
+                        7,
+                        isLoading,
+                        OptionalLong.empty(),
+                        ServiceLevel.NONE,
+                        DiagnosisScope.BlindSpots.NONE));
     }
 
     @Test
@@ -253,6 +269,27 @@ class OverviewViewModelTest {
     }
 
     @Test
+    void chartsThatOnlyScrollAreDrawnOnceAMinute() {
+        verdictAt(100);
+        ActivityCharts drawn = new ActivityCharts(model.situation());
+
+        verdictAt(159);
+        assertThat(new ActivityCharts(model.situation()).looksLike(drawn)).isTrue();
+        verdictAt(160);
+        assertThat(new ActivityCharts(model.situation()).looksLike(drawn)).isFalse();
+    }
+
+    @Test
+    void aCalmHeadlineIsOneSentenceWithItsPeriod() {
+        verdictAt(150);
+
+        Verdict verdict = Verdict.brief(model.situation());
+
+        assertThat(verdict.headline()).matches("No problems found in the last 3.min");
+        assertThat(verdict.scope()).isEmpty();
+    }
+
+    @Test
     void theHeadlineOfASilentServerChangesOnceAMinute() {
         verdictAt(150);
         Verdict first = Verdict.coarse(model.situation());
@@ -297,6 +334,8 @@ class OverviewViewModelTest {
 
     @Test
     void chartsSpanOnlyTheTimeWithDataAndMarkFindingsWhichLeadToTheirKey() {
+        request.query(
+                query -> query.withDeclared(new DeclaredKeys(List.of(), Map.of("seat", Expectation.of(KeyUse.MUTEX)))));
         send(new Signal.Snapshot(List.of(held("seat", 12, START + 20 * SECOND, List.of(waiter(8, START)))), 0, START));
         alarms.setAlarms(List.of(FakeAlarms.of(1, "stock", START + 50 * SECOND)));
         verdictAt(100);
@@ -313,5 +352,62 @@ class OverviewViewModelTest {
         assertThat(charts.noteNear((START + 59 * SECOND) / 1_000_000).flatMap(ActivityCharts.Note::key))
                 .contains(Key.of("stock"));
         assertThat(charts.noteNear(waiting.untilMillis())).isEmpty();
+    }
+
+    @Test
+    void aSnapshotThatWasShownWhileTimeRanIsShownOnceMoreWhenItStops() {
+        FindingPace pace = new FindingPace();
+        verdictAt(20);
+
+        assertThat(pace.isDue(model.situation(), false)).isTrue();
+        assertThat(pace.isDue(model.situation(), true)).isTrue();
+        assertThat(pace.isDue(model.situation(), true)).isFalse();
+    }
+
+    @Test
+    void theLongestWaitIsUnknownWhileOnlyTheNumberOfWaitersHasArrived() {
+        verdictAt(20);
+        ActivityCharts charts = new ActivityCharts(model.situation());
+        assertThat(charts.now(ActivityCharts.Metric.WAIT)).isZero();
+
+        send(new Signal.Figures(NodeFigures.newBuilder().setWaiters(3).build(), script.now));
+
+        assertThat(charts.now(ActivityCharts.Metric.WAITING, store.state())).isEqualTo(3);
+        assertThat(charts.now(ActivityCharts.Metric.WAIT, store.state())).isNaN();
+    }
+
+    @Test
+    void noticesDoNotHideAnEndedOutage() {
+        Finding notice = TestFindings.of(2, "a", Severity.NOTICE, OptionalLong.of(START), Optional.empty());
+        Finding outage = TestFindings.of(1, "b", Severity.CRITICAL, OptionalLong.of(0), Optional.empty());
+
+        assertThat(situation(new Diagnosis(List.of(), List.of(notice, outage), 0, Diagnosis.NONE.scope()))
+                        .endedFindings())
+                .containsExactly(outage, notice);
+    }
+
+    @Test
+    void aForceReleaseIsNotAdvisedWithoutAMajority() {
+        Finding hang = TestFindings.withStep(new NextStep.Release(List.of()));
+        Diagnosis stale = new Diagnosis(List.of(hang), List.of(), 0, Diagnosis.NONE.scope()).interrupted();
+        assertThat(situation(stale).advice(hang).plain()).startsWith("This cannot be confirmed");
+
+        Target cluster = ClusterObservations.cluster();
+        BiConsumer<Integer, Signal> node = (slot, signal) ->
+                store.dispatch(new Action.Observed(cluster, ClusterObservations.observer(slot), signal));
+        store.dispatch(new Action.TargetChosen(cluster, false));
+        node.accept(0, ClusterObservations.connected(0));
+        node.accept(0, ClusterObservations.statisticsSignal(ClusterObservations.follows(-1, 3, 10), START));
+        node.accept(1, ClusterObservations.lost(1, START));
+        node.accept(2, ClusterObservations.lost(2, START));
+
+        assertThat(situation(stale).advice(hang).plain()).endsWith("Bring the missing nodes back first.");
+    }
+
+    @Test
+    void aLineBreaksOnlyBetweenDurations() {
+        assertThat(LinkedParagraph.withWholeDurations("in 1 min 08 s or 2 h 05 min, in 5 min 12 keys")
+                        .split(" "))
+                .hasSize(8);
     }
 }

@@ -10,6 +10,7 @@ import io.ticketing.protocol.Key;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -27,6 +28,25 @@ final class TestFindings {
 
     static Finding of(
             long number, String key, Severity severity, OptionalLong untilNanos, Optional<EvidenceChart> chart) {
+        return of(number, key, severity, untilNanos, chart, Map.of(), new NextStep.ShowKeys());
+    }
+
+    static Finding withEvidence(Severity severity, OptionalLong untilNanos, Map<String, Number> evidence) {
+        return of(1, "a", severity, untilNanos, Optional.empty(), evidence, new NextStep.ShowKeys());
+    }
+
+    static Finding withStep(NextStep step) {
+        return of(1, "a", Severity.WARNING, OptionalLong.empty(), Optional.empty(), Map.of(), step);
+    }
+
+    private static Finding of(
+            long number,
+            String key,
+            Severity severity,
+            OptionalLong untilNanos,
+            Optional<EvidenceChart> chart,
+            Map<String, Number> evidence,
+            NextStep step) {
         return new Finding(
                 number,
                 FindingKind.HOT_KEY,
@@ -36,12 +56,14 @@ final class TestFindings {
                 new LinkedHashSet<>(List.of(Key.of(key))),
                 Optional.empty(),
                 0,
+                OptionalLong.empty(),
                 untilNanos,
+                List.of(),
                 0,
                 List.of(new FindingMessage("hot.blameless", List.of())),
                 new FindingMessage("hot.advice", List.of()),
-                new NextStep.ShowKeys(),
-                new LinkedHashMap<>(),
+                step,
+                new LinkedHashMap<>(evidence),
                 chart);
     }
 }

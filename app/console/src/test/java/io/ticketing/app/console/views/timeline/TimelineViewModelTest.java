@@ -202,9 +202,51 @@ class TimelineViewModelTest {
         showKey();
         scene.see(17, script.after(20 * SECOND).queued(2, "k"));
         show();
-        assertThat(texts(draw())).contains("17 events missed", "Missed events");
+        assertThat(texts(draw())).contains("17 events missed", "Not observed");
         assertThat(renderer.gapAt(renderer.layout().x(START + 10 * SECOND))).isPresent();
         assertThat(renderer.gapAt(renderer.layout().x(START - 10 * SECOND))).isEmpty();
+    }
+
+    @Test
+    void aFailoverIsNamedAsOne() {
+        scene.leads(0, 1, START);
+        script.granted(1, 5, "k");
+        showKey();
+        scene.leads(2, 2, script.after(2 * SECOND).now);
+        script.after(20 * SECOND).queued(2, "k");
+        show();
+        assertThat(texts(draw()))
+                .contains("Failover to n2", "Failover or restart")
+                .doesNotContain("Not observed");
+    }
+
+    @Test
+    void aRestartIsNamedAsOne() {
+        script.granted(1, 5, "k");
+        showKey();
+        scene.restarts(START + SECOND, script.after(6 * SECOND).now);
+        script.after(20 * SECOND).granted(2, 6, "k");
+        show();
+
+        assertThat(texts(draw())).contains("Restart", "Failover or restart").doesNotContain("Not observed");
+        assertThat(renderer.gapAt(renderer.layout().x(START + 3 * SECOND))
+                        .map(gap -> formatter.details(gap, model).facts()))
+                .contains("The server restarted and lost its locks.");
+    }
+
+    @Test
+    void theLabelOfALaneAndItsSelectedBarLeadToItsClientOrKey() {
+        scriptHandover();
+        showKey();
+        draw();
+        double firstRow = renderer.layout().rowsTop() + 2;
+        assertThat(renderer.linkAt(20, firstRow).flatMap(Lane::subject)).contains(new Subject.OfAddress("10.0.3.1"));
+        assertThat(renderer.linkAt(600, firstRow)).isEmpty();
+
+        model.showTyped("10.0.3.2", true);
+        show();
+        model.highlightNeighbor(-1);
+        assertThat(model.highlightedLane().flatMap(Lane::subject)).contains(new Subject.OfKey(Key.of("k")));
     }
 
     @Test

@@ -45,8 +45,9 @@ final class AcquireRefusals {
                 .findFirst()
                 .map(fault -> {
                     Refusal refusal = answer(fault.order.fault(), Duration.ofSeconds(acquire.waitSeconds()));
-                    fault.lastAtLeastUntil(connection.replies.arrivalOf(
-                            acquire.atNanos() + refusal.delay().toNanos()));
+                    fault.about(acquire.keys().keys())
+                            .lastAtLeastUntil(connection.replies.arrivalOf(
+                                    acquire.atNanos() + refusal.delay().toNanos()));
                     return refusal;
                 });
     }

@@ -5,7 +5,9 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.LostGrant;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,6 +28,7 @@ final class ActivityLedger {
 
     final Markers markers = new Markers();
 
+    private final int maxRecent;
     private final Deque<Span> recent = new ArrayDeque<>();
     /** The spans that are too old to be recent, but matter for a verdict. */
     private final Deque<Span> notable = new ArrayDeque<>();
@@ -38,6 +41,11 @@ final class ActivityLedger {
     private long acquires;
     private long grants;
     private long omitted;
+    private long completeNanos = Long.MIN_VALUE;
+
+    ActivityLedger(int maxRecent) {
+        this.maxRecent = maxRecent;
+    }
 
     Span.Waiting acquired(TrackedConnection connection, List<Key> keys, long atNanos) {
         acquires++;
@@ -84,6 +92,13 @@ final class ActivityLedger {
         return Optional.ofNullable(released.get(token)).filter(hold -> hold.keys.equals(keys));
     }
 
+    /** Returns the median of the latest times from a grant of these keys to a release within the lease. */
+    Optional<Duration> typicalWork(KeyPattern keys) {
+        return TypicalWork.of(released.reversed().values().stream()
+                .filter(hold -> hold.keys.stream().anyMatch(keys::matches))
+                .map(Span.Holding::asHold));
+    }
+
     void lost(Span.Holding hold, long atNanos) {
         hold.lost = true;
         hold.acquire.end(WaitOutcome.UNANSWERED, atNanos);
@@ -104,34 +119,40 @@ final class ActivityLedger {
 
     private void add(Span span, long atNanos) {
         recent.addLast(span);
-        if (recent.size() > MAX_RECENT) {
+        if (recent.size() > maxRecent) {
             Span oldest = recent.removeFirst();
             if (oldest.isNotable()) {
                 notable.addLast(oldest);
             } else {
-                omitted++;
+                omit(oldest);
             }
         }
         if (notable.size() > MAX_NOTABLE) {
-            omitted++;
-            if (notable.removeFirst() instanceof Span.Holding hold) {
+            Span oldest = notable.removeFirst();
+            omit(oldest);
+            if (oldest instanceof Span.Holding hold) {
                 forget(hold, atNanos);
             }
         }
+    }
+
+    private void omit(Span span) {
+        omitted++;
+        completeNanos = Math.max(completeNanos, span.startNanos());
     }
 
     ClientActivity snapshot(ClientDirectory directory, List<InjectedFault> faults, long nowNanos) {
         List<Lane> lanes = directory.clients().stream().map(Lane::new).toList();
         Stream.concat(notable.stream(), recent.stream())
                 .forEach(span -> span.connection.client.ifPresent(
-                        client -> lanes.get(client.id() - 1).add(span, nowNanos)));
+                        client -> lanes.get(client.id() - 1).add(span, markers, nowNanos)));
         unreleased()
                 .filter(hold -> !markers.includes(hold))
                 .forEach(hold -> hold.connection.client.ifPresent(
                         client -> hold.addHardshipsTo(lanes.get(client.id() - 1).tally(), nowNanos)));
         List<Client> clients =
                 lanes.stream().map(lane -> lane.toClient(directory)).toList();
-        return new ClientActivity(clients, faults, acquires, grants, omitted);
+        return new ClientActivity(clients, faults, acquires, grants, omitted, completeNanos);
     }
 
     private record Lane(
@@ -145,13 +166,13 @@ final class ActivityLedger {
             tally.add(client.tally);
         }
 
-        void add(Span span, long nowNanos) {
+        void add(Span span, Markers markers, long nowNanos) {
             switch (span) {
                 case Span.Waiting wait -> waits.add(wait.asWait());
                 case Span.Holding hold when hold.lost -> lostGrants.add(hold.asLostGrant());
                 case Span.Holding hold -> {
                     if (nowNanos - hold.receivedNanos >= 0) {
-                        holds.add(hold.asHold());
+                        holds.add(markers.includes(hold) ? hold.asMarker() : hold.asHold());
                     }
                 }
             }

@@ -9,7 +9,6 @@ import io.ticketing.server.relay.RelayRoute;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A relay in front of a local cluster, through which an application's clients connect. It records what each client does,
@@ -70,11 +69,6 @@ public final class ApplicationClients implements AutoCloseable {
     /** Returns the addresses for the application, in the order of the nodes. */
     public List<HostPort> addresses() {
         return addresses;
-    }
-
-    /** Returns the addresses for the application, separated by commas. */
-    public String addressList() {
-        return addresses.stream().map(HostPort::toString).collect(Collectors.joining(","));
     }
 
     /** Allows faults to pause the drill's own command and the processes that descend from it. */

@@ -3,17 +3,22 @@ package io.ticketing.app.drills.faults.clients;
 import io.ticketing.app.drills.faults.clients.InjectedFault.State;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** The changing state of one ordered fault. The lock of {@link ClientTraffic} guards it. */
 final class ArmedFault {
+    /** A refusal of all acquires may hit any number of keys. So many are enough to tell their patterns. */
+    private static final int MAX_KEYS = 2_000;
+
     final int id;
     final FaultOrder order;
 
-    /** Whether a pause has chosen its hold, and waits for the middle of the work. */
+    /** Whether a pause has chosen its hold, and waits for its moment in the work. */
     boolean aiming;
     /** The processes that this fault keeps paused. */
     Optional<PausedWork> paused = Optional.empty();
@@ -25,6 +30,8 @@ final class ArmedFault {
     private final EventCounter counter;
     private Optional<TrackedConnection> victim = Optional.empty();
     private OptionalLong startNanos = OptionalLong.empty();
+    private final Set<Key> keys = new LinkedHashSet<>();
+    private OptionalLong token = OptionalLong.empty();
     private long endNanos;
     private boolean withdrawn;
 
@@ -42,17 +49,17 @@ final class ArmedFault {
     }
 
     /** Counts the event, and returns whether the fault should try to hit it. */
-    boolean isStartedBy(TrackedConnection connection, ClientEvent.Kind kind, List<Key> keys) {
+    boolean isStartedBy(TrackedConnection connection, ClientEvent.Kind kind, List<Key> affected) {
         return isWaiting()
                 && !aiming
                 && order.fault().canStartOn(kind)
-                && covers(connection, kind, keys)
-                && counter.count(kind, keys);
+                && covers(connection, kind, affected)
+                && counter.count(kind, affected);
     }
 
     /** Returns whether the order is about this client and this event. */
-    boolean covers(TrackedConnection connection, ClientEvent.Kind kind, List<Key> keys) {
-        return order.client().stream().allMatch(connection::belongsTo) && event.matches(kind, keys);
+    boolean covers(TrackedConnection connection, ClientEvent.Kind kind, List<Key> affected) {
+        return order.client().stream().allMatch(connection::belongsTo) && event.matches(kind, affected);
     }
 
     /** The end of a marker's lease does no harm, so a fault that has the choice waits for a lock. */
@@ -60,6 +67,19 @@ final class ArmedFault {
         return (order.fault() == ClientFault.PAUSE || order.fault() == ClientFault.END_LEASE)
                 && order.client().isEmpty()
                 && event.keys().isEmpty();
+    }
+
+    /** Notes that the fault hits a request for these keys. */
+    ArmedFault about(List<Key> affected) {
+        if (keys.size() < MAX_KEYS) {
+            keys.addAll(affected);
+        }
+        return this;
+    }
+
+    void hit(Span.Holding hold, long fromNanos, long untilNanos) {
+        token = OptionalLong.of(hold.token);
+        about(hold.keys).hit(hold.connection, fromNanos, untilNanos);
     }
 
     void hit(TrackedConnection connection, long fromNanos, long untilNanos) {
@@ -93,7 +113,8 @@ final class ArmedFault {
         State state = stateAt(nowNanos);
         OptionalInt client = victim.map(TrackedConnection::clientId).orElse(order.client());
         OptionalLong end = state == State.OVER ? OptionalLong.of(endNanos) : OptionalLong.empty();
-        return new InjectedFault(id, order, state, client, orderedNanos, startNanos, end, obstacle);
+        return new InjectedFault(
+                id, order, state, client, orderedNanos, startNanos, end, obstacle, List.copyOf(keys), token);
     }
 
     private State stateAt(long nowNanos) {

@@ -1,6 +1,6 @@
 package io.ticketing.app.drills.faults.clients;
 
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternDetector;
+import io.ticketing.app.operations.analysis.grouping.PatternDetector;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
@@ -17,10 +17,16 @@ import java.util.stream.IntStream;
  * @param grants the number of all grants, including those whose holds are omitted
  * @param omitted how many old waits and holds were dropped to bound the memory. Lost grants, holds that outlasted their
  *     lease and the holds that followed them are dropped last.
+ * @param completeNanos no wait or hold that began after this instant was dropped; {@link Long#MIN_VALUE} if none was
  */
 public record ClientActivity(
-        List<Client> clients, List<InjectedFault> faults, long acquires, long grants, long omitted) {
-    public static final ClientActivity NONE = new ClientActivity(List.of(), List.of(), 0, 0, 0);
+        List<Client> clients,
+        List<InjectedFault> faults,
+        long acquires,
+        long grants,
+        long omitted,
+        long completeNanos) {
+    public static final ClientActivity NONE = new ClientActivity(List.of(), List.of(), 0, 0, 0, Long.MIN_VALUE);
 
     public ClientActivity {
         clients = List.copyOf(clients);
@@ -108,7 +114,8 @@ public record ClientActivity(
      * @param leaseEndNanos the grant's time plus the lease; the node's own deadline is slightly earlier
      * @param releasedNanos when the client first sent a release, which is taken as the end of its work
      * @param goneNanos when the client's process was found to have ended without a release
-     * @param takeover the next grant of one of the keys, if it came before the client sent a release
+     * @param takeover the next grant of one of the keys, if it came before the client sent a release and before
+     *     its process ended; empty for a marker, which is left to expire
      */
     public record Hold(
             List<Key> keys,

@@ -1,5 +1,7 @@
 package io.ticketing.app.drills.faults.clients;
 
+import java.time.Duration;
+
 /** The faults that affect one client of an application. See {@code docs/fault-plans.md}. */
 public enum ClientFault {
     /** A reply never reaches the client. The connection stays open. */
@@ -16,6 +18,9 @@ public enum ClientFault {
     TIME_OUT("time-out"),
     /** For a while, the relay answers acquires with B instead of passing them on. */
     BUSY("busy");
+
+    /** A fault does not wait for the end of a longer lease. */
+    public static final Duration MAX_LEASE = Duration.ofMinutes(2);
 
     private final String label;
 

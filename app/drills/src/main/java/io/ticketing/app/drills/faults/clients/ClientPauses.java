@@ -5,7 +5,7 @@ import io.ticketing.problem.Problem;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Pauses holders in the middle of their work, and resumes them. Call its methods with the given lock held. */
+/** Pauses holders during their work, and resumes them. Call its methods with the given lock held. */
 final class ClientPauses {
     /** A parent such as {@code ticketing acquire} would otherwise end its command before that can write late. */
     private static final Duration HEAD_START = Duration.ofMillis(300);
@@ -68,7 +68,7 @@ final class ClientPauses {
         if (failure.isEmpty()) {
             Duration duration =
                     fault.order.duration().orElse(FaultTiming.PAUSE_OVERHANG.plusNanos(hold.leaseEndNanos - nowNanos));
-            fault.hit(hold.connection, nowNanos, nowNanos + duration.toNanos());
+            fault.hit(hold, nowNanos, nowNanos + duration.toNanos());
             fault.paused = Optional.of(work);
             after(duration, () -> resume(fault));
         }

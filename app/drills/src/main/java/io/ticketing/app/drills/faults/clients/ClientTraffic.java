@@ -17,12 +17,18 @@ final class ClientTraffic implements RelayListener, ReplyGate, ClientControl {
     private final Machine machine;
     private final ClientDirectory directory;
     private final ProcessLookups lookups;
-    private final ActivityLedger ledger = new ActivityLedger();
+    private final ActivityLedger ledger;
     private final FaultDesk desk;
     private final Exchanges exchanges;
 
     ClientTraffic(Machine machine) {
+        this(machine, ActivityLedger.MAX_RECENT);
+    }
+
+    /** Creates a record that keeps this many of the newest waits and holds. */
+    ClientTraffic(Machine machine, int maxRecent) {
         this.machine = machine;
+        this.ledger = new ActivityLedger(maxRecent);
         ProcessTable processes = new ProcessTable();
         this.directory = new ClientDirectory(processes);
         this.lookups = new ProcessLookups(this, machine, directory, new ExitWatch(this, machine, processes, ledger));

@@ -115,12 +115,12 @@ final class FaultDesk {
     }
 
     void onAcquire(TrackedConnection connection, List<Key> keys) {
-        startedBy(connection, ClientEvent.Kind.ACQUIRE, keys).ifPresent(fault -> cut(fault, connection));
+        startedBy(connection, ClientEvent.Kind.ACQUIRE, keys).ifPresent(fault -> cut(fault.about(keys), connection));
     }
 
     Verdict onRelease(TrackedConnection connection, List<Key> keys) {
         return startedBy(connection, ClientEvent.Kind.RELEASE, keys)
-                .map(fault -> hitReply(fault, connection))
+                .map(fault -> hitReply(fault.about(keys), connection))
                 .orElse(ReplyGate.PASS);
     }
 
@@ -163,11 +163,12 @@ final class FaultDesk {
 
     private Verdict hitGrant(ArmedFault fault, Span.Holding hold, long waitEndNanos) {
         return switch (fault.order.fault()) {
-            case LOSE_REPLY, DELAY_REPLY, CUT_CONNECTION -> hitReply(fault, hold.connection);
+            case LOSE_REPLY, DELAY_REPLY, CUT_CONNECTION -> hitReply(fault.about(hold.keys), hold.connection);
             case TIME_OUT, BUSY -> ReplyGate.PASS;
             case END_LEASE -> holdBack(fault, hold, waitEndNanos);
             case PAUSE -> {
-                aimPause(fault, hold, FaultTiming.midWork(typicalWork(hold), hold.lease()));
+                double share = fault.order.moment().orElse(FaultTiming.MIDDLE);
+                aimPause(fault, hold, FaultTiming.intoWork(share, typicalWork(fault, hold), hold.lease()));
                 yield ReplyGate.PASS;
             }
         };
@@ -188,14 +189,14 @@ final class FaultDesk {
         if (refusesLease(fault, hold)) {
             return ReplyGate.PASS;
         }
-        Duration delay = FaultTiming.holdBack(typicalWork(hold), hold.lease());
+        Duration delay = FaultTiming.holdBack(typicalWork(fault, hold), hold.lease());
         long deliveryNanos = hold.grantedNanos + delay.toNanos();
         if (deliveryNanos - waitEndNanos > CLIENT_GRACE.toNanos()) {
             fault.obstacle = Optional.of(AppProblem.of("client.gives.up", Formats.duration(hold.lease())));
             return ReplyGate.PASS;
         }
         rendezvous.add(new Rendezvous(hold.keys, deliveryNanos));
-        fault.hit(hold.connection, hold.grantedNanos, hold.leaseEndNanos + FaultTiming.HANDOVER.toNanos());
+        fault.hit(hold, hold.grantedNanos, hold.leaseEndNanos + FaultTiming.HANDOVER.toNanos());
         return new ReplyGate.Delay(delay);
     }
 
@@ -206,18 +207,23 @@ final class FaultDesk {
     }
 
     private static boolean refusesLease(ArmedFault fault, Span.Holding hold) {
-        boolean tooLong = hold.lease().compareTo(FaultTiming.MAX_LEASE) > 0;
+        boolean tooLong = hold.lease().compareTo(ClientFault.MAX_LEASE) > 0;
         if (tooLong) {
             fault.obstacle = Optional.of(AppProblem.of(
-                    "client.lease.long", Formats.duration(hold.lease()), Formats.duration(FaultTiming.MAX_LEASE)));
+                    "client.lease.long", Formats.duration(hold.lease()), Formats.duration(ClientFault.MAX_LEASE)));
         }
         return tooLong;
     }
 
-    /** A client that has not released a lock yet is assumed to work as long as the others. */
-    private Optional<Duration> typicalWork(Span.Holding hold) {
-        return hold.connection.client.flatMap(TrackedClient::typicalWork).or(() -> directory.clients().stream()
-                .flatMap(client -> client.typicalWork().stream())
-                .findFirst());
+    /** Without any release of the keys that the fault names, the client's other work counts, or else that of the others. */
+    private Optional<Duration> typicalWork(ArmedFault fault, Span.Holding hold) {
+        return fault.order
+                .event()
+                .flatMap(ClientEvent::keys)
+                .flatMap(ledger::typicalWork)
+                .or(() -> hold.connection.client.flatMap(TrackedClient::typicalWork))
+                .or(() -> directory.clients().stream()
+                        .flatMap(client -> client.typicalWork().stream())
+                        .findFirst());
     }
 }

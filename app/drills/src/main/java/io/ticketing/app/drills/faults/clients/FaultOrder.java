@@ -2,6 +2,7 @@ package io.ticketing.app.drills.faults.clients;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
 /**
@@ -13,9 +14,19 @@ import java.util.OptionalInt;
  *     client is cut at once, and is paused at once if it holds a lock. The faults {@code time-out} and {@code busy}
  *     start at the next acquire, and with an event refuse only its keys.
  * @param duration how long a reply is delayed, a process is paused or acquires are refused, if not the default
+ * @param moment for a pause, the share of the usual work after which it begins, from 0 to 1; by default a half
  */
 public record FaultOrder(
-        ClientFault fault, OptionalInt client, Optional<ClientEvent> event, Optional<Duration> duration) {
+        ClientFault fault,
+        OptionalInt client,
+        Optional<ClientEvent> event,
+        Optional<Duration> duration,
+        OptionalDouble moment) {
+
+    /** Creates an order without a moment. */
+    public FaultOrder(ClientFault fault, OptionalInt client, Optional<ClientEvent> event, Optional<Duration> duration) {
+        this(fault, client, event, duration, OptionalDouble.empty());
+    }
     /** Returns an order that hits this client as soon as possible. */
     public static FaultOrder of(ClientFault fault, int client) {
         return new FaultOrder(fault, OptionalInt.of(client), Optional.empty(), Optional.empty());

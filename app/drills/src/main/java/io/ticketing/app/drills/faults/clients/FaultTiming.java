@@ -5,9 +5,8 @@ import java.util.Optional;
 
 /** Chooses the moments at which faults do the most harm, from a client's lease and the time that it usually works. */
 final class FaultTiming {
+    static final double MIDDLE = 0.5;
     static final Duration DEFAULT_DELAY = Duration.ofSeconds(2);
-    /** A fault does not wait for the end of a longer lease. */
-    static final Duration MAX_LEASE = Duration.ofMinutes(2);
     /** How long a pause outlasts the lease, so that the next holder gets well into its own work. */
     static final Duration PAUSE_OVERHANG = Duration.ofSeconds(1);
     /** How long after a lease's end the next holder's grant has surely arrived. */
@@ -20,10 +19,10 @@ final class FaultTiming {
 
     private FaultTiming() {}
 
-    /** Returns the time from a grant to the middle of the work, but at most half of the lease. */
-    static Duration midWork(Optional<Duration> work, Duration lease) {
+    /** Returns the time from a grant until this share of the work is done. Work is taken to end with its lease. */
+    static Duration intoWork(double share, Optional<Duration> work, Duration lease) {
         Duration usual = work.orElse(UNKNOWN_WORK);
-        return (usual.compareTo(lease) < 0 ? usual : lease).dividedBy(2);
+        return Duration.ofNanos(Math.round(share * Math.min(usual.toNanos(), lease.toNanos())));
     }
 
     /**
@@ -32,7 +31,7 @@ final class FaultTiming {
      */
     static Duration holdBack(Optional<Duration> work, Duration lease) {
         return work.filter(usual -> usual.compareTo(MIN_AIMABLE_WORK) >= 0).isPresent()
-                ? lease.minus(midWork(work, lease))
+                ? lease.minus(intoWork(MIDDLE, work, lease))
                 : lease.plus(HANDOVER);
     }
 }

@@ -10,7 +10,7 @@ public enum Hardship {
     BROKEN_CONNECTION,
     /** A client had received a grant, still ran, and had sent no release when the lease ended. */
     LEASE_ENDED,
-    /** After {@link #LEASE_ENDED}, the key was granted again before the client had sent a release. */
+    /** A hold had a {@linkplain ClientActivity.Hold#takeover second holder}. It comes with {@link #LEASE_ENDED}. */
     TAKEN_OVER,
     /** The release of a granted lock was answered with N. */
     RELEASE_REFUSED,

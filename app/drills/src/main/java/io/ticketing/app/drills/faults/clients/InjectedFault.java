@@ -1,6 +1,8 @@
 package io.ticketing.app.drills.faults.clients;
 
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -14,6 +16,8 @@ import java.util.OptionalLong;
  * @param startNanos when the fault hit; empty if it has not
  * @param endNanos when the fault was over; empty if it has not hit or still lasts
  * @param obstacle why the fault let its last event pass, for example because the process may not be paused
+ * @param keys the keys of the requests that it hit; of very many, only the first
+ * @param token the fencing token of the hold that it paused or whose grant it held back
  */
 public record InjectedFault(
         int id,
@@ -23,7 +27,9 @@ public record InjectedFault(
         long orderedNanos,
         OptionalLong startNanos,
         OptionalLong endNanos,
-        Optional<Problem> obstacle) {
+        Optional<Problem> obstacle,
+        List<Key> keys,
+        OptionalLong token) {
     /** The stages of a fault. */
     public enum State {
         /** The fault waits for its event. */

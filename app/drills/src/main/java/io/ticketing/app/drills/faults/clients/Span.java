@@ -27,6 +27,8 @@ abstract sealed class Span {
     /** Returns whether the span is kept when older ones are dropped. */
     abstract boolean isNotable();
 
+    abstract long startNanos();
+
     /** The time from an acquire to its reply. */
     static final class Waiting extends Span {
         private final long startNanos;
@@ -46,6 +48,11 @@ abstract sealed class Span {
         @Override
         boolean isNotable() {
             return outcome == WaitOutcome.STILL_WAITING;
+        }
+
+        @Override
+        long startNanos() {
+            return startNanos;
         }
 
         Wait asWait() {
@@ -104,33 +111,52 @@ abstract sealed class Span {
             return tookOver || releasedNanos.isEmpty() || releasedNanos.getAsLong() - leaseEndNanos > 0;
         }
 
+        @Override
+        long startNanos() {
+            return grantedNanos;
+        }
+
         void noticeExit() {
             connection.process.ifPresent(process -> process.endedNanos()
                     .ifPresent(endedNanos -> goneNanos = OptionalLong.of(Instants.later(endedNanos, receivedNanos))));
         }
 
-        /** Counts the end of the lease and the takeover. A client suffers neither before it has the grant. */
+        /** Counts the end of the lease and the second holder. A client suffers neither before it has the grant. */
         void addHardshipsTo(ExperienceTally tally, long nowNanos) {
+            if (lost || nowNanos - receivedNanos < 0) {
+                return;
+            }
             long endedNanos = Instants.later(leaseEndNanos, receivedNanos);
             long workEndNanos = releasedNanos.orElse(goneNanos.orElse(nowNanos));
-            if (!lost && workEndNanos - endedNanos >= 0) {
-                tally.suffered(Hardship.LEASE_ENDED, endedNanos);
-                successor.ifPresent(
-                        next -> tally.suffered(Hardship.TAKEN_OVER, Instants.later(endedNanos, next.atNanos())));
+            Optional<Takeover> takeover = takeover();
+            // A second holder proves that the lease has ended, which it does slightly earlier on the node than here.
+            if (workEndNanos - endedNanos >= 0 || takeover.isPresent()) {
+                tally.suffered(Hardship.LEASE_ENDED, Instants.earlier(endedNanos, workEndNanos));
             }
+            takeover.ifPresent(
+                    next -> tally.suffered(Hardship.TAKEN_OVER, Instants.later(receivedNanos, next.atNanos())));
+        }
+
+        /** Defines the second holder for all reports. A process that has ended does no more work, so it meets none. */
+        private Optional<Takeover> takeover() {
+            return successor
+                    .filter(next -> goneNanos.isEmpty()
+                            || goneNanos.getAsLong() - Instants.later(receivedNanos, next.atNanos()) > 0)
+                    .map(next -> new Takeover(next.key(), next.connection().clientId(), next.token(), next.atNanos()));
         }
 
         Hold asHold() {
+            return asHold(takeover());
+        }
+
+        /** A marker is meant to expire, so the next grant of its key is no second holder. */
+        Hold asMarker() {
+            return asHold(Optional.empty());
+        }
+
+        private Hold asHold(Optional<Takeover> takeover) {
             return new Hold(
-                    keys,
-                    token,
-                    grantedNanos,
-                    receivedNanos,
-                    leaseEndNanos,
-                    releasedNanos,
-                    goneNanos,
-                    successor.map(next ->
-                            new Takeover(next.key(), next.connection().clientId(), next.token(), next.atNanos())));
+                    keys, token, grantedNanos, receivedNanos, leaseEndNanos, releasedNanos, goneNanos, takeover);
         }
 
         LostGrant asLostGrant() {

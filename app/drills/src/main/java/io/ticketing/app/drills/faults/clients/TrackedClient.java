@@ -7,8 +7,6 @@ import java.util.Optional;
 
 /** One client of the application. The lock of {@link ClientTraffic} guards it. */
 final class TrackedClient {
-    private static final int SAMPLES = 9;
-
     final ExperienceTally tally = new ExperienceTally();
     /** Whether its process was short-lived, and later ones like it have continued other clients. */
     boolean isLeftOver;
@@ -51,7 +49,7 @@ final class TrackedClient {
     }
 
     void addWork(Duration work) {
-        if (recentWork.size() == SAMPLES) {
+        if (recentWork.size() == TypicalWork.SAMPLES) {
             recentWork.removeFirst();
         }
         recentWork.addLast(work);
@@ -59,9 +57,6 @@ final class TrackedClient {
 
     /** Returns the median of the client's recent times from a grant to its release. */
     Optional<Duration> typicalWork() {
-        return recentWork.stream()
-                .sorted()
-                .skip(Math.max(0, recentWork.size() - 1) / 2)
-                .findFirst();
+        return TypicalWork.median(recentWork.stream());
     }
 }

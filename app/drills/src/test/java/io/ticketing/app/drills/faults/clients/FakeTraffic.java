@@ -23,11 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Plays a relay and a machine in virtual time. A connection's client port is its pid, and 0 means an unknown process. */
 public final class FakeTraffic implements Machine {
 
-    final ClientTraffic traffic = new ClientTraffic(this);
+    final ClientTraffic traffic;
     final Set<Long> paused = new HashSet<>();
     final Set<Long> foreign = new HashSet<>();
     final Set<Long> ended = new HashSet<>();
@@ -40,6 +41,20 @@ public final class FakeTraffic implements Machine {
     private final VirtualClock clock = new VirtualClock(0);
     private final Map<Integer, List<Long>> ancestors = new HashMap<>();
     private long lastId;
+
+    public FakeTraffic() {
+        this(ActivityLedger.MAX_RECENT);
+    }
+
+    /** Creates a relay that keeps only this many waits and holds. */
+    public FakeTraffic(int maxRecent) {
+        traffic = new ClientTraffic(this, maxRecent);
+    }
+
+    /** Returns the key set whose keys are separated by spaces. */
+    static KeySet keys(String text) {
+        return KeySet.sorted(Stream.of(text.split(" ", -1)).map(Key::of).toList());
+    }
 
     public ClientControl control() {
         return traffic;
@@ -88,19 +103,20 @@ public final class FakeTraffic implements Machine {
         return grant(connection, key, token, 10, 3);
     }
 
-    ReplyGate.Verdict grant(RelayedConnection connection, String key, long token, int waitSeconds, int leaseSeconds) {
-        RelayedRequest request = new RelayedRequest.Acquire(
-                ++lastId, KeySet.of(Key.of(key)), 1, waitSeconds, leaseSeconds, clock.nanos());
+    public ReplyGate.Verdict grant(
+            RelayedConnection connection, String key, long token, int waitSeconds, int leaseSeconds) {
+        RelayedRequest request =
+                new RelayedRequest.Acquire(++lastId, keys(key), 1, waitSeconds, leaseSeconds, clock.nanos());
         return exchange(connection, request, RelayedReply.Outcome.GRANTED, token);
     }
 
     public ReplyGate.Verdict release(RelayedConnection connection, String key, long token) {
-        RelayedRequest request = new RelayedRequest.Release(++lastId, KeySet.of(Key.of(key)), token, clock.nanos());
+        RelayedRequest request = new RelayedRequest.Release(++lastId, keys(key), token, clock.nanos());
         return exchange(connection, request, RelayedReply.Outcome.RELEASED, token);
     }
 
     void refuseRelease(RelayedConnection connection, String key, long token) {
-        RelayedRequest request = new RelayedRequest.Release(++lastId, KeySet.of(Key.of(key)), token, clock.nanos());
+        RelayedRequest request = new RelayedRequest.Release(++lastId, keys(key), token, clock.nanos());
         exchange(connection, request, RelayedReply.Outcome.NOT_CURRENT, token);
     }
 
@@ -131,13 +147,13 @@ public final class FakeTraffic implements Machine {
     }
 
     /** Sends an acquire that gets no reply from a node. */
-    void acquire(RelayedConnection connection, String key) {
+    public void acquire(RelayedConnection connection, String key) {
         acquire(connection, key, 10);
     }
 
     Optional<Refusal> acquire(RelayedConnection connection, String key, int waitSeconds) {
         RelayedRequest.Acquire acquire =
-                new RelayedRequest.Acquire(++lastId, KeySet.of(Key.of(key)), 1, waitSeconds, 3, clock.nanos());
+                new RelayedRequest.Acquire(++lastId, keys(key), 1, waitSeconds, 3, clock.nanos());
         Optional<Refusal> refusal = traffic.screen(connection, acquire);
         if (refusal.isEmpty()) {
             traffic.requested(connection, acquire);

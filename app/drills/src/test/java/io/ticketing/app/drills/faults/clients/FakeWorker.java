@@ -1,7 +1,5 @@
 package io.ticketing.app.drills.faults.clients;
 
-import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeySet;
 import io.ticketing.server.relay.RelayedConnection;
 import io.ticketing.server.relay.RelayedReply;
 import io.ticketing.server.relay.RelayedReply.Outcome;
@@ -24,6 +22,7 @@ public final class FakeWorker {
     private final Flaw flaw;
     private final Supplier<OptionalInt> reachableLeader;
     private String key = "seat:" + IDS.incrementAndGet();
+    private Duration rest = RETRY;
     private int leaseSeconds = 2;
     private boolean isStandby;
     private RelayedConnection connection;
@@ -34,11 +33,15 @@ public final class FakeWorker {
         NONE,
         CRASHES_ON_TIME_OUT,
         HANGS_ON_BUSY,
+        HANGS_ON_TIME_OUT,
         HANGS_AFTER_FAILOVER,
         FORGETS_A_RELEASE,
         RUNS_ONCE,
+        RUNS_TEN_TIMES,
         BACKS_OFF_FOR_30_SECONDS,
         SETS_A_MARKER_FIRST,
+        /** It times out while another process is stalled, and then takes the key "alerts". */
+        REPORTS_A_STALLED_RIVAL,
         NESTS,
         NESTS_WITHOUT_FINALLY
     }
@@ -54,6 +57,18 @@ public final class FakeWorker {
 
     public void useLease(int seconds) {
         leaseSeconds = seconds;
+    }
+
+    /** Makes it take these keys, which other workers may take too. The fake server does not let it wait. */
+    public FakeWorker useKey(String next) {
+        key = next;
+        return this;
+    }
+
+    /** Makes it rest for this long after each release. */
+    public FakeWorker restFor(Duration time) {
+        rest = time;
+        return this;
     }
 
     /** Makes it ask for the other worker's key, always in vain. */
@@ -95,7 +110,7 @@ public final class FakeWorker {
 
     private void ask(String wanted, int seconds, LongConsumer onGrant, Runnable cleanUp) {
         long token = IDS.incrementAndGet();
-        var request = new RelayedRequest.Acquire(token, KeySet.of(Key.of(wanted)), token, 10, seconds, fake.nanos());
+        var request = new RelayedRequest.Acquire(token, FakeTraffic.keys(wanted), token, 10, seconds, fake.nanos());
         fake.traffic
                 .screen(connection, request)
                 .ifPresentOrElse(
@@ -106,11 +121,12 @@ public final class FakeWorker {
                         () -> forwarded(request, token, onGrant));
     }
 
-    private void forwarded(RelayedRequest request, long token, LongConsumer onGrant) {
+    private void forwarded(RelayedRequest.Acquire request, long token, LongConsumer onGrant) {
         fake.traffic.requested(connection, request);
-        Outcome outcome = isStandby ? Outcome.TIMED_OUT : Outcome.GRANTED;
+        boolean isInVain = isStandby || (hasStalledRival() && request.keys().equals(FakeTraffic.keys(key)));
+        Outcome outcome = isInVain ? Outcome.TIMED_OUT : Outcome.GRANTED;
         switch (fake.traffic.decide(connection, new RelayedReply.Answer(request, outcome, token, fake.nanos()))) {
-            case ReplyGate.Pass _ when isStandby -> fake.schedule(WORK, () -> refused(outcome));
+            case ReplyGate.Pass _ when isInVain -> fake.schedule(WORK, () -> refused(outcome));
             case ReplyGate.Pass _ -> onGrant.accept(token);
             case ReplyGate.Delay delay -> fake.schedule(delay.time(), () -> onGrant.accept(token));
             case ReplyGate.Drop _, ReplyGate.Cut _ ->
@@ -121,13 +137,20 @@ public final class FakeWorker {
         }
     }
 
+    private boolean hasStalledRival() {
+        return flaw == Flaw.REPORTS_A_STALLED_RIVAL && fake.paused.stream().anyMatch(other -> other != pid);
+    }
+
     private void refused(Outcome outcome) {
+        if (hasStalledRival()) {
+            ask("alerts", leaseSeconds, token -> fake.release(connection, "alerts", token), () -> {});
+        }
         if (flaw == Flaw.CRASHES_ON_TIME_OUT && outcome == Outcome.TIMED_OUT) {
             fake.ended.add((long) pid);
             fake.close(connection);
         } else if (flaw == Flaw.BACKS_OFF_FOR_30_SECONDS) {
             fake.schedule(Duration.ofSeconds(30), this::acquire);
-        } else if (flaw != Flaw.HANGS_ON_BUSY || outcome != Outcome.BUSY) {
+        } else if (flaw != (outcome == Outcome.BUSY ? Flaw.HANGS_ON_BUSY : Flaw.HANGS_ON_TIME_OUT)) {
             fake.schedule(RETRY, this::acquire);
         }
     }
@@ -142,8 +165,9 @@ public final class FakeWorker {
                 && fake.release(connection, key, token) instanceof ReplyGate.Cut) {
             reconnect(connection.node());
         }
-        if (flaw != Flaw.RUNS_ONCE && (flaw != Flaw.HANGS_AFTER_FAILOVER || connection.node() == 0)) {
-            fake.schedule(RETRY, this::acquire);
+        boolean isDone = flaw == Flaw.RUNS_ONCE || (flaw == Flaw.RUNS_TEN_TIMES && rounds == 10);
+        if (!isDone && (flaw != Flaw.HANGS_AFTER_FAILOVER || connection.node() == 0)) {
+            fake.schedule(rest, this::acquire);
         }
     }
 

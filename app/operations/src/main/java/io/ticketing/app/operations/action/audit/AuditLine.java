@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the key that the operator acted on
  * @param otherKeys the other keys of the same key set
  * @param tokenSeen the unsigned fencing token in the request
+ * @param holder the address of the client whose lock a force release takes, if it is known
  * @param tokenAfter the unsigned fencing token of the key's next holder, if known
  * @param reason the reason that the operator gave
  * @param outcome a short label, such as "released" or "unknown"
@@ -41,6 +42,7 @@ public record AuditLine(
         String key,
         List<String> otherKeys,
         String tokenSeen,
+        String holder,
         String tokenAfter,
         String reason,
         String outcome,
@@ -64,6 +66,7 @@ public record AuditLine(
         key = orEmpty(key);
         otherKeys = List.copyOf(Objects.requireNonNullElse(otherKeys, List.of()));
         tokenSeen = orEmpty(tokenSeen);
+        holder = orEmpty(holder);
         tokenAfter = orEmpty(tokenAfter);
         reason = orEmpty(reason);
         outcome = orEmpty(outcome);
@@ -92,6 +95,7 @@ public record AuditLine(
                 key,
                 otherKeys,
                 tokenSeen,
+                holder,
                 end.tokenAfter(),
                 reason,
                 end.label(),

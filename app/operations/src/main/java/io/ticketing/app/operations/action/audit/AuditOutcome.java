@@ -13,12 +13,12 @@ import java.util.Optional;
  * @param tokenAfter the fencing token of the key's next holder; empty if the key is free or the holder is unknown
  * @param detail further information, if there is any
  */
-record AuditOutcome(String label, String tokenAfter, Optional<Problem> detail) {
+public record AuditOutcome(String label, String tokenAfter, Optional<Problem> detail) {
     /**
      * Converts the status of a single request to the outcome that the audit file stores. A request that is still
      * running gets the outcome "unknown".
      */
-    static AuditOutcome of(RequestStatus status) {
+    public static AuditOutcome of(RequestStatus status) {
         return switch (status) {
             case RequestStatus.Running _ -> unknown(AppProblem.of("audit.running"));
             case RequestStatus.Granted granted ->

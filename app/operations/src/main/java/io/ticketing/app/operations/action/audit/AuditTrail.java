@@ -43,8 +43,9 @@ public final class AuditTrail implements AutoCloseable {
      * A request that is about to be sent.
      *
      * @param keys all keys that the request affects
+     * @param holder the address of the client whose lock the request takes, or an empty string
      */
-    public record Request(RequestEntry entry, KeySet keys) {}
+    public record Request(RequestEntry entry, KeySet keys, String holder) {}
 
     /** A request whose outcome may still change. */
     private static final class TrackedRequest {
@@ -87,14 +88,14 @@ public final class AuditTrail implements AutoCloseable {
      * @return empty once the line is on the disk; otherwise the error, and the request must not be sent
      */
     public Optional<Problem> begin(Target target, String node, RequestEntry entry, KeySet keys) {
-        return begin(target, node, List.of(new Request(entry, keys)));
+        return begin(target, node, List.of(new Request(entry, keys, "")));
     }
 
     /** Logs several requests that are about to be sent. If an error is returned, none of the requests may be sent. */
     public Optional<Problem> begin(Target target, String node, List<Request> requests) {
         var _ = writeOutcomes();
         Map<Long, AuditLine> lines = new LinkedHashMap<>();
-        requests.forEach(each -> lines.put(each.entry().id(), intent(target, node, each.entry(), each.keys())));
+        requests.forEach(each -> lines.put(each.entry().id(), intent(target, node, each)));
         Optional<Problem> problem = log.appendAll(List.copyOf(lines.values()));
         if (problem.isEmpty()) {
             lines.forEach((id, line) -> followed.put(id, new TrackedRequest(line)));
@@ -102,21 +103,33 @@ public final class AuditTrail implements AutoCloseable {
         return problem;
     }
 
-    private AuditLine intent(Target target, String node, RequestEntry entry, KeySet keys) {
+    /** Returns the id that the lines of this request have. Any thread may call this method. */
+    public String idOf(RequestEntry entry) {
+        return run + "-" + entry.id();
+    }
+
+    /** Returns the {@linkplain AuditLine#action action} of a single request, as the file stores it. */
+    public static String actionOf(RequestEntry entry) {
+        return entry.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private AuditLine intent(Target target, String node, Request request) {
+        RequestEntry entry = request.entry();
         return new AuditLine(
-                run + "-" + entry.id(),
+                idOf(entry),
                 AuditLine.Stage.INTENT,
                 clock.instant().toString(),
                 operator,
                 target.name(),
                 TunnelIdentity.qualify(node, target.tunnel()),
-                entry.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                actionOf(entry),
                 entry.key().text(),
-                keys.keys().stream()
+                request.keys().keys().stream()
                         .filter(other -> !other.equals(entry.key()))
                         .map(Key::text)
                         .toList(),
                 entry.isAcquire() ? "" : Long.toUnsignedString(entry.fencingToken()),
+                request.holder(),
                 "",
                 entry.reason(),
                 "",

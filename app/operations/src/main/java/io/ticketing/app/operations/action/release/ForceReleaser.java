@@ -118,8 +118,8 @@ public final class ForceReleaser {
             int from = results.size();
             int to = Math.min(from + LOCKS_PER_ROUND, locks.size());
             List<AuditTrail.Request> round = IntStream.range(from, to)
-                    .mapToObj(i ->
-                            new AuditTrail.Request(requests.get(i), locks.get(i).keys()))
+                    .mapToObj(i -> new AuditTrail.Request(
+                            requests.get(i), locks.get(i).keys(), locks.get(i).holder()))
                     .toList();
             Optional<Problem> unwritten = audit.begin(target, node.get(), round);
             if (unwritten.isPresent()) {

@@ -21,9 +21,15 @@ import java.util.stream.Stream;
  * @param key the key that the operator acts on
  * @param keys all keys of the grant, because keys that were acquired together are released together
  * @param fencingToken the grant's token, unsigned
+ * @param holder the holder's address, for the audit file; empty if it is unknown
  */
-public record SeenLock(Key key, KeySet keys, long fencingToken) {
+public record SeenLock(Key key, KeySet keys, long fencingToken, String holder) {
     private static final int MAX_NAMED = 5;
+
+    /** Creates a lock whose holder is unknown. */
+    public SeenLock(Key key, KeySet keys, long fencingToken) {
+        this(key, keys, fencingToken, "");
+    }
 
     /** Creates a lock that is not known to cover other keys. */
     public SeenLock(Key key, long fencingToken) {
@@ -41,7 +47,7 @@ public record SeenLock(Key key, KeySet keys, long fencingToken) {
     /** Returns the lock on this key, or empty if the key has no holder. */
     public static Optional<SeenLock> of(ReportedKey key) {
         return Optional.ofNullable(key.holder())
-                .map(holder -> new SeenLock(key.key(), key.grantedKeys(), holder.fencingToken()));
+                .map(holder -> new SeenLock(key.key(), key.grantedKeys(), holder.fencingToken(), holder.address()));
     }
 
     /** Returns these locks in order, keeping only the first for each grant. */

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.account;
 
+import io.ticketing.app.operations.analysis.ledger.Balance;
+
 /**
  * The account of the clients on one host. Unlike a process, a host outlasts a restart, so it has a usual behaviour.
  *

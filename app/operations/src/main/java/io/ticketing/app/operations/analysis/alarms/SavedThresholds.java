@@ -7,17 +7,28 @@ import io.ticketing.app.operations.settings.SettingsFile;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Looks up the alarm thresholds for a server in the user's settings. This class is thread-safe. */
 public final class SavedThresholds {
     private SavedThresholds() {}
 
+    /** Returns a server's thresholds from this user's settings, or else the defaults, with a warning if the file is unreadable. */
+    public static List<Threshold> ofCurrentUser(Target target, Consumer<String> warn) {
+        Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
+        return settings.flatMap(saved -> of(target, saved)).orElseGet(() -> {
+            settings.ifPresent(
+                    saved -> warn.accept(saved.path() + " cannot be read, so the default thresholds are used."));
+            return of(target, AlarmSettings.DEFAULT);
+        });
+    }
+
     /**
      * Returns a server's alarm thresholds from the settings file, the defaults if the file does not exist, or empty if
      * it cannot be read. A damaged file is left in place, not renamed.
      */
-    public static Optional<List<Threshold>> of(Target target, SettingsFile file) {
+    private static Optional<List<Threshold>> of(Target target, SettingsFile file) {
         return Files.exists(file.path())
                 ? file.tryRead().map(settings -> of(target, settings.alarms()))
                 : Optional.of(of(target, AlarmSettings.DEFAULT));

@@ -1,35 +1,33 @@
 package io.ticketing.app.operations.analysis.alarms;
 
+import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.observer.ReportedEvent;
-import io.ticketing.observer.ReportedKey;
-import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
- * Checks the console's state and the server's events against alarm thresholds. Events from before the server was
- * selected are ignored. While keys and events are not arriving, alarms that depend on them neither start nor end. This
- * class is not thread-safe.
+ * Checks the account and the nodes against alarm thresholds. What happened before the server was selected is ignored.
+ * While keys and events are not arriving, alarms that depend on them neither start nor end. This class is not
+ * thread-safe.
  */
-public final class ThresholdMonitor {
-    private final Predicate<Key> keyFilter;
+public final class ThresholdMonitor implements LockListener {
     private final NodeAbsences absences;
-    private final Exemptions ofDefaults;
-    private ThresholdInputs watched;
+    private final boolean isLiteral;
     private final AlarmTracker alarms = new AlarmTracker();
     private final Map<Threshold, ThresholdGauge> gauges = new LinkedHashMap<>();
+    private LockTracker tracker;
+    private Account account;
+    private ConsoleState state = ConsoleState.EMPTY;
     private long sinceNanos;
     private boolean hasSeenEvents;
     private long missedEvents;
@@ -37,15 +35,14 @@ public final class ThresholdMonitor {
     /**
      * Creates a monitor without any thresholds.
      *
-     * @param keyFilter selects the keys that are considered
-     * @param patterns knows the use of each key, which the default thresholds respect; without it, they are literal too
+     * @param isLiteral whether even the default thresholds count what is normal for a key's use
      */
-    public ThresholdMonitor(
-            Predicate<Key> keyFilter, NodeAbsences absences, Optional<Supplier<PatternTracker>> patterns) {
-        this.ofDefaults = patterns.<Exemptions>map(ExemptionsByUse::new).orElse(Exemptions.NONE);
+    public ThresholdMonitor(NodeAbsences absences, boolean isLiteral, LockTracker tracker, Account account) {
         this.absences = absences;
-        this.keyFilter = keyFilter;
-        this.watched = new ThresholdInputs(keyFilter, absences);
+        this.isLiteral = isLiteral;
+        this.tracker = tracker;
+        this.account = account;
+        tracker.listen(this);
     }
 
     /** Replaces the watched thresholds. Those that were already watched keep their state. */
@@ -56,44 +53,41 @@ public final class ThresholdMonitor {
     }
 
     private ThresholdGauge newGauge(Threshold threshold) {
-        return new ThresholdGauge(threshold, threshold.isDefault() ? ofDefaults : Exemptions.NONE);
+        return new ThresholdGauge(
+                threshold, !isLiteral && threshold.isDefault(), tracker, account, absences, sinceNanos);
     }
 
-    /** Applies one update of the console's state. */
-    public void accept(ConsoleState state, Changes changes, long nowNanos) {
-        if (changes.newServer() && changes.replaceAll()) {
-            reset(nowNanos);
-        }
-        watched.apply(state, changes);
-        List<Long> leaderChanges = watched.newLeaderChanges().stream()
-                .filter(atNanos -> atNanos - sinceNanos >= 0)
-                .toList();
-        countMissed(changes);
-        List<ReportedKey> keys = changes.keys().stream()
-                .filter(key -> key.waiters() > 0 && keyFilter.test(key.key()))
-                .toList();
-        List<ReportedEvent> events =
-                changes.events().stream().filter(this::counts).toList();
-        gauges.values().forEach(gauge -> gauge.accept(watched, keys, events, leaderChanges));
-    }
-
-    private void reset(long nowNanos) {
+    /** Forgets all alarms, and goes on with the account of another server. */
+    public void restart(LockTracker nextTracker, Account nextAccount, long nowNanos) {
+        tracker = nextTracker;
+        account = nextAccount;
         sinceNanos = nowNanos;
         hasSeenEvents = false;
         missedEvents = 0;
-        watched = new ThresholdInputs(keyFilter, absences);
+        tracker.listen(this);
         alarms.clear();
         gauges.replaceAll((threshold, _) -> newGauge(threshold));
     }
 
-    /** Counts missed events. Those before the first received event predate the observation and are ignored. */
-    private void countMissed(Changes changes) {
+    /**
+     * Takes one update of the console's state, which the account has already booked.
+     *
+     * @param hasEvents whether it had any event, even of keys that are not watched; events that were missed before the
+     *     first one predate the observation
+     */
+    public void accept(ConsoleState next, Changes changes, boolean hasEvents) {
+        state = next;
         missedEvents += hasSeenEvents ? changes.missedEvents() : 0;
-        hasSeenEvents = hasSeenEvents || !changes.events().isEmpty();
+        hasSeenEvents |= hasEvents;
+        gauges.values().forEach(gauge -> changes.keys().forEach(gauge::noteQueue));
     }
 
-    private boolean counts(ReportedEvent event) {
-        return event.atNanos() - sinceNanos >= 0 && event.keys().stream().anyMatch(keyFilter);
+    @Override
+    public void waitEnded(EndedSpan wait) {
+        if (wait.end() != null && wait.span().toNanos() - sinceNanos >= 0) {
+            gauges.values()
+                    .forEach(gauge -> wait.span().keys().forEach(key -> gauge.noteWait(key, wait.lastedNanos())));
+        }
     }
 
     /**
@@ -104,17 +98,22 @@ public final class ThresholdMonitor {
         Map<AlarmTracker.Cause, AlarmTracker.Excess> passed = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
             if (canEvaluate(threshold)) {
-                gauge.measure(watched, now.nanos())
+                gauge.measure(state, now.nanos())
                         .forEach((about, figure) -> passed.put(
                                 new AlarmTracker.Cause(threshold, about),
-                                new AlarmTracker.Excess(figure, watched.isHeardByPeers(about))));
+                                new AlarmTracker.Excess(figure, isHeardByPeers(about))));
             }
         });
         return alarms.evaluate(passed, this::canEnd, cause -> startOf(cause, now), now);
     }
 
+    private boolean isHeardByPeers(AlarmSubject subject) {
+        return state.nodes().all().stream()
+                .anyMatch(node -> ThresholdGauge.subjectOf(node).equals(subject) && absences.isHeardByPeers(node));
+    }
+
     private ClockReading startOf(AlarmTracker.Cause cause, ClockReading now) {
-        OptionalLong since = gaugeOf(cause).exceededSince(cause.about(), watched);
+        OptionalLong since = gaugeOf(cause).exceededSince(cause.about(), state);
         long agoNanos = Math.max(0, now.nanos() - since.orElse(now.nanos()));
         return new ClockReading(now.nanos() - agoNanos, now.wallMillis() - TimeUnit.NANOSECONDS.toMillis(agoNanos));
     }
@@ -125,8 +124,7 @@ public final class ThresholdMonitor {
     }
 
     private boolean canEnd(AlarmTracker.Cause cause) {
-
-        return canEvaluate(cause.threshold()) && !gaugeOf(cause).mayWaitTooLong(cause.about(), watched);
+        return canEvaluate(cause.threshold()) && !gaugeOf(cause).mayWaitTooLong(cause.about(), state);
     }
 
     private ThresholdGauge gaugeOf(AlarmTracker.Cause cause) {
@@ -134,7 +132,7 @@ public final class ThresholdMonitor {
     }
 
     private boolean canEvaluate(Threshold threshold) {
-        return watched.isLive() || !threshold.needsTheLiveState();
+        return state.link().isLive() || !threshold.needsTheLiveState();
     }
 
     /** Returns the current alarms. */

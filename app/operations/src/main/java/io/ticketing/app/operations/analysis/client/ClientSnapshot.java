@@ -36,6 +36,16 @@ public record ClientSnapshot(int number, String address, long connection, long o
         return address.isEmpty() ? SubjectNames.name(new Subject.OfOwner(owner)) : ClientId.hostOf(address);
     }
 
+    /** Returns what a link to this client leads to: its host, or its timeline if no address is known. */
+    public Subject details() {
+        return address.isEmpty() ? subject : new Subject.OfAddress(ClientId.hostOf(address));
+    }
+
+    /** Returns this description with another subject for its timeline. */
+    public ClientSnapshot about(Subject other) {
+        return new ClientSnapshot(number, address, connection, owner, owners, other);
+    }
+
     /** Groups the waiters of a queue by client, keeping the order of the queue. */
     public static List<List<ObservedWaiter>> group(List<ObservedWaiter> queue) {
         ClientRegistry registry = new ClientRegistry();

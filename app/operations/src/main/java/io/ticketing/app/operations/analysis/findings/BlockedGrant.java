@@ -1,8 +1,11 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.attribution.ChargedHold;
-import io.ticketing.app.operations.analysis.attribution.Demand;
+import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.account.Demand;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.settings.names.KeyUse;
@@ -11,7 +14,6 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.List;
-import java.util.NavigableSet;
 
 /**
  * A hold that stands in the way of other requests, and on which the events and the key's state agree. Times are from
@@ -19,16 +21,22 @@ import java.util.NavigableSet;
  *
  * @param lastWantedNanos when the key was last asked for; the current time while a request is waiting
  */
-record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, long heldNanos, long lastWantedNanos) {
+record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, long atNanos, long lastWantedNanos) {
     private static final long RECENT_NANOS = 15 * Check.SECOND;
-    private static final long NESTED_NANOS = Check.SECOND / 10;
     private static final int CROWD = 25;
 
     /** A long piece of work gets this much time if it hurts nobody, or if one as long has ended by itself before. */
     private static final long PATIENCE_NANOS = 30 * Check.SECOND;
 
+    /** A rare long piece of work, such as a compaction, is no warning for this long if it makes nobody fail. */
+    private static final long TOLERATED_NANOS = 20 * Check.SECOND;
+
     Key key() {
         return state.key();
+    }
+
+    long heldNanos() {
+        return atNanos - holder.grantedNanos();
     }
 
     Client client() {
@@ -49,7 +57,22 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
 
     /** Returns whether the holder may simply be at work. */
     boolean isWithinUsualTime() {
-        return profile().isUsual(heldNanos, demand().isHarmless());
+        return hold.isUsualAt(atNanos);
+    }
+
+    /** Returns whether a hold that is longer than usual may still be a rare piece of work, on keys that are otherwise well. */
+    boolean isTolerated() {
+        PatternAccount pattern = hold.pattern();
+        return hold.isHarmless()
+                && hold.workedNanos(atNanos) < TOLERATED_NANOS
+                && profile().declared().longestHold().isEmpty()
+                && pattern.harm().filter(Harm::isLarge).isEmpty()
+                && pattern.lastExpiryNanos() < atNanos - Recurrence.WINDOW_NANOS;
+    }
+
+    /** Returns whether a hold of about this length has been released by its holder before. */
+    boolean hasPrecedent() {
+        return 2 * hold.workedNanos(atNanos) <= 3 * hold.usage().longestWorkNanos();
     }
 
     static List<Key> keysOf(Collection<BlockedGrant> grants) {
@@ -77,9 +100,9 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
         if (hold.usage().mayBeMarker(profile().declared()) || isWithinUsualTime()) {
             return false;
         }
-        boolean deservesPatience =
-                demand().isHarmless() || 2 * heldNanos <= 3 * hold.usage().longestWorkNanos();
-        return isHolderGone() || (!mayLead() && (!deservesPatience || heldNanos >= PATIENCE_NANOS));
+
+        boolean deservesPatience = hold.isHarmless() || hasPrecedent();
+        return isHolderGone() || (!mayLead() && (!deservesPatience || hold.workedNanos(atNanos) >= PATIENCE_NANOS));
     }
 
     /** Returns whether those who waited have not asked again, so that a release would help nobody. */
@@ -87,28 +110,16 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
         return demand().hasQueued() && !now.isWithin(Impact.RECENT_NANOS, lastWantedNanos);
     }
 
-    /** Leaders that resigned quickly for a while make their key look like a job, so a busy holder may lead too. */
+    /** Leaders that resigned quickly for a while make their key look like a job, so a busy holder may lead too, unless those who poll used to be served. */
     boolean mayLead() {
-        boolean isBusyAndPolled = hold.isHolderBusy() && demand().isFromStandbys() && !demand().hasQueued();
+        boolean isBusyAndPolled = hold.isHolderBusy()
+                && demand().isFromStandbys()
+                && !demand().hasQueued()
+                && hold.usage().releases() < RefusedTries.MANY_TURNS;
         KeyProfile profile = profile();
         return profile.is(KeyUse.LEADER)
                 || (profile.declared().isEmpty()
                         && !isCrowded()
                         && (!profile.isHoldKnown() || hold.usage().hasStandbys() || isBusyAndPolled));
-    }
-
-    /**
-     * Returns whether this hold goes on because of one of its client's waits, which began at these instants. In a client with
-     * several threads, a wait belongs to a hold only if it began within the usual time of that hold.
-     */
-    boolean isHeldUpBy(NavigableSet<Long> waitStarts) {
-        Long nextNanos = waitStarts.ceiling(holder.grantedNanos() - NESTED_NANOS);
-        return !profile().isMeantToStay()
-                && (!client().isConcurrent()
-                        || profile()
-                                .typicalHold()
-                                .filter(usual -> nextNanos != null
-                                        && !usual.isExceeded(2, nextNanos - holder.grantedNanos() - NESTED_NANOS))
-                                .isPresent());
     }
 }

@@ -1,6 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.attribution.ChargedHold;
+import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
@@ -22,10 +22,14 @@ import java.util.stream.Stream;
  * in what follows: the client that timed out gives up the key that closed the cycle.
  */
 final class BrokenCycles implements LockListener {
+    /** A release this soon after a time-out is a reaction to it, and hardly the work of another thread. */
     private static final long PROMPT_NANOS = Check.SECOND / 5;
 
     /** A client with one thread was certainly in the cycle, and may roll back its work first. */
     private static final long ROLLBACK_NANOS = 5 * Check.SECOND;
+
+    /** A request this soon after a grant is typical of code that takes two keys in a row. */
+    private static final long IN_A_ROW_NANOS = Check.SECOND / 2;
 
     private static final int MAX_VISITED = 32;
     private static final int MAX_REMEMBERED = 2_000;
@@ -116,7 +120,7 @@ final class BrokenCycles implements LockListener {
                 wait.span().fromNanos(),
                 wait.span().toNanos(),
                 isCertain,
-                path.size() > 1 && wait.span().fromNanos() - path.getLast().grantedNanos() <= Check.SECOND / 2);
+                path.size() > 1 && wait.span().fromNanos() - path.getLast().grantedNanos() <= IN_A_ROW_NANOS);
     }
 
     @Override

@@ -2,21 +2,27 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals;
-import io.ticketing.app.operations.analysis.series.RateCounter;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +30,14 @@ import java.util.stream.Stream;
  * this check infers the limit from the server's statistics.
  */
 final class CapacityCheck implements Check {
+    /** Refusals that are further apart than this are separate occurrences. */
     private static final long QUIET_NANOS = 10 * SECOND;
+
+    /** The share of a limit from which a warning comes before anything is refused. */
     private static final double NEAR = 0.9;
+
+    /** Up to this share of their limit, connections are ordinary use. The rise above it is what needs explaining. */
+    private static final double ORDINARY = 0.25;
 
     /**
      * The fraction of a limit that must be in use before that limit is blamed for B (busy) replies. The server's
@@ -37,7 +49,7 @@ final class CapacityCheck implements Check {
 
     private final LockTracker tracker;
     private final Map<ReachedLimit, Refusals> refusals = new BoundedMap<>(MAX_REMEMBERED, false);
-    private final ConnectionRefusals connections = new ConnectionRefusals();
+    private NewConnections newConnections = new NewConnections();
     private ServerFacts facts = ServerFacts.NONE;
 
     /** A server limit. The constants are named after the server's settings. */
@@ -56,10 +68,13 @@ final class CapacityCheck implements Check {
     /** A limit that was reached. The key is present only for the limit on the waiters of one key. */
     private record ReachedLimit(Limit limit, Optional<Key> key) {}
 
+    /** A host that has most of what is in use of a limit. */
+    private record MainUser(Subject.OfAddress host, long count) {}
+
     private static final class Refusals {
         final long firstNanos;
-        final RateCounter rate = new RateCounter();
         final Set<Client> clients = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
+        final Set<Subject.OfAddress> hosts = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
         long lastNanos;
         long count;
         long maxUsed;
@@ -74,24 +89,34 @@ final class CapacityCheck implements Check {
     }
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.CAPACITY;
+    public void onEvent(ReportedEvent event) {
+        newConnections.onEvent(event);
+    }
+
+    /** Each process numbers its connections by itself. */
+    @Override
+    public void newLeader(String node, long sinceNanos, boolean isFirst) {
+        if (!isFirst) {
+            newConnections = new NewConnections();
+        }
     }
 
     @Override
-    public boolean worksThroughRelay() {
-        return false;
-    }
-
-    @Override
-    public long lingerNanos() {
-        return 5 * SECOND;
+    public void restarted(Collection<ReportedKey> forgotten, boolean keepsLocks, long atNanos) {
+        newConnections = new NewConnections();
     }
 
     @Override
     public void refused(ReportedEvent event, Client client) {
         if (event.kind() == ObservedEvent.Kind.BUSY) {
-            count(reachedLimitOf(event), 1, event.atNanos()).clients.add(client);
+            ReachedLimit limit = reachedLimitOf(event);
+            Refusals known = count(limit, 1, event.atNanos());
+            known.clients.add(client);
+            // At the other limits, a refused request is as likely to be a victim's as the culprit's.
+            if (limit.limit() == Limit.PIPELINED_PER_CONNECTION
+                    && !client.host().isEmpty()) {
+                known.hosts.add(new Subject.OfAddress(client.host()));
+            }
         }
     }
 
@@ -113,7 +138,7 @@ final class CapacityCheck implements Check {
     private Refusals count(ReachedLimit limit, long refused, long atNanos) {
         Refusals known = refusals.compute(
                 limit, (_, old) -> old == null || atNanos - old.lastNanos > QUIET_NANOS ? new Refusals(atNanos) : old);
-        known.rate.count(atNanos, refused);
+
         known.lastNanos = atNanos;
         known.count += refused;
         known.maxUsed = Math.max(known.maxUsed, used(limit));
@@ -160,12 +185,18 @@ final class CapacityCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         facts = now.state().facts();
-        for (ConnectionRefusals.Increment more : connections.read(now.state().nodes())) {
+        if (!isAbove(ORDINARY, Limit.CONNECTIONS)) {
+            newConnections.countFrom(used(Limit.CONNECTIONS), facts.statisticsNanos());
+        }
+        for (ConnectionRefusals.Increment more : now.account().newRefusals()) {
             if (more.reason() == ConnectionRefusals.Reason.LIMIT) {
                 Refusals known =
                         count(new ReachedLimit(Limit.CONNECTIONS, Optional.empty()), more.count(), now.nanos());
-                // A node that names the host has also named the reason, so the limit is no guess.
-                known.maxUsed = more.host().isEmpty() ? known.maxUsed : limit(Limit.CONNECTIONS);
+                if (!more.host().isEmpty()) {
+                    // A node that names the host has also named the reason, so the limit is no guess.
+                    known.maxUsed = limit(Limit.CONNECTIONS);
+                    known.hosts.add(new Subject.OfAddress(more.host()));
+                }
             }
         }
         refusals.values().removeIf(known -> !now.isWithin(QUIET_NANOS, known.lastNanos));
@@ -193,7 +224,14 @@ final class CapacityCheck implements Check {
     }
 
     private void reportRefusals(ReachedLimit limit, Refusals known, CheckRound now) {
-        double perSecond = known.rate.perSecond(known.firstNanos, now.nanos());
+        Item refusal = limit.limit() == Limit.CONNECTIONS ? Item.REFUSED_CONNECTIONS : Item.BUSY;
+        Ledger ledger = limit.limit() == Limit.CONNECTIONS
+                ? now.account().refusals()
+                : limit.key()
+                        .map(key -> now.account().cutOf(key).ledger())
+                        .orElse(now.account().server());
+        Tally recent = ledger.since(Math.max(known.firstNanos, now.nanos() - QUIET_NANOS), now.nanos());
+        double perSecond = recent.perSecond(recent.get(refusal));
         known.maxUsed = Math.max(known.maxUsed, used(limit));
         boolean isGuess = limit.limit() != Limit.PIPELINED_PER_CONNECTION && known.maxUsed < limit(limit.limit());
         Symptom symptom = symptom(limit, known.firstNanos)
@@ -216,9 +254,11 @@ final class CapacityCheck implements Check {
                 .withIntensity((double) known.count)
                 .count("refused", known.count)
                 .rate("refusedPerSecond", perSecond)
-                .chart(() -> new EvidenceChart(
-                        EvidenceChart.Metric.REFUSALS, known.rate.series(tracker.coverage(), now.nanos())));
-        now.reportCause(symptom);
+                .chart(() -> now.ratesChart(ledger, refusal));
+        if (!known.hosts.isEmpty()) {
+            symptom.addSentence("capacity.from", List.copyOf(known.hosts));
+        }
+        report(symptom, limit, now);
     }
 
     private void reportNear(ReachedLimit place, CheckRound now) {
@@ -242,18 +282,63 @@ final class CapacityCheck implements Check {
                                     .waiting()),
                             limit));
         }
+        report(symptom, place, now);
+    }
+
+    private void report(Symptom symptom, ReachedLimit place, CheckRound now) {
+        NextStep step = place.key().<NextStep>map(NextStep.ShowTimeline::new).orElseGet(NextStep.ShowEvents::new);
+        String setting = place.limit().setting();
+        Limit counted = place.key().isPresent() ? Limit.WAITERS : place.limit();
+        mainUserOf(place)
+                .ifPresentOrElse(
+                        user -> symptom.addSentence("capacity.host." + counted.setting(), user.host(), user.count())
+                                .withAdvice(step, "capacity.advice.host", setting, user.host()),
+                        () -> symptom.withAdvice(step, "capacity.advice", setting));
         now.reportCause(symptom);
     }
 
+    private Optional<MainUser> mainUserOf(ReachedLimit place) {
+        long used = used(place);
+        return switch (place.limit()) {
+            case WAITERS, WAITERS_PER_KEY -> {
+                Collection<Wait> waits = place.key()
+                        .map(key -> tracker.queues().of(new Subject.OfKey(key)))
+                        .orElseGet(tracker.queues()::all);
+                yield withMostOf(
+                        used,
+                        waits.stream()
+                                .collect(Collectors.groupingBy(
+                                        wait -> wait.client().host(), Collectors.counting())));
+            }
+            case KEYS ->
+                withMostOf(
+                        used,
+                        tracker.holds().all().stream()
+                                .collect(Collectors.groupingBy(
+                                        hold -> hold.client().host(),
+                                        Collectors.summingLong(
+                                                hold -> hold.grant().keys().size()))));
+            case CONNECTIONS -> {
+                // Connections beyond the limit can be closed at any moment.
+                long seated = Math.min(used, limit(Limit.CONNECTIONS));
+                yield withMostOf(newConnections.added(seated), newConnections.leastByHost(seated));
+            }
+            case PIPELINED_PER_CONNECTION -> Optional.empty();
+        };
+    }
+
+    private static Optional<MainUser> withMostOf(long total, Map<String, Long> byHost) {
+        return byHost.entrySet().stream()
+                .filter(each -> !each.getKey().isEmpty() && total > 0 && 2 * each.getValue() > total)
+                .max(Map.Entry.comparingByValue())
+                .map(each -> new MainUser(new Subject.OfAddress(each.getKey()), Math.min(total, each.getValue())));
+    }
+
     private Symptom symptom(ReachedLimit limit, long sinceNanos) {
-        return new Symptom(kind(), limit, Severity.WARNING, sinceNanos)
+        return new Symptom(FindingKind.CAPACITY, limit, Severity.WARNING, sinceNanos)
                 .withSubject(
                         limit.key().<Object>map(key -> key).orElse(limit.limit().setting()))
                 .keys(limit.key().stream().toList())
-                .count("limit", limit(limit.limit()))
-                .withAdvice(
-                        limit.key().<NextStep>map(NextStep.ShowTimeline::new).orElseGet(NextStep.ShowEvents::new),
-                        "capacity.advice",
-                        limit.limit().setting());
+                .count("limit", limit(limit.limit()));
     }
 }

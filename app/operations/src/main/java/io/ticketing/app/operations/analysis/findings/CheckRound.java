@@ -1,15 +1,15 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.account.Ledger;
-import io.ticketing.app.operations.analysis.account.Tally;
-import io.ticketing.app.operations.analysis.attribution.Account;
-import io.ticketing.app.operations.analysis.attribution.ChargedHold;
-import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.WaitTree;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -22,14 +22,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -37,8 +36,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inputs and results of running all checks once, at one instant. Each cause should be reported only once, so when a
- * check has explained why a key is blocked, later checks no longer see that key.
+ * The inputs and results of running all checks once, at one instant. The checks only read the account, and learn of each
+ * other only through the {@link Claims}.
  */
 final class CheckRound {
     /**
@@ -54,12 +53,12 @@ final class CheckRound {
     private final EpisodeTracker tracker;
     private final long nanos;
     private final List<Symptom> symptoms = new ArrayList<>();
-    private final Map<Key, Symptom> causes = new HashMap<>();
-    private final Map<PatternAccount, Symptom> patternCauses = new HashMap<>();
+    private final Claims claims;
     private @Nullable Map<Client, List<BlockedGrant>> blocked;
-    private @Nullable Map<Client, NavigableSet<Long>> waitsForOthers;
+    private @Nullable WaitTree tree;
 
-    CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, long nanos) {
+    CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, Claims claims, long nanos) {
+        this.claims = claims;
         this.observations = observations;
         this.state = state;
         this.tracker = tracker;
@@ -87,6 +86,12 @@ final class CheckRound {
         return observations.tracker().coverage().observedNanos(sinceNanos, nanos) <= spanNanos;
     }
 
+    /** Returns the start of the period that the statistics of a window cover. */
+    long beginNanos(TimeWindow window) {
+        return Math.max(
+                window.beginNanos(nanos), observations.tracker().coverage().fromNanos(nanos));
+    }
+
     /**
      * Returns whether this problem is already being reported as a warning or as critical.
      *
@@ -103,83 +108,68 @@ final class CheckRound {
     /** Reports a finding as the cause of all waiting for its keys. */
     void reportCause(Symptom symptom) {
         report(symptom);
-        symptom.keys().forEach(key -> causes.putIfAbsent(key, symptom));
+        symptom.keys().forEach(key -> claims.claim(key, symptom));
     }
 
     /** Reports some holds as the cause of all waiting behind them, with what that waiting has cost. */
     void reportHolds(Symptom symptom, List<BlockedGrant> roots) {
-        List<BlockedGrant> behind = symptom.isWarning() ? behind(roots) : List.of();
+        List<Key> behind = symptom.isWarning() ? tree().keysBehind(BlockedGrant.keysOf(roots)) : List.of();
         reportCause(symptom.keys(BlockedGrant.keysOf(roots))
-                .keys(BlockedGrant.keysOf(behind))
+                .keys(behind)
                 .count("blockedClients", 0)
                 .count("waiting", 0)
-                .withImpact(Impact.of(roots, behind, this)));
+                .withImpact(
+                        Impact.momentAt(BlockedGrant.keysOf(roots), behind, this),
+                        roots.stream()
+                                .map(BlockedGrant::hold)
+                                .collect(Collectors.toMap(
+                                        hold -> hold, hold -> Impact.of(tree().costOf(hold)), Impact::max))));
     }
 
     /**
-     * Reports the cause of the harm of whole patterns, with what the harm has cost.
+     * Reports the cause of the harm of some keys or patterns, with what the harm has cost.
      *
-     * @param explains selects the running holds that are part of this cause; any other may be a second problem
+     * @param sources the cuts whose holds cause the harm
+     * @param explains selects the running holds of the sources that are part of this cause; any other may be a second problem
      */
-    void reportPatterns(Symptom symptom, Collection<PatternAccount> accounts, Predicate<BlockedGrant> explains) {
-        accounts.forEach(account -> patternCauses.putIfAbsent(account, symptom));
-        List<BlockedGrant> roots = blockedGrants()
-                .filter(grant -> accounts.contains(account().of(grant.hold().pattern())))
+    void reportHarm(
+            Symptom symptom,
+            List<? extends Cut> victims,
+            List<? extends Cut> sources,
+            Predicate<BlockedGrant> explains) {
+        Set<Cut> all = new LinkedHashSet<>(victims);
+        all.addAll(sources);
+        all.forEach(cut -> claims.claim(cut, symptom));
+        List<Key> roots = blockedGrants()
+                .filter(grant -> sources.contains(grant.hold().pattern())
+                        || sources.contains(account().cutOf(grant.key())))
                 .filter(explains)
+                .map(BlockedGrant::key)
                 .toList();
-        Stream.concat(roots.stream(), behind(roots).stream())
-                .forEach(grant -> causes.putIfAbsent(grant.key(), symptom));
-        symptom.aboutPatterns(
-                accounts.stream().map(account -> account.activity().pattern()).toList());
-        report(symptom.withImpact(impactOf(symptom, accounts.stream().map(PatternAccount::ledger))));
+        Stream.concat(roots.stream(), tree().keysBehind(roots).stream()).forEach(key -> claims.claim(key, symptom));
+        List<Ledger> ledgers = victims.stream().map(Cut::ledger).toList();
+        report(symptom.explaining(all).withImpact(ledgers, nanos).chart(() -> harmChart(ledgers)));
     }
 
-    /** Returns what these ledgers have booked since a finding began. */
-    Impact impactOf(Symptom symptom, Stream<Ledger> ledgers) {
-        long sinceNanos = tracker.beganNanos(symptom);
-        return ledgers.map(ledger -> Impact.of(ledger.since(sinceNanos, nanos))).reduce(Impact.NONE, Impact::plus);
+    /** Ends the round. A hold that a warning blames by name is no part of the wider trouble of its pattern. */
+    void finish() {
+        Map<ChargedHold, Impact> blamed = new HashMap<>();
+        symptoms.stream().filter(Symptom::isWarning).forEach(symptom -> blamed.putAll(symptom.holds()));
+        symptoms.stream()
+                .filter(symptom -> symptom.holds().isEmpty())
+                .forEach(symptom -> symptom.leaveOut(blamed, this::keysOrPatterns));
     }
 
-    /** Returns the holds that cannot end because their clients wait for these, directly or through others. */
-    private List<BlockedGrant> behind(List<BlockedGrant> roots) {
-        List<BlockedGrant> all = new ArrayList<>(roots);
-        Set<Key> reached = new HashSet<>(BlockedGrant.keysOf(roots));
-        Set<Client> visited = new HashSet<>();
-        for (int next = 0; next < all.size(); next++) {
-            startsByClient(observations
-                            .tracker()
-                            .queues()
-                            .of(new Subject.OfKey(all.get(next).key()))
-                            .stream())
-                    .forEach((client, starts) -> {
-                        if (visited.add(client)) {
-                            blockedBy(client).stream()
-                                    .filter(grant -> grant.isHeldUpBy(starts) && reached.add(grant.key()))
-                                    .forEachOrdered(all::add);
-                        }
-                    });
+    WaitTree tree() {
+        if (tree == null) {
+            tree = account().waitTree(nanos);
         }
-        return all.subList(roots.size(), all.size());
+        return tree;
     }
 
-    /** Returns whether a hold goes on because its holder waits for a key of another client. */
+    /** Returns whether the waiting for a hold is charged to another hold, for which its holder waits. */
     boolean isVictim(BlockedGrant grant) {
-        if (waitsForOthers == null) {
-            waitsForOthers = startsByClient(
-                    observations.tracker().queues().all().stream().filter(wait -> account()
-                            .chargedHoldOf(wait.queued().keys().getFirst())
-                            .filter(hold -> !hold.client().equals(wait.client()) && !hold.isWaitingNormal())
-                            .isPresent()));
-        }
-        NavigableSet<Long> starts = waitsForOthers.get(grant.client());
-        return starts != null && !grant.isHolderGone() && grant.isHeldUpBy(starts);
-    }
-
-    private static Map<Client, NavigableSet<Long>> startsByClient(Stream<Wait> waits) {
-        return waits.collect(Collectors.groupingBy(
-                Wait::client,
-                LinkedHashMap::new,
-                Collectors.mapping(Wait::sinceNanos, Collectors.toCollection(TreeSet::new))));
+        return !grant.isHolderGone() && tree().isHeldUp(grant.key());
     }
 
     /** Returns what the table of names says about a key. */
@@ -191,15 +181,15 @@ final class CheckRound {
         return observations.account();
     }
 
-    /** Returns the patterns for whose harm no check has reported a cause yet. */
-    List<PatternAccount> unexplainedPatterns() {
-        return account().patterns().stream()
-                .filter(account -> !patternCauses.containsKey(account))
-                .toList();
+    Claims claims() {
+        return claims;
     }
 
-    Optional<Symptom> causeOf(PatternAccount account) {
-        return Optional.ofNullable(patternCauses.get(account));
+    /** Returns the harmed keys and patterns for whose harm no check has reported a cause yet. */
+    List<Cut> unexplainedHarm() {
+        return account().harmed().stream()
+                .filter(cut -> claims.ofCut(cut).isEmpty())
+                .toList();
     }
 
     /** Returns the grants that block other clients and that no check has explained yet. */
@@ -212,11 +202,7 @@ final class CheckRound {
      * the checks.
      */
     Optional<Symptom> causeAt(Key key) {
-        return Optional.ofNullable(causes.get(key));
-    }
-
-    Set<Key> explainedKeys() {
-        return causes.keySet();
+        return claims.ofKey(key);
     }
 
     List<Symptom> symptoms() {
@@ -231,7 +217,7 @@ final class CheckRound {
     /** Returns this client's grants that block other clients and that no check has explained yet, oldest first. */
     List<BlockedGrant> blockedBy(Client client) {
         return blocked().getOrDefault(client, List.of()).stream()
-                .filter(grant -> !causes.containsKey(grant.key()))
+                .filter(grant -> claims.ofKey(grant.key()).isEmpty())
                 .toList();
     }
 
@@ -259,7 +245,7 @@ final class CheckRound {
                 key,
                 holder,
                 hold,
-                nanos - holder.grantedNanos(),
+                nanos,
                 key.waiters() > 0 ? nanos : hold.demand().lastNanos()));
     }
 
@@ -293,7 +279,7 @@ final class CheckRound {
     }
 
     Series queue(Key key) {
-        return observations.queues().queue(key, observations.tracker().openWaits(), nanos);
+        return account().keys().queueOf(key, nanos);
     }
 
     /**
@@ -311,30 +297,39 @@ final class CheckRound {
                 EvidenceChart.Metric.REFUSALS,
                 keys.stream()
                         .limit(MAX_KEYS_IN_A_CHART)
-                        .flatMap(key -> observations.blockages().of(key).stream())
-                        .map(blockage -> blockage.refusals(nanos))
+                        .flatMap(key -> account().keys().of(key).stream())
+                        .map(own -> own.fullestLedger().rates(Tally::refusals, TimeWindow.FIVE_MINUTES, nanos))
                         .reduce(Series.NONE, Series::plus));
     }
 
     Activity activity() {
-        return observations.activity().read(observations.tracker().openWaits(), nanos);
+        return Activity.of(account(), List.of(), nanos);
     }
 
     /** Returns a chart of the failures in these ledgers, or else of the waiters, or else of the refused tries. */
     EvidenceChart harmChart(List<Ledger> ledgers) {
-        Series failures = seriesOf(ledgers, slot -> slot.failures() * Check.SECOND);
+        Series failures = ratesOf(ledgers, Tally::failures);
         if (failures.highest() > 0) {
             return new EvidenceChart(EvidenceChart.Metric.REFUSALS, failures);
         }
-        Series waiters = seriesOf(ledgers, slot -> slot.get(Item.WAITED_NANOS));
+        Series waiters = sumOf(
+                ledgers,
+                ledger -> ledger.averages(slot -> slot.get(Item.WAITED_NANOS), TimeWindow.FIVE_MINUTES, nanos));
         return waiters.highest() > 0
                 ? new EvidenceChart(EvidenceChart.Metric.WAITERS, waiters)
                 : new EvidenceChart(
-                        EvidenceChart.Metric.REFUSALS,
-                        seriesOf(ledgers, slot -> slot.get(Item.REFUSED_TRIES) * Check.SECOND));
+                        EvidenceChart.Metric.REFUSALS, ratesOf(ledgers, slot -> slot.get(Item.REFUSED_TRIES)));
     }
 
-    Series seriesOf(List<Ledger> ledgers, ToLongFunction<Tally> sum) {
-        return ledgers.stream().map(ledger -> ledger.series(sum, nanos)).reduce(Series.NONE, Series::plus);
+    EvidenceChart ratesChart(Ledger ledger, Item refusal) {
+        return new EvidenceChart(EvidenceChart.Metric.REFUSALS, ratesOf(List.of(ledger), slot -> slot.get(refusal)));
+    }
+
+    Series ratesOf(List<Ledger> ledgers, ToLongFunction<Tally> count) {
+        return sumOf(ledgers, ledger -> ledger.rates(count, TimeWindow.FIVE_MINUTES, nanos));
+    }
+
+    private Series sumOf(List<Ledger> ledgers, Function<Ledger, Series> series) {
+        return ledgers.stream().map(series).reduce(Series.NONE, Series::plus).completeAt(nanos);
     }
 }

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
@@ -40,8 +41,10 @@ final class ConnectionCuts implements LockListener {
     }
 
     @Override
-    public void queued(ReportedEvent event, Client client) {
-        Drop drop = dropped.remove(new Place(event.keys().getFirst(), client.host()));
+    public void queued(Wait wait) {
+        ReportedEvent event = wait.queued();
+        Drop drop =
+                dropped.remove(new Place(event.keys().getFirst(), wait.client().host()));
         if (drop != null && event.atNanos() - drop.atNanos() <= AT_ONCE_NANOS) {
             survived.put(event.keys().getFirst(), drop);
         }

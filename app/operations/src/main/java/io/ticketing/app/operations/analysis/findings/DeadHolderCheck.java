@@ -1,9 +1,9 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.attribution.ChargedHold;
+import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.BoundedMap;
@@ -43,11 +43,6 @@ final class DeadHolderCheck implements Check {
 
     DeadHolderCheck(ConnectionCuts cuts) {
         this.cuts = cuts;
-    }
-
-    @Override
-    public FindingKind kind() {
-        return FindingKind.DEAD_HOLDER;
     }
 
     @Override
@@ -104,11 +99,11 @@ final class DeadHolderCheck implements Check {
 
     /** A leader that dies right after its election looks like a command, but its predecessors stayed connected. */
     private static boolean isLeader(Key key, CheckRound now) {
-        return now.observations().patterns().usageOf(key).use().equals(Optional.of(KeyUse.LEADER));
+        return now.observations().patterns().usageOf(key).isLeader();
     }
 
     private static boolean isMeantToOutlastHolder(ReportedKey key, CheckRound now) {
-        PatternTracker patterns = now.observations().patterns();
+        PatternAccounts patterns = now.observations().patterns();
         Optional<KeyUse> declared = patterns.declared().of(key.key()).use();
         if (declared.filter(use -> use != KeyUse.JOB).isPresent()) {
             return declared.get() == KeyUse.MARKER;
@@ -130,7 +125,7 @@ final class DeadHolderCheck implements Check {
     }
 
     private static boolean mayBeMarker(Key key, CheckRound now) {
-        PatternTracker patterns = now.observations().patterns();
+        PatternAccounts patterns = now.observations().patterns();
         return patterns.usageOf(key).mayBeMarker(patterns.declared().of(key));
     }
 
@@ -141,7 +136,7 @@ final class DeadHolderCheck implements Check {
         boolean isOverdue =
                 grant.profile().isHoldKnown() && !grant.profile().isMeantToStay() && !grant.isWithinUsualTime();
         return (isOverdue || (!cuts.wasCut(grant) && (isMissed || !mayBeAtWork(grant.state(), now))))
-                && (grant.isWantedNow(now) || now.isActive(kind(), grant.client()))
+                && (grant.isWantedNow(now) || now.isActive(FindingKind.DEAD_HOLDER, grant.client()))
                 && (grant.demand().hasQueued() || grant.hold().usage().hasStandbys() || !mayBeMarker(grant.key(), now));
     }
 
@@ -152,7 +147,7 @@ final class DeadHolderCheck implements Check {
         return !profile.is(KeyUse.LEADER)
                 && profile.isUsual(
                         now.nanos() - holder(key).grantedNanos(),
-                        charged.map(hold -> hold.demand().isHarmless()).orElse(true));
+                        charged.map(ChargedHold::isHarmless).orElse(true));
     }
 
     private void report(Client client, List<ReportedKey> held, KeysByClient.ClientKeys all, CheckRound now) {
@@ -170,7 +165,7 @@ final class DeadHolderCheck implements Check {
                 .max()
                 .orElseThrow();
         Symptom symptom = new Symptom(
-                        kind(),
+                        FindingKind.DEAD_HOLDER,
                         client,
                         harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING,
                         client.disconnectedNanos())
@@ -194,7 +189,8 @@ final class DeadHolderCheck implements Check {
                                 now.observations()
                                         .patterns()
                                         .of(keys.getFirst())
-                                        .held(now.nanos()))
+                                        .held()
+                                        .series(now.nanos()))
                         : now.demandChart(BlockedGrant.keysOf(blocked)));
         if (harmful.isEmpty()) {
             symptom.addSentence(

@@ -1,14 +1,16 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Item;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitCycle;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraphBuilder;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitLink;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
@@ -45,7 +47,18 @@ final class DeadlockCheck implements Check {
      */
     private static final long RETRY_NANOS = 3 * SECOND;
 
+    /** A certain cycle that returns within this time is the same deadlock, and need not last to be reported. */
     private static final long RECURRENCE_NANOS = 60 * SECOND;
+
+    /** An expiry within this time shows that holders forget releases, which explains a cycle without a deadlock. */
+    private static final long FORGETFUL_NANOS = 60 * SECOND;
+
+    /** A request this soon after a grant may be nested in that hold, however short the usual holds are. */
+    private static final long NESTED_NANOS = 2 * SECOND;
+
+    /** A hold that was this many long holds old before the cycle closed was stuck for another reason. */
+    private static final int LONG_HOLDS = 3;
+
     private static final int MAX_CYCLES = 1_000;
 
     /** The recently seen cycles of waiting clients, keyed by the fencing tokens of the grants in each cycle. */
@@ -64,11 +77,6 @@ final class DeadlockCheck implements Check {
     }
 
     private record Cycle(List<Key> keys, Proof proof, long closedNanos, long seenNanos) {}
-
-    @Override
-    public FindingKind kind() {
-        return FindingKind.DEADLOCK;
-    }
 
     @Override
     public void examine(CheckRound now) {
@@ -122,6 +130,9 @@ final class DeadlockCheck implements Check {
                     .map(link -> Objects.requireNonNull(grants.get(link.key())))
                     .toList();
             List<Wait> waits = cycle.links().stream().map(WaitLink::request).toList();
+            if (isRetry(members, waits, now)) {
+                continue;
+            }
             if (!isByHost) {
                 note(members, waits, cycle.certain() ? Proof.SAME_OWNERS : Proof.SAME_CLIENTS, now);
             } else if (cycle.links().stream()
@@ -163,7 +174,7 @@ final class DeadlockCheck implements Check {
             return afterNanos >= 0
                     && afterNanos
                             <= Math.max(
-                                    2 * SECOND,
+                                    NESTED_NANOS,
                                     own.get(each)
                                             .profile()
                                             .typicalHold()
@@ -190,6 +201,18 @@ final class DeadlockCheck implements Check {
                         keys, Collections.min(List.of(first.proof(), proof)), first.closedNanos(), again.seenNanos()));
     }
 
+    /**
+     * A new leader takes the connection of a retry, or of a forked sibling, for that of an earlier grant with the same
+     * owner. That holder then seems to wait for itself.
+     */
+    private boolean isRetry(List<BlockedGrant> members, List<Wait> waits, CheckRound now) {
+        ObservedHolder holder = members.getFirst().holder();
+        return members.size() == 1
+                && waits.getFirst().owner() == holder.owner()
+                && now.observations().tracker().coverage().hasOutage(holder.grantedNanos(), now.nanos())
+                && !cycles.containsKey(tokensOf(members));
+    }
+
     private static Set<Long> tokensOf(List<BlockedGrant> grants) {
         return grants.stream().map(grant -> grant.holder().fencingToken()).collect(Collectors.toSet());
     }
@@ -209,10 +232,12 @@ final class DeadlockCheck implements Check {
             return lastedNanos >= CERTAIN_CYCLE_NANOS;
         }
         // A cycle that has just broken, for example by a crash, may continue a finding but not start one.
-        boolean stands = cycle.seenNanos() == now.nanos() || now.isActive(kind(), Set.copyOf(cycle.keys()));
+        boolean stands =
+                cycle.seenNanos() == now.nanos() || now.isActive(FindingKind.DEADLOCK, Set.copyOf(cycle.keys()));
         return stands
                 && lastedNanos >= UNCERTAIN_CYCLE_NANOS
-                && members.stream().noneMatch(BlockedGrant::isWithinUsualTime);
+                && members.stream().noneMatch(BlockedGrant::isWithinUsualTime)
+                && (members.size() > 1 || !members.getFirst().isTolerated());
     }
 
     /**
@@ -225,16 +250,16 @@ final class DeadlockCheck implements Check {
                 .max()
                 .orElseThrow();
         return members.stream()
-                .allMatch(grant -> now.account()
-                                        .of(grant.hold().pattern())
+                .allMatch(grant -> grant.hold()
+                                        .pattern()
                                         .ledger()
-                                        .since(now.nanos() - RECURRENCE_NANOS, now.nanos())
+                                        .since(now.nanos() - FORGETFUL_NANOS, now.nanos())
                                         .get(Item.EXPIRIES)
                                 == 0
                         && grant.profile()
                                 .typicalHold()
                                 .filter(usual -> usual.isExceeded(
-                                        3, closedNanos - grant.holder().grantedNanos() - SECOND))
+                                        LONG_HOLDS, closedNanos - grant.holder().grantedNanos() - SECOND))
                                 .isEmpty());
     }
 
@@ -243,7 +268,7 @@ final class DeadlockCheck implements Check {
         return clientsOf(members).size() > 1
                 && members.stream()
                         .allMatch(grant -> grant.mayLead()
-                                && grant.demand().isHarmless()
+                                && grant.hold().isHarmless()
                                 && grant.client().openWaits() > 1
                                 && waitsOfHolder(grant, now).isEmpty());
     }
@@ -274,13 +299,14 @@ final class DeadlockCheck implements Check {
     }
 
     private void report(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
-        members.forEach(grant -> grant.hold().noteDeadlock());
+
         reportedNanos.put(Set.copyOf(cycle.keys()), now.nanos());
         List<Client> clients = clientsOf(members);
         // Suggest releasing the newest grant, because its holder loses the least work.
         BlockedGrant youngest = Collections.max(
                 members, Comparator.comparingLong(grant -> grant.holder().grantedNanos()));
-        Symptom symptom = new Symptom(kind(), Set.copyOf(cycle.keys()), Severity.WARNING, cycle.closedNanos())
+        Symptom symptom = new Symptom(
+                        FindingKind.DEADLOCK, Set.copyOf(cycle.keys()), Severity.WARNING, cycle.closedNanos())
                 .withSubject(cycle.keys().getFirst())
                 .keys(cycle.keys())
                 .clients(clients)
@@ -289,11 +315,13 @@ final class DeadlockCheck implements Check {
                 .seconds("lastedSeconds", now.nanos() - cycle.closedNanos())
                 .withAdvice(
                         new NextStep.Release(List.of(youngest.state())),
-                        clients.size() > 1 || members.size() > 1 ? "deadlock.advice" : "deadlock.advice.own",
+                        members.size() > 1 ? "deadlock.advice" : "deadlock.advice.own",
                         youngest.key())
                 .chart(() -> now.demandChart(cycle.keys()));
         if (clients.size() > 1) {
-            symptom.addSentence("deadlock.cycle", clients.size(), cycle.keys());
+            List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
+            symptom.addSentence("deadlock.cycle", clients.size(), cycle.keys())
+                    .addSentence("deadlock.hosts", hosts, hosts.size());
         } else {
             symptom.addSentence("deadlock.own", clients.getFirst().snapshot(), cycle.keys());
         }
@@ -311,14 +339,5 @@ final class DeadlockCheck implements Check {
             }
         }
         now.reportHolds(symptom, members);
-    }
-
-    /**
-     * Keeps a deadlock active for two seconds after it was last seen. Clients that time out often deadlock again at
-     * once, and that is still the same problem.
-     */
-    @Override
-    public long lingerNanos() {
-        return 2 * SECOND;
     }
 }

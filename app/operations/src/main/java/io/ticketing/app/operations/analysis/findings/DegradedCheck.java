@@ -1,66 +1,61 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Harm;
-import io.ticketing.app.operations.analysis.account.HarmDetector;
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.account.Ledger;
-import io.ticketing.app.operations.analysis.account.RefusedTries;
-import io.ticketing.app.operations.analysis.account.Tally;
-import io.ticketing.app.operations.analysis.attribution.Charges;
-import io.ticketing.app.operations.analysis.attribution.HoldRecord;
-import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
-import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.HarmDetector;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.ledger.RefusedTries;
+import io.ticketing.app.operations.analysis.ledger.Tally;
+import io.ticketing.app.operations.analysis.ledger.TrafficChange;
+import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports large and lasting harm that no other check has explained, so that such harm is never green. It runs last. */
 final class DegradedCheck implements Check {
     private static final long RECENT_NANOS = 30 * SECOND;
 
-    /** Findings about single keys explain a pattern's harm if those keys bear this share of it. */
+    /** Findings about single keys explain a cut's harm if the holds of those keys bear this share of it. */
     private static final double EXPLAINING_SHARE = 1 / 3.0;
-
-    private static final double OUTSTANDING_SHARE = 0.6;
 
     /** Among many clients, one is always the unluckiest, so a single client must fail more often than a pattern. */
     private static final double CLIENT_FAILURE_SHARE = 0.2;
 
+    private static final int MAX_REMEMBERED = 2_000;
+
+    /** When a warning last explained the harm of each cut. The harm up to then stays explained. */
+    private final Map<Cut, Long> explainedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
+
     private long anyExplainedNanos = Long.MIN_VALUE;
 
     private record Case<T>(T of, Harm harm) {
-        long weight() {
-            return harm.recent().get(Item.WAITED_NANOS) + harm.recent().failures() * SECOND;
+        long lostNanos() {
+            return harm.recent().lostNanos();
         }
-    }
-
-    @Override
-    public FindingKind kind() {
-        return FindingKind.DEGRADED;
-    }
-
-    @Override
-    public long lingerNanos() {
-        return 15 * SECOND;
     }
 
     @Override
     public void examine(CheckRound now) {
         noteExplained(now);
-        List<Case<PatternAccount>> cases = now.unexplainedPatterns().stream()
-                .flatMap(
-                        account -> account
-                                .unexplainedHarm(now.nanos())
-                                .filter(Harm::isLarge)
-                                .map(harm -> new Case<>(account, harm))
-                                .stream())
-                .sorted(Comparator.comparingLong(each -> -each.weight()))
+        List<Case<Cut>> cases = now.unexplainedHarm().stream()
+                .flatMap(cut -> cut
+                        .harmSince(explainedNanos.getOrDefault(cut, Long.MIN_VALUE), now.nanos())
+                        .filter(Harm::isLarge)
+                        .map(harm -> new Case<>(cut, harm))
+                        .stream())
+                .sorted(Comparator.comparingLong(each -> -each.lostNanos()))
                 .toList();
         if (cases.isEmpty()) {
             examineClients(now);
@@ -83,63 +78,95 @@ final class DegradedCheck implements Check {
         Set<Key> keys =
                 warnings.stream().flatMap(symptom -> symptom.keys().stream()).collect(Collectors.toSet());
         boolean isAtLimit = warnings.stream().anyMatch(symptom -> symptom.kind() == FindingKind.CAPACITY);
-        for (PatternAccount account : now.account().patterns()) {
-            Tally recent = account.ledger().since(now.nanos() - RECENT_NANOS, now.nanos());
-            if (now.causeOf(account).isPresent()
-                    || now.isActive(
-                            FindingKind.LEASE_OVERRUN, account.activity().pattern())
-                    || (isAtLimit && recent.get(Item.BUSY) > recent.get(Item.TIMEOUTS))
-                    || (recent.get(Item.WAITED_NANOS) + recent.get(Item.REFUSED_TRIES) > 0
-                            && account.chargesSince(now.nanos() - RECENT_NANOS)
-                                            .shareOf(hold -> keys.contains(hold.key()))
-                                    >= EXPLAINING_SHARE)) {
-                now.account().markExplained(account, now.nanos() - RECENT_NANOS / 2, now.nanos());
-            }
-        }
+        Stream.<Cut>concat(now.account().patterns().all().stream(), now.account().keys().judged().stream())
+                .filter(cut -> isExplained(cut, keys, isAtLimit, now))
+                .forEach(cut -> explainedNanos.put(cut, now.nanos()));
     }
 
-    private void report(List<Case<PatternAccount>> cases, CheckRound now) {
-        PatternActivity worst = cases.getFirst().of().activity();
+    private static boolean isExplained(Cut cut, Set<Key> blamed, boolean isAtLimit, CheckRound now) {
+        long fromNanos = now.nanos() - RECENT_NANOS;
+        Tally recent = cut.ledger().since(fromNanos, now.nanos());
+        return now.claims().ofCut(cut).isPresent()
+                || now.isActive(FindingKind.LEASE_OVERRUN, cut.patternAccount().pattern())
+                || (isAtLimit && recent.get(Item.BUSY) > recent.get(Item.TIMEOUTS))
+                || (recent.get(Item.WAITED_NANOS) + recent.get(Item.REFUSED_TRIES) > 0
+                        && cut.chargesSince(fromNanos).shareOf(hold -> blamed.contains(hold.key()))
+                                >= EXPLAINING_SHARE);
+    }
+
+    private void report(List<Case<Cut>> cases, CheckRound now) {
+        Cut worst = cases.getFirst().of();
         Harm harm = cases.getFirst().harm();
-        Charges charges = cases.getFirst().of().chargesSince(harm.sinceNanos());
-        List<Client> clients = worst.clientsSince(harm.sinceNanos()).toList();
+        Charges charges = worst.chargesSince(harm.sinceNanos());
+        List<Client> clients =
+                worst.patternAccount().clientsSince(harm.sinceNanos()).toList();
         Symptom symptom = symptom(
                         harm, cases.stream().map(each -> each.of().ledger()).toList(), now)
-                .withSubject(worst.subject())
-                .allKeysOf(worst.pattern())
-                .keys(charges.keys())
+                .about(worst)
+                .keys(cases.stream()
+                        .flatMap(each -> each.of().chargesSince(each.harm().sinceNanos()).keys().stream())
+                        .toList())
                 .clients(clients)
-                .withAdvice(new NextStep.ShowPattern(worst.pattern()), "degraded.advice");
+                .withAdvice(NextStep.lookAt(worst), "degraded.advice");
         describe(symptom, harm, worst.subject());
+        worst.patternAccount()
+                .trafficChange()
+                .filter(change -> !change.hasStopped())
+                .ifPresent(change -> {
+                    Tally recent = TrafficChange.recent(worst.patternAccount().ledger(), now.nanos());
+                    symptom.addSentence(
+                            "traffic.multiplied",
+                            worst.patternAccount().subject(),
+                            Math.round(10 * change.usualPerSecond()) / 10.0,
+                            Math.round(recent.perSecond(recent.requests())));
+                });
         if (cases.size() > 1) {
             symptom.addSentence(
                     "degraded.also",
-                    cases.stream()
-                            .skip(1)
-                            .map(each -> each.of().activity().subject())
-                            .toList());
+                    cases.stream().skip(1).map(each -> each.of().subject()).toList());
         }
         if (!charges.holds().isEmpty()) {
             symptom.seconds("holdSeconds", HoldRecord.medianNanos(charges.holds()));
-            sayWhatStandsOut(symptom, charges, worst.subject() instanceof KeyPattern, clients.size() > 1);
+            sayWhatStandsOut(symptom, worst, charges, clients.size() > 1);
         }
         now.report(symptom);
     }
 
-    private static void sayWhatStandsOut(Symptom symptom, Charges charges, boolean hasKeys, boolean hasClients) {
+    /** Names the narrowest of host, key and pattern that bears most of the charges. */
+    private static void sayWhatStandsOut(Symptom symptom, Cut victim, Charges charges, boolean hasClients) {
         Charges.Share<Key> key = charges.by(HoldRecord::key).getFirst();
+        Charges.Share<String> host = charges.by(hold -> hold.client().host()).getFirst();
         Charges.Share<Client> client = charges.by(HoldRecord::client).getFirst();
-        if (hasClients && client.share() >= OUTSTANDING_SHARE) {
-            symptom.addSentence("degraded.holder", client.of().snapshot(), FindingMessage.share(client.share()));
-        } else if (hasKeys && key.share() >= OUTSTANDING_SHARE) {
+        Charges.Share<PatternAccount> pattern = charges.by(HoldRecord::pattern).getFirst();
+        boolean hasHosts = victim.patternAccount()
+                .clientsSince(symptom.sinceNanos())
+                .anyMatch(each -> !each.host().equals(host.of()));
+        double ofHolder = hasHosts && !host.of().isEmpty() ? host.share() : client.share();
+        if (hasClients && ofHolder >= Charges.MOST) {
+            Client holder = charges.where(hold -> hold.client().host().equals(host.of()))
+                    .clients()
+                    .getFirst();
+            symptom.addSentence("degraded.holder", holder.snapshot(), FindingMessage.share(ofHolder));
+        } else if (!key.of().equals(victim.subject()) && key.share() >= Charges.MOST) {
             symptom.addSentence("degraded.key", key.of(), FindingMessage.share(key.share()));
-        } else if (hasKeys && hasClients && Math.max(key.share(), client.share()) < 0.5) {
+        } else if (!pattern.of().equals(victim.patternAccount()) && pattern.share() >= Charges.MOST) {
+            symptom.addSentence("degraded.key", pattern.of().subject(), FindingMessage.share(pattern.share()));
+        } else if (hasClients && Math.max(key.share(), ofHolder) < 0.5) {
             symptom.addSentence("degraded.spread");
         }
     }
 
-    /** Adds the figures of a pattern's harm to a finding. */
-    static void describe(Symptom symptom, Harm harm, Object subject) {
+    /** Adds to a finding about the holds of a source who suffers from them, and how if requests fail. */
+    static void describeVictim(Symptom symptom, Cut victim, Cut source) {
+        if (!victim.equals(source)) {
+            symptom.addSentence("nested", victim.subject());
+        }
+        victim.harm()
+                .filter(harm -> harm.level() == Harm.Level.FAILURES || harm.level() == Harm.Level.REFUSALS)
+                .ifPresent(harm -> describe(symptom, harm, victim.subject()));
+    }
+
+    private static void describe(Symptom symptom, Harm harm, Object subject) {
         Tally recent = harm.recent();
         if (harm.level() == Harm.Level.FAILURES) {
             symptom.addSentence(
@@ -175,10 +202,10 @@ final class DegradedCheck implements Check {
                             FindingMessage.share(ofAll.get().recent().failureShare())));
             return;
         }
-        now.account().clients().all().entrySet().stream()
-                .flatMap(client -> failuresIn(client.getValue(), now).map(harm -> new Case<>(client, harm)).stream())
+        now.account().hosts().all().entrySet().stream()
+                .flatMap(host -> failuresIn(host.getValue(), now).map(harm -> new Case<>(host, harm)).stream())
                 .filter(each -> each.harm().recent().failureShare() >= CLIENT_FAILURE_SHARE)
-                .max(Comparator.comparingLong(Case::weight))
+                .max(Comparator.comparingLong(Case::lostNanos))
                 .ifPresent(worst -> now.report(symptom(
                                 worst.harm(), List.of(worst.of().getValue()), now)
                         .withSubject(worst.of().getKey())
@@ -194,11 +221,10 @@ final class DegradedCheck implements Check {
     }
 
     private Symptom symptom(Harm harm, List<Ledger> ledgers, CheckRound now) {
-        Symptom symptom = new Symptom(kind(), "", Severity.WARNING, harm.sinceNanos())
-                .withIntensity(harm.recent().onAverage(Item.WAITED_NANOS)
-                        + harm.recent().perSecond(harm.recent().failures()))
+        Symptom symptom = new Symptom(FindingKind.DEGRADED, "", Severity.WARNING, harm.sinceNanos())
+                .withIntensity(harm.recent().perSecond(harm.recent().lostNanos()))
                 .withAdvice(new NextStep.ShowEvents(), "degraded.advice")
                 .chart(() -> now.harmChart(ledgers));
-        return symptom.withImpact(now.impactOf(symptom, ledgers.stream()));
+        return symptom.withImpact(ledgers, now.nanos());
     }
 }

@@ -1,6 +1,12 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The findings detected on a server at one instant and in the preceding hour. Instances are immutable.
@@ -32,7 +38,40 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
                         scope.events(),
                         false,
                         scope.startedNanos(),
-                        scope.served()));
+                        scope.served(),
+                        scope.blindSpots()));
+    }
+
+    /**
+     * Returns the most important active finding about a key or a pattern, or the one that blames a host. Among equally
+     * severe findings about a key, one that names it comes before one about its whole pattern.
+     */
+    public Optional<Finding> about(Subject subject) {
+        return switch (subject) {
+            case Subject.OfKey(Key key) ->
+                active.stream()
+                        .filter(finding -> finding.concerns(key))
+                        .min(Comparator.comparing(Finding::severity)
+                                .thenComparing(finding -> !finding.keys().contains(key)));
+            case Subject.OfPattern(KeyPattern pattern) ->
+                active.stream().filter(finding -> finding.concerns(pattern)).findFirst();
+            case Subject.OfAddress host ->
+                active.stream().filter(finding -> finding.blames(host)).findFirst();
+            case Subject.OfOwner _, Subject.OfConnection _ -> Optional.empty();
+        };
+    }
+
+    /**
+     * Returns the finding about a key, unless it blames other clients than this holder. A healthy client that takes its
+     * turn between those of a slow one has no finding.
+     */
+    public Optional<Finding> aboutHolder(ClientSnapshot holder, Key key) {
+        return about(new Subject.OfKey(key))
+                .filter(finding -> !finding.kind().blamesItsClients()
+                        || finding.clients().size() == Symptom.MAX_CLIENTS
+                        || finding.clients().stream()
+                                .anyMatch(blamed -> blamed.number() == holder.number()
+                                        || blamed.host().equals(holder.host())));
     }
 
     /** Returns whether any current problem has the severity warning or critical. */

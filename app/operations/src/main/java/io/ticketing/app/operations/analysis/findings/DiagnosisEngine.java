@@ -1,10 +1,12 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,40 +25,49 @@ public final class DiagnosisEngine {
 
     private final Observations observations;
     private final AnsweringNodes nodes = new AnsweringNodes();
-    private final EpisodeTracker tracker = new EpisodeTracker();
-    private final List<Check> checks;
+    private final EpisodeTracker tracker;
+    private final Claims claims = new Claims();
+    private final List<Step> steps;
     private DiagnosisScope scope = DiagnosisScope.NONE;
     private long dueNanos = Long.MIN_VALUE;
+    private long examinedNanos = Long.MIN_VALUE;
     private @Nullable Diagnosis diagnosis;
+
+    private record Step(FindingKind kind, Check check) {}
 
     /** Creates the checks and subscribes them to the waits, grants and releases that are observed. */
     public DiagnosisEngine(Observations observations, NodeAbsences absences) {
         this.observations = observations;
-        // The order matters: a check for a cause runs before the checks that would report its effects.
-        this.checks = List.of(
-                new UnreachableCheck(absences, nodes),
-                new NoLeaderCheck(absences, nodes),
-                new NodeDownCheck(absences, nodes),
-                new ReplicasDifferCheck(),
-                new RestartCheck(observations),
-                new OwnLockCheck(),
-                new OrphanedGrantCheck(observations.tracker()),
-                new ShortDeadlocksCheck(observations.tracker().listen(new BrokenCycles(observations))),
-                new UnreleasedLocksCheck(),
-                new DeadlockCheck(),
-                new DeadHolderCheck(observations.tracker().listen(new ConnectionCuts())),
-                new SlowClientCheck(),
-                new SlowdownCheck(),
-                new HangingHolderCheck(),
-                new LeaseOverrunCheck(observations.patterns()),
-                new LeakCheck(),
-                new CapacityCheck(observations.tracker()),
-                new RefusedConnectionsCheck(),
-                new HotKeyCheck(),
-                new StarvationCheck(),
-                new TrafficChangeCheck(),
-                new DegradedCheck());
-        checks.forEach(observations.tracker()::listen);
+        this.tracker = new EpisodeTracker(observations.tracker().listen(new HoldEndings(observations.tracker())));
+        // The narrowest cause comes first, and claims its harm before a wider one can.
+        this.steps = List.of(
+                new Step(FindingKind.UNREACHABLE, new UnreachableCheck(absences, nodes)),
+                new Step(FindingKind.NO_LEADER, new NoLeaderCheck(absences, nodes)),
+                new Step(FindingKind.NODE_DOWN, new NodeDownCheck(absences, nodes)),
+                new Step(FindingKind.REPLICAS_DIFFER, new ReplicasDifferCheck()),
+                new Step(FindingKind.RESTART, new RestartCheck(observations)),
+                new Step(FindingKind.OWN_LOCK, new OwnLockCheck()),
+                new Step(FindingKind.ORPHANED_GRANT, new OrphanedGrantCheck(observations.tracker())),
+                new Step(
+                        FindingKind.DEADLOCK,
+                        new ShortDeadlocksCheck(observations.tracker().listen(new BrokenCycles(observations)))),
+                new Step(FindingKind.UNRELEASED_LOCKS, new UnreleasedLocksCheck()),
+                new Step(FindingKind.DEADLOCK, new DeadlockCheck()),
+                new Step(
+                        FindingKind.DEAD_HOLDER,
+                        new DeadHolderCheck(observations.tracker().listen(new ConnectionCuts()))),
+                new Step(FindingKind.SLOW_CLIENT, new SlowClientCheck()),
+                new Step(FindingKind.SLOWDOWN, new SlowdownCheck()),
+                new Step(FindingKind.HANGING_HOLDER, new HangingHolderCheck()),
+                new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(observations.patterns())),
+                new Step(FindingKind.LEAK, new LeakCheck(observations)),
+                new Step(FindingKind.CAPACITY, new CapacityCheck(observations.tracker())),
+                new Step(FindingKind.REFUSED_CONNECTIONS, new RefusedConnectionsCheck()),
+                new Step(FindingKind.HOT_KEY, new HotKeyCheck()),
+                new Step(FindingKind.STARVATION, new StarvationCheck()),
+                new Step(FindingKind.TRAFFIC_CHANGE, new TrafficChangeCheck()),
+                new Step(FindingKind.DEGRADED, new DegradedCheck()));
+        steps.forEach(step -> observations.tracker().listen(step.check()));
     }
 
     /**
@@ -68,7 +79,7 @@ public final class DiagnosisEngine {
         DiagnosisScope.ObservationState sight = observationState(state, nowNanos);
         if (nowNanos >= dueNanos || sight != scope.observationState() || isLoadingHistory != scope.isLoadingHistory()) {
             examine(state, sight == DiagnosisScope.ObservationState.LIVE, nowNanos);
-            // The scope includes the refused connections that the checks have just booked.
+
             scope = scope(sight, state, isLoadingHistory, nowNanos);
         }
     }
@@ -78,26 +89,36 @@ public final class DiagnosisEngine {
         dueNanos = Long.MIN_VALUE;
     }
 
-    private void examine(ConsoleState state, boolean seesKeys, long nowNanos) {
-        if (seesKeys) {
-            observations.patterns().update(nowNanos);
-            observations.account().update(nowNanos);
-            observations.blockages().evictIdle(nowNanos);
+    /** Like {@link #makeDue}, unless the checks have already run at this very instant. */
+    public void makeDueUnlessRunAt(long nowNanos) {
+        if (examinedNanos != nowNanos) {
+            makeDue();
         }
-        CheckRound now = new CheckRound(observations, state, tracker, nowNanos);
-        List<Check> possible = checks.stream()
-                .filter(check -> seesKeys || !check.needsKeys())
-                .filter(check -> check.worksThroughRelay() || !state.nodes().isRelay())
-                .toList();
-        possible.forEach(check -> check.examine(now));
+    }
+
+    private void examine(ConsoleState state, boolean seesKeys, long nowNanos) {
+        examinedNanos = nowNanos;
+        Account account = observations.account();
+        account.bookRefusedConnections(state.nodes());
+        account.bookUntil(nowNanos);
+        if (seesKeys) {
+            account.judge(nowNanos);
+        }
+        claims.clear(nowNanos);
+        CheckRound now = new CheckRound(observations, state, tracker, claims, nowNanos);
+        Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
+                && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
+        steps.stream().filter(step -> possible.test(step.kind())).forEachOrdered(step -> step.check()
+                .examine(now));
+        now.finish();
         tracker.update(now, possible);
         diagnosis = null;
         int wanted = Math.max(
-                observations.blockages().all().size(),
+                account.chargedHolds().size(),
                 observations.tracker().keys().contended().size());
         dueNanos = nowNanos
                 + Math.clamp(
-                        Math.max(wanted, now.explainedKeys().size()) * NANOS_PER_WANTED_KEY,
+                        Math.max(wanted, claims.claimedKeys()) * NANOS_PER_WANTED_KEY,
                         Check.SECOND,
                         MAX_INTERVAL_NANOS);
     }
@@ -130,7 +151,8 @@ public final class DiagnosisEngine {
                 RestartCheck.inMemoryServerStartNanos(state).stream()
                         .filter(startNanos -> Math.abs(fromNanos - startNanos) < 5 * Check.SECOND)
                         .findFirst(),
-                observations.account().serviceLevel(nowNanos));
+                observations.account().serviceLevel(nowNanos),
+                DiagnosisScope.BlindSpots.of(coverage, nowNanos));
     }
 
     /** Returns the problems found by the latest run of the checks. The same instance is returned until the next run. */

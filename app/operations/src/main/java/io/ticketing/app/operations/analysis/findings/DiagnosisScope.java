@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.account.ServiceLevel;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.OptionalLong;
 
 /**
@@ -15,6 +17,7 @@ import java.util.OptionalLong;
  * @param startedNanos when the server started, if it is a single server that does not persist its locks and nothing
  *     earlier is known
  * @param served how clients were served at the end of the period
+ * @param blindSpots what {@code served} could not count
  */
 public record DiagnosisScope(
         ObservationState observationState,
@@ -24,9 +27,48 @@ public record DiagnosisScope(
         long events,
         boolean isLoadingHistory,
         OptionalLong startedNanos,
-        ServiceLevel served) {
-    static final DiagnosisScope NONE =
-            new DiagnosisScope(ObservationState.NO_SERVER, 0, 0, 0, 0, false, OptionalLong.empty(), ServiceLevel.NONE);
+        ServiceLevel served,
+        BlindSpots blindSpots) {
+    static final DiagnosisScope NONE = new DiagnosisScope(
+            ObservationState.NO_SERVER, 0, 0, 0, 0, false, OptionalLong.empty(), ServiceLevel.NONE, BlindSpots.NONE);
+
+    /** Returns the length of the period, rounded to whole minutes. */
+    public long minutes() {
+        return Math.round((toNanos - fromNanos) / (double) TimeWindow.MINUTE.nanos());
+    }
+
+    /**
+     * The parts of the last five minutes whose requests are not known.
+     *
+     * @param periodNanos the five minutes, or less if observation began later
+     * @param downtimeNanos for how much of the period there was no service, at most
+     * @param takeoverNanos present if the period begins with the end of a downtime whose length is unknown
+     * @param exist whether requests may have failed that were not counted, in a downtime or while nothing was observed
+     */
+    public record BlindSpots(long periodNanos, long downtimeNanos, OptionalLong takeoverNanos, boolean exist) {
+        /** Every request is known. */
+        public static final BlindSpots NONE = new BlindSpots(0, 0, OptionalLong.empty(), false);
+
+        /** The outage before the first observed term ends within this time of the start of observation. */
+        private static final long START_NANOS = 2 * Check.SECOND;
+
+        static BlindSpots of(Coverage coverage, long nowNanos) {
+            long fromNanos = Math.max(coverage.fromNanos(nowNanos), nowNanos - TimeWindow.FIVE_MINUTES.nanos());
+            long downtimeNanos = coverage.downtimeNanos(fromNanos, nowNanos);
+            long settledNanos = Math.min(fromNanos + START_NANOS, nowNanos);
+            OptionalLong takeoverNanos = coverage.firstTakeoverNanos().stream()
+                    .filter(nanos -> nanos >= fromNanos - START_NANOS)
+                    .findAny();
+            return new BlindSpots(
+                    nowNanos - fromNanos,
+                    downtimeNanos,
+                    takeoverNanos,
+                    downtimeNanos > 0
+                            || takeoverNanos.isPresent()
+                            || coverage.hasOutage(settledNanos, nowNanos)
+                            || coverage.observedNanos(settledNanos, nowNanos) < nowNanos - settledNanos);
+        }
+    }
 
     /**
      * Says whether keys and events are currently arriving. Only in the state {@link #LIVE} may the console show that

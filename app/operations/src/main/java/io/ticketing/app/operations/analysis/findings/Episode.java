@@ -5,44 +5,61 @@ import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The course of one finding, through all its occurrences: its present state, its worst moment and its totals. Times are
- * from the local monotonic clock.
+ * The course of one finding: the latest occurrence with its present state and its worst moment, and the times and
+ * totals of the earlier ones. Times are from the local monotonic clock.
  */
 final class Episode {
     private static final int MAX_KEYS_ONCE_ENDED = 500;
 
-    /** From this occurrence on, a finding lasts through its pauses. */
+    /** From this occurrence on, trouble is a habit and not a coincidence, so its finding lasts through its pauses. */
     private static final int HABIT = 3;
 
     /** Trouble that has returned must stay away for this long to count as ended. */
     private static final long DISTRUST_NANOS = 45 * Check.SECOND;
 
+    /** A check may miss trouble for this long before its last figures no longer pass for the present ones. */
+    private static final long FRESH_NANOS = 5 * Check.SECOND;
+
+    /** The event that ends a hold may arrive this long after its key's state has changed. */
+    private static final long LATE_EVENT_NANOS = 10 * Check.SECOND;
+
+    /** The server's clock dates that event, and is only estimated. */
+    private static final long CLOCK_ERROR_NANOS = Check.SECOND / 2;
+
     private final Object identity;
+    private final RunningCosts costs = new RunningCosts();
     private long number;
     private long sinceNanos;
-    private final long beganNanos;
+    private long beganNanos;
     private long seenNanos;
+    private long checkedNanos;
+    private long missedNanos;
     private long longestPauseNanos;
     private int occurrences = 1;
+    private List<Occurrence> earlier = List.of();
     private Finding worst;
     private double worstIntensity;
-    private Impact earlier = Impact.NONE;
-    private Impact current = Impact.NONE;
+    private Impact earlierImpact = Impact.NONE;
+    private Impact impact = Impact.NONE;
     private Optional<Expectation> judgedBy = Optional.empty();
     private boolean isRedeclared;
     private boolean followsOtherTrouble;
     private Optional<EvidenceChart> lastChart = Optional.empty();
+    private List<HoldEndings.Watch> blamed = List.of();
+    private Optional<HoldEndings.Ending> ending = Optional.empty();
+    private Optional<FindingMessage> reason = Optional.empty();
 
     /** What the check reported last, or null between occurrences and after the end. */
     private @Nullable Symptom latest;
@@ -61,9 +78,42 @@ final class Episode {
             worst = symptom.describe();
             worstIntensity = symptom.intensity();
         }
+        Impact added = costs.addedBy(symptom).withMomentOf(symptom.impact());
+        impact = latest == null ? symptom.impact() : impact.plus(added).beyond(Impact.NONE);
         latest = symptom;
-        current = current.max(symptom.impact());
         seenNanos = nowNanos;
+    }
+
+    /** Notes that the check has looked for this trouble, whether or not it has found it. */
+    void checked(long nowNanos) {
+        missedNanos = checkedNanos <= seenNanos ? nowNanos : missedNanos;
+        checkedNanos = nowNanos;
+    }
+
+    /** Watches the holds that the check has just blamed. */
+    void watchHolds(HoldEndings endings, long nowNanos) {
+        if (latest != null && seenNanos == nowNanos) {
+            blamed = latest.holds().keySet().stream().map(endings::watch).toList();
+        }
+    }
+
+    /**
+     * Looks for what ended the last occurrence, and returns whether that has just become known. It is the first end of a
+     * blamed hold before the check missed the trouble. A hold that ends later had ceased to matter.
+     */
+    boolean learnEnding(CheckRound now) {
+        if (blamed.isEmpty()) {
+            return false;
+        }
+        ending = blamed.stream()
+                .flatMap(watch -> watch.ending().stream())
+                .filter(end -> end.atNanos() <= missedNanos + CLOCK_ERROR_NANOS)
+                .min(Comparator.comparingLong(HoldEndings.Ending::atNanos));
+        reason = ending.flatMap(end -> end.reasonIn(now.state()));
+        if (ending.isPresent() || now.nanos() - missedNanos > LATE_EVENT_NANOS) {
+            blamed = List.of();
+        }
+        return ending.isPresent();
     }
 
     /** Notes whether the table of names has changed for this finding since it was last reported. */
@@ -80,21 +130,38 @@ final class Episode {
                 && (identity.equals(symptom.identity()) || worst.subject().equals(symptom.subject()));
     }
 
-    /** Takes the place of an episode that this one repeats. If the trouble never went away, it still counts once. */
+    /** Takes the place of an episode that this one repeats. If the two overlap, the trouble never went away. */
     void succeed(Episode before) {
-        boolean isSameOccurrence = beganNanos <= before.beganNanos + Check.SECOND;
         number = before.number;
         sinceNanos = Math.min(sinceNanos, before.sinceNanos);
-        occurrences = before.occurrences + (isSameOccurrence ? 0 : 1);
         longestPauseNanos = Math.max(before.longestPauseNanos, seenNanos - before.seenNanos);
-        // The totals of an occurrence that reaches back into the previous one include that one.
-        boolean overlaps = isSameOccurrence || beganNanos < before.seenNanos;
-        earlier = overlaps ? before.earlier : before.earlier.plus(before.current);
-        current = overlaps ? current.max(before.current) : current;
+        if (beganNanos > before.seenNanos) {
+            countAfter(before);
+            earlierImpact = before.earlierImpact.plus(before.impact);
+            return;
+        }
+        beganNanos = Math.min(beganNanos, before.beganNanos);
+        occurrences = before.occurrences;
+        earlier = before.earlier;
+        earlierImpact = before.earlierImpact;
+        impact = impact.max(before.impact);
         if (before.worstIntensity > worstIntensity) {
             worst = before.worst;
             worstIntensity = before.worstIntensity;
         }
+    }
+
+    /** Counts and lists the occurrences of another episode as earlier ones. */
+    void countAfter(Episode before) {
+        Occurrence last = new Occurrence(
+                before.beganNanos,
+                before.seenNanos,
+                before.worst.subject(),
+                before.keys().stream().limit(Occurrence.MAX_KEYS).toList());
+        occurrences = before.occurrences + 1;
+        earlier = Stream.concat(Stream.of(last), before.earlier.stream())
+                .limit(Finding.MAX_EARLIER)
+                .toList();
     }
 
     /** Notes whether a host of this warning has had another one before, perhaps of another kind or on another key. */
@@ -110,32 +177,15 @@ final class Episode {
     }
 
     private boolean hasReturned() {
-        return kind().explainsHarm() && (hasRecurred() || followsOtherTrouble);
+        return kind().explainsHarm() && (longestPauseNanos > 0 || followsOtherTrouble);
     }
 
     /** Ends the present occurrence, and lets go of its locks and of most of its keys, which would waste memory. */
     void pause() {
         lastChart = Objects.requireNonNull(latest).buildChart().map(EvidenceChart::withoutLastSlot);
         latest = null;
-        worst = new Finding(
-                number,
-                kind(),
-                severity(),
-                worst.subject(),
-                worst.clients(),
-                Collections.unmodifiableSequencedSet(new LinkedHashSet<>(
-                        worst.keys().stream().limit(MAX_KEYS_ONCE_ENDED).toList())),
-                worst.pattern(),
-                sinceNanos,
-                OptionalLong.empty(),
-                worst.lostNanos(),
-                worst.summary(),
-                worst.advice(),
-                worst.nextStep() instanceof NextStep.Release || worst.nextStep() instanceof NextStep.ReleaseOwn
-                        ? new NextStep.ShowTimeline(worst.keys().getFirst())
-                        : worst.nextStep(),
-                worst.evidence(),
-                Optional.empty());
+        costs.clear();
+        worst = worst.withoutLocks(MAX_KEYS_ONCE_ENDED);
     }
 
     /** Returns for how long after its last occurrence this finding still counts as active. */
@@ -146,64 +196,87 @@ final class Episode {
                 : Math.clamp(longestPauseNanos * 3 / 2, leastNanos, EpisodeTracker.RECURRENCE_NANOS);
     }
 
+    /** Tells the finding in the present tense while its check reports it, and otherwise as one that pauses. */
     Finding asActive() {
-        if (latest == null) {
-            return tell(
-                    worst,
-                    earlier.plus(current),
-                    FindingMessage.of(hasRecurred() || hasReturned() ? "recurring.advice" : "aftermath.advice"),
-                    lastChart,
-                    OptionalLong.empty());
+        if (latest != null && checkedNanos - seenNanos <= FRESH_NANOS) {
+            Finding now = latest.describe();
+            return tell(Tense.PRESENT, now, impact.withMomentOf(latest.impact()), now.advice());
         }
-        Finding now = latest.describe();
-        return tell(
-                now,
-                earlier.plus(current).withMomentOf(latest.impact()),
-                now.advice(),
-                latest.buildChart(),
-                OptionalLong.empty());
+        String advice = hasRecurred()
+                ? "recurring.advice"
+                : latest == null && !hasReturned() ? "aftermath.advice" : "paused.advice";
+        return tell(Tense.PAUSED, worst.withoutLocks(MAX_KEYS_ONCE_ENDED), impact, FindingMessage.of(advice));
     }
 
     Finding asEnded() {
         FindingMessage advice = isRedeclared
                 ? FindingMessage.of("ended.redeclared")
-                : worst.advice().inThePast().orElseGet(() -> FindingMessage.of("ended.advice"));
-        return tell(worst, earlier.plus(current), advice, lastChart, OptionalLong.of(seenNanos));
+                : worst.advice()
+                        .inThePast()
+                        .orElseGet(() -> FindingMessage.of(mayStillHang() ? "ended.advice.holder" : "ended.advice"));
+        return tell(Tense.ENDED, worst, impact, advice);
     }
 
-    private Finding tell(
-            Finding moment,
-            Impact impact,
-            FindingMessage advice,
-            Optional<EvidenceChart> chart,
-            OptionalLong untilNanos) {
+    /** Taking the key from a hanging holder helps its waiters, but does nothing for the holder. */
+    private boolean mayStillHang() {
+        return kind() == FindingKind.HANGING_HOLDER
+                && ending.filter(end -> severity() == Severity.NOTICE ? end.isForced() : end.isInvoluntary())
+                        .isPresent();
+    }
+
+    private enum Tense {
+        PRESENT,
+        PAUSED,
+        ENDED
+    }
+
+    private Finding tell(Tense tense, Finding moment, Impact cost, FindingMessage advice) {
+        Impact total = earlierImpact.plus(cost).withMomentOf(cost);
         List<FindingMessage> summary = new ArrayList<>(moment.summary());
         SequencedMap<String, Number> evidence = new LinkedHashMap<>(moment.evidence());
+        summary.addAll(cost.sentences());
+        ending.map(HoldEndings.Ending::sentence).ifPresent(summary::add);
+        reason.ifPresent(summary::add);
         if (hasRecurred()) {
-            summary.add(FindingMessage.of("recurring", occurrences));
+            summary.add(
+                    FindingMessage.of("recurring", occurrences, new FindingMessage.Earlier(earlier, occurrences - 1)));
             evidence.put("occurrences", (long) occurrences);
         }
-        summary.addAll(impact.sentences());
-        impact.addTo(evidence);
-        if (latest == null) {
+        if (total.lostNanos() > cost.lostNanos() || total.failures() > cost.failures()) {
+            summary.add(FindingMessage.of(
+                    total.failures() == 0
+                            ? "recurring.waited"
+                            : total.lostNanos() == 0 ? "recurring.failed" : "recurring.both",
+                    FindingMessage.span(total.lostNanos()),
+                    total.failures()));
+        }
+        total.addTo(evidence);
+        cost.addAsLatestTo(evidence);
+        if (tense != Tense.PRESENT) {
             summary.replaceAll(sentence -> sentence.inThePast().orElse(sentence));
         }
         return new Finding(
                 number,
                 kind(),
-                untilNanos.isPresent() ? severityOnceEnded() : moment.severity(),
+                switch (tense) {
+                    case PRESENT -> moment.severity();
+                    case PAUSED -> severity() == Severity.CRITICAL ? Severity.WARNING : severity();
+                    case ENDED -> severityOnceEnded();
+                },
                 moment.subject(),
                 moment.clients(),
                 moment.keys(),
                 moment.pattern(),
-                sinceNanos,
-                untilNanos,
-                Math.max(moment.lostNanos(), impact.lostNanos()),
+                beganNanos,
+                tense == Tense.PAUSED ? OptionalLong.of(seenNanos) : OptionalLong.empty(),
+                tense == Tense.ENDED ? OptionalLong.of(seenNanos) : OptionalLong.empty(),
+                earlier,
+                Math.max(moment.lostNanos(), total.lostNanos()),
                 List.copyOf(summary),
                 advice,
                 moment.nextStep(),
                 Collections.unmodifiableSequencedMap(evidence),
-                chart);
+                latest == null ? lastChart : latest.buildChart());
     }
 
     FindingKind kind() {
@@ -222,6 +295,7 @@ final class Episode {
         return worst.keys().stream().findFirst();
     }
 
+    /** Returns when the first occurrence began. */
     long sinceNanos() {
         return sinceNanos;
     }
@@ -244,7 +318,7 @@ final class Episode {
     }
 
     /** That this program could not reach a server needs no action once it has reconnected. */
-    Severity severityOnceEnded() {
+    private Severity severityOnceEnded() {
         return kind() == FindingKind.UNREACHABLE && severity() == Severity.WARNING ? Severity.NOTICE : severity();
     }
 }

@@ -1,9 +1,11 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Harm;
-import io.ticketing.app.operations.analysis.account.Ledger;
-import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.protocol.Key;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,11 +45,19 @@ final class EpisodeTracker {
     /** These kinds are about a key with two holders, so they are never a mere effect of a blocked key. */
     private static final Set<FindingKind> NEVER_EFFECTS = Set.of(FindingKind.LEASE_OVERRUN, FindingKind.RESTART);
 
+    /** Trouble of the service itself is observed directly and not inferred from traffic, so it ends when it is over. */
+    private static final Set<FindingKind> OF_THE_SERVICE =
+            Set.of(FindingKind.NO_LEADER, FindingKind.NODE_DOWN, FindingKind.UNREACHABLE, FindingKind.RESTART);
+
+    /** Each outage has its own missing nodes or lost locks, so a later one does not take over its finding. */
+    private static final Set<FindingKind> OUTAGES = Set.of(FindingKind.NO_LEADER, FindingKind.RESTART);
+
     private final Map<Identity, Episode> active = new LinkedHashMap<>();
 
     /** The episodes that are not occurring now, newest first, each as it is told once it has ended. */
     private final SequencedMap<Episode, Finding> paused = new LinkedHashMap<>();
 
+    private final HoldEndings endings;
     private Set<Episode> unresolved = Set.of();
     private long lastNumber;
     private long updatedNanos;
@@ -54,19 +65,17 @@ final class EpisodeTracker {
 
     private record Identity(FindingKind kind, Object of) {}
 
+    EpisodeTracker(HoldEndings endings) {
+        this.endings = endings;
+    }
+
     boolean isActive(FindingKind kind, Object identity) {
         Episode episode = active.get(new Identity(kind, identity));
         return episode != null && episode.severity().isAtLeast(Severity.WARNING);
     }
 
-    /** Returns when the present occurrence of this trouble began, which a check may no longer see. */
-    long beganNanos(Symptom symptom) {
-        Episode episode = active.get(new Identity(symptom.kind(), symptom.identity()));
-        return episode == null ? symptom.sinceNanos() : episode.beganNanos();
-    }
-
-    /** Starts, extends and ends the episodes. Those whose check is not in {@code checked} stay unchanged. */
-    void update(CheckRound now, List<Check> checked) {
+    /** Starts, extends and ends the episodes. Those of a kind that was not checked stay unchanged. */
+    void update(CheckRound now, Predicate<FindingKind> wasChecked) {
         leftOut = 0;
         updatedNanos = now.nanos();
         Stream.concat(active.values().stream(), unresolved.stream())
@@ -74,26 +83,34 @@ final class EpisodeTracker {
         Set<Identity> reported = now.symptoms().stream()
                 .map(symptom -> new Identity(symptom.kind(), symptom.identity()))
                 .collect(Collectors.toSet());
-        for (Check check : checked) {
-            active.entrySet()
-                    .removeIf(each -> each.getKey().kind() == check.kind()
-                            && !reported.contains(each.getKey())
-                            && ends(each.getValue(), check, now));
-        }
+        active.values().stream()
+                .filter(episode -> wasChecked.test(episode.kind()))
+                .forEach(episode -> episode.checked(updatedNanos));
+        active.entrySet()
+                .removeIf(each -> wasChecked.test(each.getKey().kind())
+                        && !reported.contains(each.getKey())
+                        && ends(each.getValue(), now));
         now.symptoms().stream()
                 .sorted(Comparator.comparing(Symptom::severity))
                 .forEachOrdered(symptom -> record(symptom, reported));
         active.values().forEach(episode -> episode.compareDeclaration(now));
+        active.values().forEach(episode -> episode.watchHolds(endings, updatedNanos));
+        paused.replaceAll((episode, told) -> episode.learnEnding(now) ? episode.asEnded() : told);
         paused.keySet().removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
         unresolved = paused.keySet().stream()
                 .filter(episode -> isUnresolved(episode, now))
                 .collect(Collectors.toSet());
     }
 
-    /** A warning that is not occurring stays active while it is expected back, or while its harm goes on. */
+    /**
+     * A warning about an application that is not occurring stays active while it is expected back, or while its harm
+     * goes on. Time that was not observed does not show that it has stayed away.
+     */
     private boolean isUnresolved(Episode episode, CheckRound now) {
-        long pausedNanos = updatedNanos - episode.seenNanos();
-        if (episode.severityOnceEnded() == Severity.NOTICE
+        Coverage coverage = now.observations().tracker().coverage();
+        long pausedNanos = coverage.observedNanos(episode.seenNanos(), coverage.toNanos(updatedNanos));
+        if (episode.severity() == Severity.NOTICE
+                || OF_THE_SERVICE.contains(episode.kind())
                 || episode.isRedeclared()
                 || pausedNanos > RECURRENCE_NANOS
                 || episode.firstKey()
@@ -114,15 +131,20 @@ final class EpisodeTracker {
         boolean isStillQueued = now.observations().tracker().queues().of(new Subject.OfKey(key)).stream()
                 .limit(1)
                 .anyMatch(first -> first.sinceNanos() < Math.max(episode.seenNanos(), now.nanos() - Check.SECOND));
-        PatternAccount account = now.account().of(key);
+        Cut own = now.account().cutOf(key);
+        Cut account = own.harm().isPresent() ? own : own.patternAccount();
         boolean hasFailedSince = account.ledger()
                         .since(episode.seenNanos() + Ledger.SLOT_NANOS, now.nanos())
                         .failures()
                 > 0;
+        boolean isStillPolled = account.ledger()
+                .since(now.nanos() - Ledger.SLOT_NANOS, now.nanos())
+                .has(Item.REFUSED_TRIES);
         return (isStillQueued && now.observations().patterns().profileOf(key).is(KeyUse.MUTEX))
                 || account.harm()
                         .filter(Harm::isLarge)
                         .filter(harm -> hasFailedSince
+                                || (isStillPolled && harm.level() == Harm.Level.REFUSALS)
                                 || episode.hasRecurred()
                                 || harm.sinceNanos() < episode.beganNanos() - 2 * Ledger.SLOT_NANOS)
                         .isPresent();
@@ -149,21 +171,24 @@ final class EpisodeTracker {
             episode = new Episode(++lastNumber, updatedNanos, symptom, updatedNanos);
         }
         active.put(identity, episode);
-        takeRepeatedBy(symptom).ifPresent(episode::succeed);
+        continueEarlier(episode, symptom);
         paused.keySet().forEach(episode::compareWith);
         active.entrySet().removeIf(each -> !reported.contains(each.getKey()) && supersedes(symptom, each.getValue()));
         paused.keySet().removeIf(earlier -> supersedes(symptom, earlier));
     }
 
-    /** Each restart loses other locks, so it is a finding of its own. */
-    private Optional<Episode> takeRepeatedBy(Symptom symptom) {
-        Optional<Episode> repeated = paused.keySet().stream()
-                .filter(earlier -> earlier.isRepeatedBy(symptom)
-                        && earlier.kind() != FindingKind.RESTART
-                        && updatedNanos - earlier.seenNanos() <= RECURRENCE_NANOS)
-                .findFirst();
-        repeated.ifPresent(paused::remove);
-        return repeated;
+    private void continueEarlier(Episode episode, Symptom symptom) {
+        paused.keySet().stream()
+                .filter(before -> before.isRepeatedBy(symptom) && updatedNanos - before.seenNanos() <= RECURRENCE_NANOS)
+                .findFirst()
+                .ifPresent(before -> {
+                    if (OUTAGES.contains(before.kind()) && episode.beganNanos() > before.seenNanos()) {
+                        episode.countAfter(before);
+                    } else if (before.kind() != FindingKind.RESTART) {
+                        paused.remove(before);
+                        episode.succeed(before);
+                    }
+                });
     }
 
     /** Returns whether an earlier finding was only the first sign of this cause, which took longer to recognise. */
@@ -196,17 +221,18 @@ final class EpisodeTracker {
                 .isPresent();
     }
 
-    private boolean ends(Episode episode, Check check, CheckRound now) {
+    private boolean ends(Episode episode, CheckRound now) {
+        long lingerNanos = episode.kind().lingerNanos();
         Optional<Symptom> cause = episode.firstKey()
-                .filter(_ -> !NEVER_EFFECTS.contains(check.kind()))
+                .filter(_ -> !NEVER_EFFECTS.contains(episode.kind()))
                 .flatMap(key -> now.causeAt(key)
-                        .or(() -> now.causeOf(now.account().of(key)).filter(_ -> check.lingerNanos() > 0)))
+                        .or(() -> now.claims().ofCut(now.account().cutOf(key)).filter(_ -> lingerNanos > 0)))
                 .filter(symptom -> symptom.severity().isAtLeast(episode.severity()));
         if (cause.isPresent() && cause.get().sinceNanos() <= episode.sinceNanos() + TOGETHER_NANOS) {
             // It was only an effect, so it is not listed as ended.
             return true;
         }
-        if (cause.isEmpty() && check.lingerNanos() > 0 && now.isWithin(check.lingerNanos(), episode.seenNanos())) {
+        if (cause.isEmpty() && lingerNanos > 0 && now.isWithin(lingerNanos, episode.seenNanos())) {
             return false;
         }
         pause(episode);

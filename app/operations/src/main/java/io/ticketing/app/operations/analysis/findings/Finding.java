@@ -1,9 +1,12 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,8 +14,8 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * A problem that was detected on a server, from its first occurrence to its last. Times are from the local
- * monotonic clock. Instances are immutable.
+ * A problem that was detected on a server, told as its latest occurrence. Times are from the local monotonic clock.
+ * Instances are immutable.
  *
  * @param number identifies the finding in this diagnosis and in later ones. The number changes once the server's
  *     history has been loaded; the kind and the subject do not
@@ -21,9 +24,14 @@ import java.util.SequencedSet;
  * @param clients the holders that cause the problem, or else the clients that suffer from it; at most 20
  * @param keys the affected keys, most important first; at most 10,000, and at most 500 once the finding has ended
  * @param pattern present if the finding is about all keys of a pattern, such as {@code user:*}
+ * @param sinceNanos when the latest occurrence began
+ * @param pausedNanos when the trouble was last seen, if it is not happening now but the finding is still active,
+ *     because the trouble is expected back or clients still suffer from it. Such a finding is never critical
  * @param untilNanos when the finding ended; empty while it is active. The summary of an ended finding describes its
  *     worst moment
- * @param lostNanos the total time that clients have lost because of the problem
+ * @param earlier the last {@value #MAX_EARLIER} occurrences before the latest, newest first. The evidence
+ *     {@code occurrences} counts all
+ * @param lostNanos the total time that clients have lost because of the problem, in all occurrences
  * @param evidence the numbers that the summary is based on, by name; times are in seconds
  */
 public record Finding(
@@ -35,7 +43,9 @@ public record Finding(
         SequencedSet<Key> keys,
         Optional<KeyPattern> pattern,
         long sinceNanos,
+        OptionalLong pausedNanos,
         OptionalLong untilNanos,
+        List<Occurrence> earlier,
         long lostNanos,
         List<FindingMessage> summary,
         FindingMessage advice,
@@ -43,18 +53,73 @@ public record Finding(
         SequencedMap<String, Number> evidence,
         Optional<EvidenceChart> chart) {
 
+    /** The highest number of earlier occurrences that are listed. */
+    public static final int MAX_EARLIER = 20;
+
+    /** Every row of a table asks for its finding, so only so many keys are compared with a pattern. */
+    private static final int MAX_MATCHED_KEYS = 50;
+
     /** Orders findings by severity, then by the time lost (most first), then by age (oldest first). */
-    public static final Comparator<Finding> BY_IMPORTANCE = Comparator.comparing(Finding::severity)
+    public static final Comparator<Finding> BY_HARM = Comparator.comparing(Finding::severity)
             .thenComparing(Comparator.comparingLong(Finding::lostNanos).reversed())
             .thenComparingLong(Finding::sinceNanos);
 
-    /** Returns whether the problem is still present. */
+    /** Orders findings as {@link #BY_HARM} does, except that those that only pause come last within their severity. */
+    public static final Comparator<Finding> BY_IMPORTANCE = Comparator.comparing(Finding::severity)
+            .thenComparing(Finding::isPaused)
+            .thenComparing(BY_HARM);
+
+    /** Returns whether the finding has not ended. Its trouble is happening now, or only {@linkplain #isPaused pauses}. */
     public boolean isActive() {
         return untilNanos.isEmpty();
+    }
+
+    /** Returns whether the finding is active although its trouble is not happening now. */
+    public boolean isPaused() {
+        return pausedNanos.isPresent();
+    }
+
+    /** Returns when the oldest of the listed occurrences began. */
+    public long firstNanos() {
+        return earlier.isEmpty() ? sinceNanos : earlier.getLast().sinceNanos();
     }
 
     /** Returns whether this key is affected: it is in {@link #keys} or matches {@link #pattern}. */
     public boolean concerns(Key key) {
         return keys.contains(key) || pattern.filter(all -> all.matches(key)).isPresent();
+    }
+
+    /** Returns whether this pattern is affected, or one of the most important keys matches it. */
+    boolean concerns(KeyPattern other) {
+        return pattern.filter(other::equals).isPresent()
+                || keys.stream().limit(MAX_MATCHED_KEYS).anyMatch(other::matches);
+    }
+
+    boolean blames(Subject.OfAddress host) {
+        return kind.blamesItsClients() && clients.stream().anyMatch(client -> host.includes(client.address()));
+    }
+
+    /** Returns a copy for a moment that has passed, which offers no release and has at most this many keys. */
+    Finding withoutLocks(int maxKeys) {
+        boolean offersRelease = nextStep instanceof NextStep.Release || nextStep instanceof NextStep.ReleaseOwn;
+        return new Finding(
+                number,
+                kind,
+                severity,
+                subject,
+                clients,
+                Collections.unmodifiableSequencedSet(
+                        new LinkedHashSet<>(keys.stream().limit(maxKeys).toList())),
+                pattern,
+                sinceNanos,
+                pausedNanos,
+                untilNanos,
+                earlier,
+                lostNanos,
+                summary,
+                advice,
+                offersRelease ? new NextStep.ShowTimeline(keys.getFirst()) : nextStep,
+                evidence,
+                chart);
     }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -33,6 +34,7 @@ public final class FindingFormatter {
     private final Texts texts = Texts.forPackageOf(FindingFormatter.class);
     private final NameLookup lookup;
     private final ClockMapping now;
+    private final BiFunction<Subject, String, String> linking;
 
     /**
      * Creates a formatter.
@@ -40,8 +42,13 @@ public final class FindingFormatter {
      * @param now the instant being displayed, which is used to convert monotonic times to times of day
      */
     public FindingFormatter(NameLookup lookup, ClockMapping now) {
+        this(lookup, now, (_, name) -> name);
+    }
+
+    private FindingFormatter(NameLookup lookup, ClockMapping now, BiFunction<Subject, String, String> linking) {
         this.lookup = lookup;
         this.now = now;
+        this.linking = linking;
     }
 
     /** Returns a heading of one to three words, such as "Hot key". */
@@ -52,6 +59,12 @@ public final class FindingFormatter {
         String name = forReader("title." + finding.kind().id());
         return texts.text(
                 finding.severity() == Severity.NOTICE && texts.has(name + ".notice") ? name + ".notice" : name);
+    }
+
+    /** Returns the escaped subject of a finding, with spaces in a list of nodes. */
+    public String subject(Finding finding) {
+        boolean listsNodes = finding.kind() == FindingKind.NO_LEADER || finding.kind() == FindingKind.UNREACHABLE;
+        return KeyText.escaped(listsNodes ? finding.subject().replace(",", ", ") : finding.subject());
     }
 
     public String severity(Severity severity) {
@@ -69,6 +82,26 @@ public final class FindingFormatter {
                 .collect(Collectors.joining(" "));
     }
 
+    /** Returns the one sentence that says what is wrong and who causes it. */
+    public String lead(Finding finding) {
+        return brief(finding).lead().plain();
+    }
+
+    /** Returns the summary for a reader who is in a hurry. */
+    public Brief brief(Finding finding) {
+        LinkedText.Builder links = new LinkedText.Builder();
+        FindingFormatter linked = new FindingFormatter(lookup, now, links::link);
+        return Brief.of(finding, links, linked::formatSentence, linked::formatClause);
+    }
+
+    /** Returns the sentence of the summary that says what ended the trouble, or an empty string if that is unknown. */
+    public String ending(Finding finding) {
+        return finding.summary().stream()
+                .filter(sentence -> sentence.name().startsWith("ending."))
+                .map(this::formatSentence)
+                .collect(Collectors.joining(" "));
+    }
+
     /** Returns what the operator should do about the problem, in whole sentences. */
     public String advice(Finding finding) {
         List<Object> arguments = new ArrayList<>(finding.advice().arguments());
@@ -80,14 +113,23 @@ public final class FindingFormatter {
         return formatSentence(new FindingMessage(finding.advice().name(), arguments));
     }
 
-    /** Returns "since 15:35:08", or "15:35:08 to 15:41:00" for a finding that has ended. */
+    /** Returns the {@linkplain #advice advice} with the keys and clients that it names. */
+    public LinkedText linkedAdvice(Finding finding) {
+        LinkedText.Builder links = new LinkedText.Builder();
+        return links.build(new FindingFormatter(lookup, now, links::link).advice(finding));
+    }
+
+    /**
+     * Returns the time of the latest occurrence: "since 15:35:08" while it lasts, and otherwise "15:35:08 to 15:41:00".
+     */
     public String period(Finding finding) {
+        String since = time(finding.sinceNanos());
+        if (finding.isPaused()) {
+            return texts.text("when.paused", since, time(finding.pausedNanos().getAsLong()));
+        }
         return finding.isActive()
-                ? texts.text("when.since", time(finding.sinceNanos()))
-                : texts.text(
-                        "when.ended",
-                        time(finding.sinceNanos()),
-                        time(finding.untilNanos().getAsLong()));
+                ? texts.text("when.since", since)
+                : texts.text("when.ended", since, time(finding.untilNanos().getAsLong()));
     }
 
     /** Returns the label of the button that performs a suggested action. */
@@ -127,7 +169,7 @@ public final class FindingFormatter {
 
     /** Does the same as {@link #scope}, but in whole minutes and round numbers, so that the text seldom changes. */
     public String coarseScope(DiagnosisScope scope) {
-        long minutes = Math.round((scope.toNanos() - scope.fromNanos()) / (60.0 * Check.SECOND));
+        long minutes = scope.minutes();
         return scope(
                 scope,
                 minutes > 1
@@ -136,11 +178,35 @@ public final class FindingFormatter {
                 new MathContext(2));
     }
 
+    /** Says only what the diagnosis could not see, and when there was no service. Usually that is an empty string. */
+    public String blindSpots(DiagnosisScope scope) {
+        if (scope.observationState() != DiagnosisScope.ObservationState.LIVE) {
+            return scope(scope, "", MathContext.UNLIMITED);
+        }
+        List<String> sentences = new ArrayList<>();
+        DiagnosisScope.BlindSpots blind = scope.blindSpots();
+        blind.takeoverNanos().ifPresent(nanos -> sentences.add(texts.text("blind.takeover", time(nanos))));
+        if (blind.downtimeNanos() > 0) {
+            sentences.add(texts.text("blind.downtime", downtime(blind), Formats.duration(blind.periodNanos())));
+        }
+        if (scope.unobservedNanos() >= Check.SECOND) {
+            sentences.add(texts.text("blind.gaps", Formats.duration(scope.unobservedNanos())));
+        }
+        if (scope.isLoadingHistory()) {
+            sentences.add(texts.text("scope.loading"));
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static String downtime(DiagnosisScope.BlindSpots blind) {
+        return Formats.duration(Math.ceilDiv(blind.downtimeNanos(), Check.SECOND) * Check.SECOND);
+    }
+
     private String scope(DiagnosisScope scope, String whileLive, MathContext precision) {
         List<String> sentences = new ArrayList<>();
         if (scope.observationState() == DiagnosisScope.ObservationState.LIVE
                 && scope.served().observedNanos() >= Check.SECOND) {
-            sentences.addAll(served(scope.served(), precision));
+            sentences.addAll(served(scope.served(), scope.blindSpots(), precision));
         }
         sentences.add(
                 switch (scope.observationState()) {
@@ -163,23 +229,27 @@ public final class FindingFormatter {
         return String.join(" ", sentences);
     }
 
-    private List<String> served(ServiceLevel level, MathContext precision) {
+    private List<String> served(ServiceLevel level, DiagnosisScope.BlindSpots blind, MathContext precision) {
         boolean isExact = precision.getPrecision() == 0;
         long minuteNanos = TimeWindow.MINUTE.nanos();
-        long stepNanos = isExact || level.observedNanos() < 10 * Check.SECOND
+        long periodNanos = blind.exist() ? blind.periodNanos() : level.observedNanos();
+        long stepNanos = isExact || periodNanos < 10 * Check.SECOND
                 ? Check.SECOND
-                : level.observedNanos() < 2 * minuteNanos ? 10 * Check.SECOND : minuteNanos;
-        String period = Formats.duration(Math.round(level.observedNanos() / (double) stepNanos) * stepNanos);
+                : periodNanos < 2 * minuteNanos ? 10 * Check.SECOND : minuteNanos;
+        String period = Formats.duration(Math.round(periodNanos / (double) stepNanos) * stepNanos);
         Function<Long, Object> count = number -> isExact || number < 100
                 ? number
                 : texts.text("about", new BigDecimal(number).round(precision).longValue());
         boolean isIdle = level.grants() + level.failures() == 0;
         List<String> sentences = new ArrayList<>();
-        sentences.add(texts.text(
-                isIdle ? "served.idle" : level.failures() == 0 ? "served.all" : "served.some",
-                period,
-                count.apply(level.grants()),
-                count.apply(level.failures())));
+        String outcome = blind.exist()
+                ? level.failures() == 0 ? "served.partly" : "served.partly.some"
+                : isIdle ? "served.idle" : level.failures() == 0 ? "served.all" : "served.some";
+        sentences.add(texts.text(outcome, period, count.apply(level.grants()), count.apply(level.failures())));
+        blind.takeoverNanos().ifPresent(nanos -> sentences.add(texts.text("served.takeover", time(nanos))));
+        if (blind.downtimeNanos() > 0) {
+            sentences.add(texts.text("served.downtime", downtime(blind)));
+        }
         if (level.grants() > level.standbyGrants()) {
             long millis = new BigDecimal(TimeUnit.NANOSECONDS.toMillis(level.waitP99Nanos()) + 1)
                     .round(new MathContext(isExact ? 2 : 1, RoundingMode.UP))
@@ -206,34 +276,57 @@ public final class FindingFormatter {
                 message.arguments().stream().map(this::formatPart).toArray());
     }
 
+    /** A name at the start of the sentence keeps its case. */
+    private String formatClause(FindingMessage message) {
+        String sentence = formatSentence(message);
+        return texts.text(message.name()).startsWith("{")
+                ? sentence
+                : Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
+    }
+
     private String forReader(String name) {
         return lookup.isForOthers() && texts.has("exported." + name) ? "exported." + name : name;
     }
 
     private Object formatPart(Object part) {
         return switch (part) {
-            case Key key -> lookup.key(key);
-            case KeyPattern pattern -> pattern.shown();
+            case Key key -> formatPart(new Subject.OfKey(key));
+            case KeyPattern pattern -> formatPart(new Subject.OfPattern(pattern));
             case ClientSnapshot snapshot when lookup.isOwn(snapshot.address()) -> texts.text("own.client");
-            case ClientSnapshot snapshot -> lookup.client(snapshot.host());
-            case Subject subject -> SubjectNames.name(subject, lookup);
+            case ClientSnapshot snapshot ->
+                linking.apply(
+                        snapshot.address().isEmpty() ? snapshot.subject() : new Subject.OfAddress(snapshot.host()),
+                        lookup.client(snapshot.host()));
+            case Subject subject -> linking.apply(subject, SubjectNames.name(subject, lookup));
             case FindingMessage.Span span -> Formats.duration(span.nanos());
             case FindingMessage.Share share -> Formats.share(share.value());
             case FindingMessage.Time time -> time(time.nanos());
             case FindingMessage.Worst worst -> new AlarmFormatter().worst(worst.alarm());
-            case List<?> several -> formatList(several);
+            case FindingMessage.Earlier earlier -> formatList(earlier.newestFirst(), earlier.count());
+            case Occurrence occurrence -> formatOccurrence(occurrence);
+            case List<?> several -> formatList(several, several.size());
             case String text -> KeyText.escaped(text);
             default -> part;
         };
     }
 
-    private String formatList(List<?> all) {
+    private String formatOccurrence(Occurrence occurrence) {
+        List<Key> keys = occurrence.keys();
+        return texts.text(
+                keys.isEmpty() ? "occurrence" : keys.size() == 1 ? "occurrence.key" : "occurrence.keys",
+                time(occurrence.sinceNanos()),
+                time(occurrence.untilNanos()),
+                keys.isEmpty() ? "" : formatPart(keys.getFirst()));
+    }
+
+    /** Names the first few of {@code count} things, of which {@code all} may list only some. */
+    private String formatList(List<?> all, int count) {
         List<String> some = all.stream()
                 .limit(MAX_NAMED)
                 .map(part -> formatPart(part).toString())
                 .toList();
-        if (all.size() > MAX_NAMED) {
-            return texts.text("list.more", String.join(", ", some), all.size() - MAX_NAMED);
+        if (count > MAX_NAMED) {
+            return texts.text("list.more", String.join(", ", some), count - MAX_NAMED);
         }
         return some.size() < 2
                 ? String.join("", some)

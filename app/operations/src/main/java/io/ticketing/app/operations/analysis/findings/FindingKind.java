@@ -55,6 +55,33 @@ public enum FindingKind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Returns whether this kind is found from the keys and lock events. While none arrive, its findings stay unchanged. */
+    boolean needsKeys() {
+        return !Set.of(NO_LEADER, NODE_DOWN, REFUSED_CONNECTIONS, REPLICAS_DIFFER, UNREACHABLE)
+                .contains(this);
+    }
+
+    /** Returns whether this kind can be found from what a relay sees, which includes neither Raft nor the server's limits. */
+    boolean isSeenThroughRelay() {
+        return !Set.of(CAPACITY, NO_LEADER, ORPHANED_GRANT, REPLICAS_DIFFER, RESTART)
+                .contains(this);
+    }
+
+    /**
+     * Returns how long a finding stays active after its check has stopped reporting it. That bridges the moments in which
+     * a queue dips, or in which clients time out and deadlock again.
+     */
+    long lingerNanos() {
+        return Check.SECOND
+                * switch (this) {
+                    case DEADLOCK -> 2;
+                    case CAPACITY, STARVATION -> 5;
+                    case HOT_KEY, LEAK -> 10;
+                    case DEGRADED, SLOW_CLIENT, SLOWDOWN -> 15;
+                    default -> 0;
+                };
+    }
+
     /** Returns the kinds as which this one can appear before it is recognised. */
     Set<FindingKind> firstSigns() {
         return switch (this) {
@@ -66,6 +93,12 @@ public enum FindingKind {
             case DEGRADED -> Set.of();
             default -> Set.of(DEGRADED);
         };
+    }
+
+    /** Returns whether the clients of such a finding are at fault, and not merely involved. */
+    public boolean blamesItsClients() {
+        return Set.of(HANGING_HOLDER, LEASE_OVERRUN, DEAD_HOLDER, LEAK, DEADLOCK, SLOW_CLIENT, UNRELEASED_LOCKS)
+                .contains(this);
     }
 
     /** Returns whether a finding of this kind can be the reason why requests wait or fail. */

@@ -1,23 +1,24 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.attribution.Demand;
+import io.ticketing.app.operations.analysis.account.Demand;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.InheritedHolders;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 
-/** Finds the one hold to which the waiting is charged, when it lasts far longer than usual. */
+/** Finds the holds to which waiting is charged and that last far longer than usual. One pattern's are one finding. */
 final class HangingHolderCheck implements Check {
-    private static final long MIN_HANG_NANOS = 10 * SECOND;
-    private static final int LONG_HOLD_FACTOR = 3;
-
     /** A single burst of attempts, such as from the instances of a scheduler, is shorter than this. */
     private static final long MIN_DEMAND_NANOS = 3 * SECOND;
 
@@ -29,75 +30,74 @@ final class HangingHolderCheck implements Check {
 
     private static final long GROWTH_STEP_NANOS = 15 * SECOND;
 
-    @Override
-    public FindingKind kind() {
-        return FindingKind.HANGING_HOLDER;
-    }
+    /** The overdue holds of one client, oldest first. */
+    private record Hang(List<BlockedGrant> grants, Severity severity) {}
 
-    /** Examines the holders that do not wait first, because one that waits may itself be a victim. */
+    /** Examines the roots first, because a hold that waits for one of them is its victim and no finding of its own. */
     @Override
     public void examine(CheckRound now) {
-        List<Client> victims = now.blockers().stream()
-                .filter(each -> waitsForOthers(each, now))
-                .toList();
-        SequencedSet<Client> inOrder = new LinkedHashSet<>(now.blockers());
-        victims.forEach(inOrder::addLast);
-        for (Client client : inOrder) {
-            boolean stands = now.isActive(kind(), client);
-            List<BlockedGrant> overdue = now.blockedBy(client).stream()
-                    .filter(HangingHolderCheck::isOverdue)
-                    .toList();
-            List<BlockedGrant> harmful = overdue.stream()
-                    .filter(grant ->
-                            isHarmful(grant, now) || (stands && !grant.demand().isHarmless()))
-                    .toList();
-            List<BlockedGrant> grants = harmful.isEmpty() ? overdue : harmful;
-            if (!grants.isEmpty() && isInDemand(grants, stands, now)) {
-                report(client, grants, harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING, now);
+        Map<Object, List<Hang>> together = new LinkedHashMap<>();
+        for (Client client : now.blockers()) {
+            hangOf(client, grant -> !now.isVictim(grant), now).ifPresent(hang -> together.computeIfAbsent(
+                            hang.severity() == Severity.NOTICE
+                                    ? client
+                                    : patternOf(hang.grants().getFirst()),
+                            _ -> new ArrayList<>())
+                    .add(hang));
+        }
+        together.forEach((identity, hangs) -> report(identity, hangs, now));
+        for (Client client : now.blockers()) {
+            if (!together.containsKey(client)) {
+                hangOf(client, now::isVictim, now).ifPresent(hang -> report(client, List.of(hang), now));
             }
         }
     }
 
-    private static boolean waitsForOthers(Client client, CheckRound now) {
-        return now.blockedBy(client).stream().anyMatch(grant -> isOverdue(grant) && now.isVictim(grant));
+    private static KeyPattern patternOf(BlockedGrant grant) {
+        return grant.hold().pattern().pattern();
     }
 
-    static boolean isOverdue(BlockedGrant grant) {
-        KeyProfile profile = grant.profile();
-        if (grant.heldNanos() < MIN_HANG_NANOS || profile.isMeantToStay()) {
-            return false;
-        }
-        if (profile.declared().longestHold().isPresent()) {
-            return !grant.isWithinUsualTime();
-        }
-        boolean mayBeLeftOnPurpose = profile.declared().isEmpty()
-                && grant.hold().usage().pilesUp()
-                && !grant.demand().isStuck();
-        // Without a usual time, a full queue is the better explanation of busy replies.
-        return !grant.hold().usage().isLeftToExpire()
-                && !mayBeLeftOnPurpose
-                && profile.typicalHold()
-                        .map(usual -> usual.isExceeded(LONG_HOLD_FACTOR, grant.heldNanos()))
-                        .orElse(grant.demand().failures() == grant.demand().timeouts());
+    private Optional<Hang> hangOf(Client client, Predicate<BlockedGrant> examined, CheckRound now) {
+        List<BlockedGrant> overdue = now.blockedBy(client).stream()
+                .filter(grant -> grant.hold().isOverdueAt(now.nanos()))
+                .filter(examined)
+                .toList();
+        boolean stands = now.isActive(FindingKind.HANGING_HOLDER, client)
+                || overdue.stream().anyMatch(grant -> now.isActive(FindingKind.HANGING_HOLDER, patternOf(grant)));
+        List<BlockedGrant> harmful = overdue.stream()
+                .filter(grant -> isHarmful(grant, now)
+                        || (stands
+                                && !grant.hold().isHarmless()
+                                && !grant.hold().mayBeFirstTerm()))
+                .toList();
+        List<BlockedGrant> grants = harmful.isEmpty() ? overdue : harmful;
+        return !grants.isEmpty() && isInDemand(grants, stands, now)
+                ? Optional.of(new Hang(grants, harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING))
+                : Optional.empty();
     }
 
-    /** A first long hold with a few patient waiters may be a leader or a migration. */
+    /** A first long hold whose waiters could all be standbys may be a leader's, or a migration. */
     private static boolean isHarmful(BlockedGrant grant, CheckRound now) {
-        if (grant.profile().isHoldKnown()) {
-            return !grant.isWithinUsualTime()
-                    || (grant.state().waiters() > 0
-                            && !now.isWithin(EXCUSED_NANOS, grant.demand().firstNanos()));
+        KeyProfile profile = grant.profile();
+        if (profile.isHoldKnown()) {
+            return !grant.isTolerated()
+                    && (!grant.isWithinUsualTime()
+                            || (grant.state().waiters() > 0
+                                    && !now.isWithin(
+                                            EXCUSED_NANOS, grant.demand().firstNanos())));
         }
-        return grant.profile()
-                .declared()
+        return profile.declared()
                 .use()
                 .map(use -> use == KeyUse.MUTEX)
-                .orElseGet(() -> grant.demand().timeouts() > 1 || grant.isCrowded() || keepsGrowing(grant, now));
+                .orElseGet(() -> (grant.demand().timeouts() > 1
+                                && (grant.isHolderGone() || !grant.hold().mayBeFirstTerm()))
+                        || grant.isCrowded()
+                        || keepsGrowing(grant, now));
     }
 
     private static boolean keepsGrowing(BlockedGrant grant, CheckRound now) {
         return grant.state().waiters() > Demand.FEW
-                && now.observations().tracker().queues().of(new Subject.OfKey(grant.key())).stream()
+                && now.tree().waitsAt(grant.key()).stream()
                                 .mapToLong(wait ->
                                         (wait.sinceNanos() - grant.demand().firstNanos()) / GROWTH_STEP_NANOS)
                                 .distinct()
@@ -124,57 +124,91 @@ final class HangingHolderCheck implements Check {
     }
 
     /** Forked workers look like one client. If one of them has closed its connection, the finding is about that one. */
-    private void report(Client client, List<BlockedGrant> grants, Severity severity, CheckRound now) {
-        BlockedGrant first =
-                grants.stream().filter(BlockedGrant::isHolderGone).findFirst().orElse(grants.getFirst());
+    private static BlockedGrant firstOf(List<BlockedGrant> grants) {
+        return grants.stream().filter(BlockedGrant::isHolderGone).findFirst().orElse(grants.getFirst());
+    }
+
+    private void report(Object identity, List<Hang> hangs, CheckRound now) {
+        List<BlockedGrant> grants =
+                hangs.stream().flatMap(hang -> hang.grants().stream()).toList();
+        List<Client> clients =
+                grants.stream().map(BlockedGrant::client).distinct().toList();
+        List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
+        BlockedGrant first = firstOf(hangs.getFirst().grants());
         List<Key> keys = BlockedGrant.keysOf(grants);
-        long heldNanos = grants.getFirst().heldNanos();
-        long leaseLeftNanos = first.holder().leaseEndsNanos() - now.nanos();
-        Symptom symptom = new Symptom(kind(), client, severity, wantedSinceNanos(grants))
+        long heldNanos =
+                grants.stream().mapToLong(BlockedGrant::heldNanos).max().orElseThrow();
+        Symptom symptom = new Symptom(
+                        FindingKind.HANGING_HOLDER, identity, hangs.getFirst().severity(), wantedSinceNanos(grants))
                 .withSubject(now.subjectOf(keys))
-                .clients(List.of(client))
+                .clients(clients)
                 .withIntensity((double) heldNanos)
                 .addSentence(
                         keys.size() == 1 ? "hanging.one" : "hanging.many",
-                        client.snapshot(),
+                        hosts,
                         now.keysOrPatterns(keys),
                         FindingMessage.span(heldNanos),
-                        keys.size())
+                        keys.size(),
+                        hosts.size())
                 .count("keys", keys.size())
                 .seconds("heldSeconds", heldNanos)
-                .seconds("leaseLeftSeconds", leaseLeftNanos)
+                .seconds("leaseLeftSeconds", first.holder().leaseEndsNanos() - now.nanos())
                 .chart(() -> now.demandChart(keys));
         compareWithUsual(symptom, first);
-
         if (first.isHolderGone()) {
             symptom.addSentence("hanging.closed", first.key());
-        } else if (now.isVictim(first)) {
+        } else if (now.tree().doesHolderWait(first.key())) {
             symptom.addSentence("hanging.waits");
         } else if (first.holder().presence() == ObservedHolder.Presence.NOT_SEEN) {
             symptom.addSentence("hanging.unseen");
         }
-        List<BlockedGrant> releasable = grants.stream()
-                .filter(grant -> grant.isReleasable() && !grant.isGivenUp(now) && !now.isVictim(grant))
+        advise(symptom, hangs, first, now);
+        now.reportHolds(symptom, grants);
+    }
+
+    private static void advise(Symptom symptom, List<Hang> hangs, BlockedGrant first, CheckRound now) {
+        Object leaseLeft = FindingMessage.span(first.holder().leaseEndsNanos() - now.nanos());
+        List<NextStep.Release> releases = hangs.stream()
+                .filter(_ -> symptom.isWarning())
+                .flatMap(hang -> releaseOf(hang.grants(), now).stream())
                 .toList();
-        if (severity == Severity.NOTICE || !releasable.contains(first)) {
+        if (releases.isEmpty()) {
             symptom.withAdvice(
                     new NextStep.ShowTimeline(first.key()),
-                    severity == Severity.NOTICE
+                    !symptom.isWarning()
                             ? "hanging.advice.unsure"
-                            : first.mayLead() ? "hanging.advice.leader" : "hanging.advice.ask",
-                    FindingMessage.span(leaseLeftNanos));
-        } else {
-            NextStep.Release release = NextStep.Release.ofHolderOf(
-                    first.state(),
-                    BlockedGrant.statesOf(releasable),
-                    InheritedHolders.inheritedUntilNanos(now.state()),
-                    false);
-            symptom.withAdvice(release, "hanging.advice", FindingMessage.span(leaseLeftNanos));
-            if (!release.probable().isEmpty()) {
-                symptom.addSentence("hanging.several", first.key());
-            }
+                            : first.mayLead() && !first.profile().is(KeyUse.LEADER)
+                                    ? "hanging.advice.leader"
+                                    : "hanging.advice.ask",
+                    leaseLeft);
+            return;
         }
-        now.reportHolds(symptom, grants);
+        NextStep.Release all = new NextStep.Release(
+                releases.stream().flatMap(release -> release.keys().stream()).toList(),
+                releases.stream()
+                        .flatMap(release -> release.probable().stream())
+                        .toList(),
+                false);
+        symptom.withAdvice(all, hangs.size() > 1 ? "hanging.advice.several" : "hanging.advice", leaseLeft);
+        if (!all.probable().isEmpty() && hangs.size() == 1) {
+            symptom.addSentence("hanging.several", first.key());
+        }
+    }
+
+    private static Optional<NextStep.Release> releaseOf(List<BlockedGrant> ofClient, CheckRound now) {
+        BlockedGrant first = firstOf(ofClient);
+        List<BlockedGrant> releasable = ofClient.stream()
+                .filter(grant -> grant.isReleasable()
+                        && !grant.isGivenUp(now)
+                        && (grant.isHolderGone() || !now.tree().doesHolderWait(grant.key())))
+                .toList();
+        return releasable.contains(first)
+                ? Optional.of(NextStep.Release.ofHolderOf(
+                        first.state(),
+                        BlockedGrant.statesOf(releasable),
+                        InheritedHolders.inheritedUntilNanos(now.state()),
+                        false))
+                : Optional.empty();
     }
 
     private static void compareWithUsual(Symptom symptom, BlockedGrant grant) {

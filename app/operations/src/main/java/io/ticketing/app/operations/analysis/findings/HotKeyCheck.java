@@ -1,30 +1,31 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.attribution.HoldRecord;
+import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.Demand;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
+import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
-import io.ticketing.app.operations.analysis.statistics.blocking.Blockage;
-import io.ticketing.app.operations.analysis.statistics.contention.ContentionTracker;
-import io.ticketing.app.operations.analysis.statistics.contention.EventCounts;
-import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds keys whose holders take turns while the queue never empties (a lock convoy). All such keys that match one
- * pattern, such as {@code user:*}, are reported as one problem.
+ * Finds keys whose holders take turns while the queue never empties (a lock convoy). All such keys of one pattern are one
+ * finding.
  */
 final class HotKeyCheck implements Check {
     /** How long a queue must last to be reported. A queue that drains sooner is only a burst. */
@@ -37,101 +38,96 @@ final class HotKeyCheck implements Check {
     private static final double MIN_WAITERS = 3.2;
 
     private static final long MIN_WAIT_NANOS = 3 * SECOND / 4;
-    private static final long NANOS_PER_MICRO = 1_000;
-    private static final int MAX_EXAMINED = 200;
-    private static final int MAX_REMEMBERED = 20_000;
+    private static final int MIN_TURNS = 2;
 
-    /**
-     * When another check last explained each key. The queue behind a hung holder drains with many handovers, and must
-     * not be reported as a hot key.
-     */
-    private final Map<Key, Long> explainedNanos = new BoundedMap<>(MAX_REMEMBERED, false);
+    /** By chance, one of many keys has a short queue for a few turns. Only a crowd need not last for this many. */
+    private static final int LASTING_TURNS = 15;
+
+    /** If this many keys are hot, none has most of the harm, which then belongs to their pattern. */
+    private static final int MANY_KEYS = 8;
+
+    private static final int MAX_EXAMINED = 200;
 
     private Set<Key> hot = Set.of();
 
-    private record Convoy(ReportedKey state, Blockage blockage, long sinceNanos, long waitNanos, long holdNanos) {}
-
-    @Override
-    public FindingKind kind() {
-        return FindingKind.HOT_KEY;
-    }
-
-    @Override
-    public long lingerNanos() {
-        return 10 * SECOND;
-    }
+    private record Convoy(KeyAccount account, int waiters, long sinceNanos, long waitNanos, long holdNanos) {}
 
     @Override
     public void examine(CheckRound now) {
-        now.explainedKeys().forEach(key -> explainedNanos.put(key, now.nanos()));
         List<Convoy> convoys = now.observations().tracker().keys().contended().values().stream()
-                .filter(state -> state.waiters() >= 2 && isUnexplained(state.key(), now))
+                .filter(state -> state.waiters() >= MIN_TURNS)
                 .sorted(Comparator.comparingInt(ReportedKey::waiters).reversed())
                 .limit(MAX_EXAMINED)
-                .flatMap(
-                        state -> now
-                                .observations()
-                                .blockages()
-                                .of(state.key())
-                                .flatMap(blockage -> convoy(state, blockage, now))
-                                .stream())
+                .flatMap(state -> now
+                        .account()
+                        .keys()
+                        .of(state.key())
+                        .filter(account -> isUnexplained(account, now))
+                        .flatMap(account -> convoy(account, state.waiters(), now))
+                        .stream())
                 .toList();
-        hot = convoys.stream().map(convoy -> convoy.state().key()).collect(Collectors.toSet());
+        hot = convoys.stream().map(convoy -> convoy.account().key()).collect(Collectors.toSet());
         convoys.stream()
                 .collect(Collectors.groupingBy(
-                        convoy -> now.observations()
-                                .patterns()
-                                .patternOf(convoy.state().key()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .forEach((pattern, all) -> report(pattern, all, now));
+                        convoy -> convoy.account().patternAccount().pattern(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((pattern, all) -> {
+                    if (!isOverloadedAsAWhole(all)) {
+                        report(pattern, all, now);
+                    }
+                });
     }
 
-    private static boolean isUnexplained(Key key, CheckRound now) {
-        return now.causeOf(now.account().of(key)).isEmpty()
+    private static boolean isOverloadedAsAWhole(List<Convoy> ofPattern) {
+        return ofPattern.size() >= MANY_KEYS
+                && ofPattern
+                        .getFirst()
+                        .account()
+                        .patternAccount()
+                        .harm()
+                        .filter(Harm::isLarge)
+                        .isPresent();
+    }
+
+    /** The queue behind a hung holder drains with many handovers, and must not be taken for a hot key. */
+    private static boolean isUnexplained(KeyAccount account, CheckRound now) {
+        long claimedNanos = now.claims().lastClaimedNanos(account.key());
+        return now.claims().ofCut(account).isEmpty()
+                && (claimedNanos == Long.MIN_VALUE || !now.isWithin(MIN_DURATION_NANOS, claimedNanos))
                 && now.account()
-                        .chargedHoldOf(key)
-                        .filter(hold -> hold.isWaitingNormal()
-                                || (hold.usage().mayBeLeader() && hold.demand().isHarmless()))
+                        .chargedHoldOf(account.key())
+                        .filter(ChargedHold::mayBeFirstTerm)
                         .isEmpty();
     }
 
-    /** Clears the holders only if several were compared, and none holds much longer than the others. */
-    private static boolean doHoldersTakeEqualTurns(Convoy convoy, CheckRound now) {
-        Key key = convoy.state().key();
-        List<Double> means = now.account().of(key).chargesSince(convoy.sinceNanos()).holds().stream()
-                .filter(hold -> hold.key().equals(key) && (!hold.isRunning() || hold.heldNanos() > convoy.holdNanos()))
-                .collect(Collectors.groupingBy(HoldRecord::client, Collectors.averagingLong(HoldRecord::heldNanos)))
-                .values()
-                .stream()
-                .sorted()
-                .toList();
-        return means.size() > 1 && means.getLast() <= 2 * means.get((means.size() - 1) / 2);
+    private Optional<Convoy> convoy(KeyAccount account, int waiters, CheckRound now) {
+        // A key that is already hot needs to reach only half the limits to stay hot, so that the report does not flap.
+        double share = hot.contains(account.key()) ? 0.5 : 1;
+        Series queue =
+                account.ledger().averages(slot -> slot.get(Item.WAITED_NANOS), TimeWindow.FIVE_MINUTES, now.nanos());
+        int first = firstSlotOfQueue(queue, share * MIN_WAITERS);
+        long sinceNanos =
+                Math.max(account.contendedSinceNanos(), first <= 1 ? Long.MIN_VALUE : queue.nanosAt(first - 1));
+        if (first == queue.values().size()
+                || now.isWithin(
+                        MIN_DURATION_NANOS, share == 1 ? Math.max(sinceNanos, queue.nanosAt(first)) : sinceNanos)) {
+            return Optional.empty();
+        }
+        if (share == 1
+                && waiters <= Demand.FEW
+                && account.ledger().since(sinceNanos, now.nanos()).get(Item.WAITS) < LASTING_TURNS) {
+            return Optional.empty();
+        }
+        return Stream.of(now.nanos() - MIN_DURATION_NANOS, now.nanos() - TimeWindow.MINUTE.nanos(), sinceNanos)
+                .map(nanos -> account.ledger().since(Math.max(nanos, sinceNanos), now.nanos()))
+                .filter(turns -> turns.get(Item.HANDOVERS) >= MIN_TURNS && !turns.isDominatedByOneHold())
+                .findFirst()
+                .filter(turns -> turns.meanWaitNanos() >= share * MIN_WAIT_NANOS && isOwnFault(turns))
+                .map(turns -> new Convoy(account, waiters, sinceNanos, turns.meanWaitNanos(), turns.meanHoldNanos()));
     }
 
-    private Optional<Convoy> convoy(ReportedKey state, Blockage blockage, CheckRound now) {
-        Key key = state.key();
-        Long explained = explainedNanos.get(key);
-        if (blockage.episodeHolds() < 2
-                || now.nanos() - blockage.episodeSinceNanos() < MIN_DURATION_NANOS
-                || (explained != null && now.isWithin(MIN_DURATION_NANOS, explained))) {
-            return Optional.empty();
-        }
-        // A key that is already hot needs to reach only half the limits to stay hot, so that the report does not flap.
-        double share = hot.contains(key) ? 0.5 : 1;
-        Series queue = now.queue(key);
-        int first = firstSlotOfQueue(queue, share * MIN_WAITERS);
-        if (first == queue.values().size() || (share == 1 && now.isWithin(MIN_DURATION_NANOS, queue.nanosAt(first)))) {
-            return Optional.empty();
-        }
-        return recentTurns(key, queue.nanosAt(first), now)
-                .map(turns -> new Convoy(
-                        state,
-                        blockage,
-                        Math.max(blockage.episodeSinceNanos(), first <= 1 ? Long.MIN_VALUE : queue.nanosAt(first - 1)),
-                        turns.waits().percentile(50) * NANOS_PER_MICRO,
-                        turns.holds().percentile(50) * NANOS_PER_MICRO))
-                .filter(convoy -> convoy.waitNanos() >= share * MIN_WAIT_NANOS);
+    /** A key whose holders wait for another key is no bottleneck itself. */
+    private static boolean isOwnFault(Tally turns) {
+        return 2 * turns.get(Item.CAUSED_NANOS) >= turns.get(Item.WAITED_NANOS) || turns.get(Item.CAUSED_NANOS) == 0;
     }
 
     /**
@@ -151,31 +147,31 @@ final class HotKeyCheck implements Check {
         return first;
     }
 
-    /**
-     * Returns the key's statistics for the shortest recent time window in which at least two grants went to a waiter.
-     */
-    private static Optional<EventCounts> recentTurns(Key key, long queueSinceNanos, CheckRound now) {
-        ContentionTracker contention = now.observations().contention();
-        return Stream.concat(
-                        Stream.of(contention.of(key, TimeWindow.MINUTE, now.nanos() - MIN_DURATION_NANOS, now.nanos())),
-                        Stream.of(TimeWindow.values())
-                                .map(window -> contention.of(key, window, queueSinceNanos, now.nanos())))
-                .filter(turns -> turns.handovers() >= 2)
-                .findFirst();
+    /** Clears the holders only if several were compared, and none holds much longer than the others. */
+    private static boolean doHoldersTakeEqualTurns(Convoy convoy) {
+        List<Double> means = convoy.account().chargesSince(convoy.sinceNanos()).holds().stream()
+                .filter(hold -> !hold.isRunning() || hold.heldNanos() > convoy.holdNanos())
+                .collect(Collectors.groupingBy(HoldRecord::client, Collectors.averagingLong(HoldRecord::heldNanos)))
+                .values()
+                .stream()
+                .sorted()
+                .toList();
+        return means.size() > 1 && means.getLast() <= 2 * means.get((means.size() - 1) / 2);
     }
 
     private void report(KeyPattern pattern, List<Convoy> convoys, CheckRound now) {
         Convoy worst = convoys.getFirst();
-        List<Key> keys = convoys.stream().map(convoy -> convoy.state().key()).toList();
-        List<Wait> waits = keys.stream()
-                .flatMap(key -> now.observations().tracker().queues().of(new Subject.OfKey(key)).stream())
+        List<KeyAccount> accounts = convoys.stream().map(Convoy::account).toList();
+        List<Key> keys = accounts.stream().map(KeyAccount::key).toList();
+        List<Client> clients = keys.stream()
+                .flatMap(key -> now.tree().waitsAt(key).stream())
+                .map(Wait::client)
+                .distinct()
                 .toList();
-        List<Client> clients = waits.stream().map(Wait::client).distinct().toList();
-        int requests =
-                convoys.stream().mapToInt(convoy -> convoy.state().waiters()).sum();
+        int requests = convoys.stream().mapToInt(Convoy::waiters).sum();
         Object subject = now.subjectOf(keys);
         Symptom symptom = new Symptom(
-                        kind(),
+                        FindingKind.HOT_KEY,
                         pattern,
                         Severity.WARNING,
                         convoys.stream().mapToLong(Convoy::sinceNanos).min().orElseThrow())
@@ -197,10 +193,9 @@ final class HotKeyCheck implements Check {
                 .seconds("holdSeconds", worst.holdNanos())
                 .withAdvice(new NextStep.ShowTimeline(keys.getFirst()), "hot.advice")
                 .chart(() -> now.demandChart(keys));
-        if (doHoldersTakeEqualTurns(worst, now)) {
+        if (doHoldersTakeEqualTurns(worst)) {
             symptom.addSentence("hot.blameless");
         }
-        now.reportCause(symptom.withImpact(now.impactOf(
-                symptom, Stream.of(now.account().of(keys.getFirst()).ledger()))));
+        now.reportCause(symptom.withImpact(accounts.stream().map(Cut::ledger).toList(), now.nanos()));
     }
 }

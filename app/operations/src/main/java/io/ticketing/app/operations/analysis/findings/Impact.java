@@ -1,15 +1,15 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.account.Tally;
-import io.ticketing.app.operations.analysis.attribution.Demand;
-import io.ticketing.app.operations.analysis.attribution.HoldCost;
+import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.account.HoldCost;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.state.clients.OwnerSeries;
+import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,49 +37,44 @@ record Impact(
         return new Impact(0, 0, 0, sums.get(Item.WAITED_NANOS), 0, sums.failures(), 0);
     }
 
-    /** Returns the impact of some holds, and of the holds whose clients wait for them. */
-    static Impact of(List<BlockedGrant> roots, List<BlockedGrant> behind, CheckRound now) {
-        Set<Client> counted = new HashSet<>();
-        Impact direct = sum(roots, counted, now);
-        Impact others = sum(behind, counted, now);
-        return direct.plus(others)
-                .withMoment(direct.clients + others.clients, others.clients, direct.waiting + others.waiting);
+    static Impact of(HoldCost cost) {
+        return new Impact(0, 0, 0, cost.waitedNanos(), cost.polledNanos(), cost.failures(), cost.refusedTries());
     }
 
-    private static Impact sum(List<BlockedGrant> grants, Set<Client> counted, CheckRound now) {
+    /** Returns who is blocked at this moment by some keys, and by the keys behind them. */
+    static Impact momentAt(List<Key> roots, List<Key> behind, CheckRound now) {
+        Set<Client> counted = new HashSet<>();
+        Impact direct = momentAt(roots, counted, now);
+        Impact others = momentAt(behind, counted, now);
+        return NONE.withMoment(direct.clients + others.clients, others.clients, direct.waiting + others.waiting);
+    }
+
+    private static Impact momentAt(List<Key> keys, Set<Client> counted, CheckRound now) {
         LockTracker tracker = now.observations().tracker();
-        Impact sum = NONE;
         int clients = -counted.size();
         int waiting = 0;
         Set<String> hosts = new HashSet<>();
-        for (BlockedGrant grant : grants) {
-            Subject key = new Subject.OfKey(grant.key());
-            Demand demand = grant.demand();
-            HoldCost cost = grant.hold().cost(now.nanos());
-            long sinceNanos = grant.hold().costlySinceNanos();
-            long ages = 0;
-            for (Wait wait : tracker.queues().of(key)) {
+        for (Key key : keys) {
+            for (Wait wait : now.tree().waitsAt(key)) {
                 counted.add(wait.client());
                 hosts.add(wait.client().host());
-                ages += wait.waitedNanos(sinceNanos, now.nanos());
+                waiting++;
             }
             for (WaiterGroup unseen : tracker.openWaits().unseen(key, now.nanos())) {
                 // A newer one is a known client, on which the events and the key's state do not agree yet.
                 clients +=
                         unseen.sinceNanos() <= tracker.coverage().unbrokenSinceNanos(now.nanos()) ? unseen.count() : 0;
-                ages += unseen.waitedNanos(sinceNanos, now.nanos());
+                waiting += unseen.count();
             }
             // Without a series of owners, a client that asks again on its other connection looks like a new one.
-            demand.turnedAwaySince((demand.hasQueued() ? now.nanos() : grant.lastWantedNanos()) - RECENT_NANOS)
+            now.account().chargedHoldOf(key).map(ChargedHold::demand).stream()
+                    .flatMap(demand -> demand.turnedAwaySince(
+                            (demand.hasQueued() ? now.nanos() : demand.lastNanos()) - RECENT_NANOS))
                     .filter(client -> hosts.add(client.host())
                             || OwnerSeries.isInSeries(client.snapshot().owner()))
                     .forEachOrdered(counted::add);
-            waiting += grant.state().waiters();
-            // The ages include outages, during which the clients were in no queue.
-            long waitedNanos = Math.max(ages, cost.waitedNanos());
-            sum = sum.plus(new Impact(0, 0, 0, waitedNanos, cost.polledNanos(), cost.failures(), cost.refusedTries()));
         }
-        return sum.withMoment(clients + counted.size(), 0, waiting);
+        return NONE.withMoment(clients + counted.size(), 0, waiting);
     }
 
     private Impact withMoment(int allClients, int indirectClients, int requests) {
@@ -94,6 +89,16 @@ record Impact(
     /** Adds the totals, and keeps the worse moment. */
     Impact plus(Impact other) {
         return combine(other, Long::sum);
+    }
+
+    /** Returns by how much each of these totals exceeds the other's. */
+    Impact beyond(Impact other) {
+        return combine(other, (own, theirs) -> Math.max(0, own - theirs));
+    }
+
+    /** Subtracts the totals, which may leave a correction below zero. */
+    Impact minus(Impact other) {
+        return combine(other, (own, theirs) -> own - theirs);
     }
 
     /** Keeps the higher totals and the worse moment. */
@@ -133,6 +138,15 @@ record Impact(
             sentences.add(FindingMessage.of("impact.tries", refusedTries));
         }
         return sentences;
+    }
+
+    /** Adds the totals that {@link #sentences} tells, which leave out earlier occurrences. */
+    void addAsLatestTo(Map<String, Number> evidence) {
+        if (!equals(NONE)) {
+            evidence.put("latestWaitedSeconds", Symptom.seconds(waitedNanos));
+            evidence.put("latestFailures", failures);
+            evidence.put("latestRefusedTries", refusedTries);
+        }
     }
 
     void addTo(Map<String, Number> evidence) {

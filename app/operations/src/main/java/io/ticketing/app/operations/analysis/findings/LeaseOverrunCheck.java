@@ -1,13 +1,17 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LateRelease;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseRules;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.Collections;
@@ -27,42 +31,43 @@ final class LeaseOverrunCheck implements Check {
     private static final int MAX_PATTERNS = 500;
     private static final int MAX_CLIENTS = 20;
 
-    private final PatternTracker patterns;
+    private final PatternAccounts patterns;
     private final Map<KeyPattern, Overruns> byPattern = new BoundedMap<>(MAX_PATTERNS, false);
 
+    /** Who has overrun the leases of one pattern. The figures of its finding count from the end of the first lease. */
     private static final class Overruns {
-        final LateRelease first;
+        final long sinceNanos;
         final Set<Client> clients = Collections.newSetFromMap(new BoundedMap<>(MAX_CLIENTS, false));
+        final Map<String, Client> byHost = new BoundedMap<>(MAX_CLIENTS, false);
         LateRelease last;
-        boolean hadOverlap;
 
         Overruns(LateRelease first) {
-            this.first = first;
-            this.last = first;
+            sinceNanos = first.grantedNanos() + first.leaseNanos();
+            last = first;
+        }
+
+        void add(LateRelease release) {
+            last = release;
+            clients.add(release.client());
+            byHost.put(release.client().host(), release.client());
         }
     }
 
     private record Near(KeyPattern pattern) {}
 
-    LeaseOverrunCheck(PatternTracker patterns) {
+    LeaseOverrunCheck(PatternAccounts patterns) {
         this.patterns = patterns;
     }
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.LEASE_OVERRUN;
-    }
-
-    @Override
     public void releasedLate(LateRelease release) {
+        PatternAccount account = patterns.of(release.key());
         Overruns overruns = byPattern.compute(
-                patterns.of(release.key()).pattern(),
+                account.pattern(),
                 (_, known) -> known == null || release.releasedNanos() - known.last.releasedNanos() > QUIET_NANOS
                         ? new Overruns(release)
                         : known);
-        overruns.last = release;
-        overruns.clients.add(release.client());
-        overruns.hadOverlap |= release.wasTakenOver();
+        overruns.add(release);
     }
 
     @Override
@@ -72,82 +77,98 @@ final class LeaseOverrunCheck implements Check {
                 .removeIf(each -> now.nanos() - each.getValue().last.releasedNanos() > QUIET_NANOS
                         || !patterns.of(each.getValue().last.key()).pattern().equals(each.getKey()));
         byPattern.values().forEach(overruns -> report(overruns, now));
-        for (PatternActivity activity : patterns.all()) {
-            if (activity.lastTightNanos() > now.nanos() - QUIET_NANOS && !byPattern.containsKey(activity.pattern())) {
-                noticeIfTight(activity, now);
+        for (PatternAccount account : patterns.all()) {
+            if (account.lastTightNanos() > now.nanos() - QUIET_NANOS && !byPattern.containsKey(account.pattern())) {
+                noticeIfTight(account, now);
             }
         }
     }
 
     private void report(Overruns overruns, CheckRound now) {
-        PatternActivity activity = patterns.of(overruns.last.key());
-        PatternSummary summary = activity.summary(TimeWindow.FIVE_MINUTES, now.nanos());
+        PatternAccount account = patterns.of(overruns.last.key());
+        PatternSummary summary = PatternStatistics.of(account, TimeWindow.FIVE_MINUTES, now.nanos());
         long leaseNanos = overruns.last.leaseNanos();
-        Severity severity = overruns.hadOverlap ? Severity.CRITICAL : Severity.WARNING;
-        Symptom symptom = new Symptom(
-                        kind(),
-                        activity.pattern(),
-                        severity,
-                        overruns.first.grantedNanos() + overruns.first.leaseNanos())
+        long countedNanos = Math.max(overruns.sinceNanos, now.beginNanos(TimeWindow.HOUR));
+        Tally sums = account.ledger().since(countedNanos, now.nanos());
+        long late = sums.get(Item.LATE_RELEASES);
+        long overlaps = sums.get(Item.OVERLAPS);
+        long longestNanos = sums.get(Item.LONGEST_OVERRUN_NANOS);
+        Severity severity = overlaps > 0 ? Severity.CRITICAL : Severity.WARNING;
+        List<ClientSnapshot> culprits = FindingMessage.hosts(List.copyOf(overruns.byHost.values()));
+        long otherHosts = account.clientsSince(now.beginNanos(TimeWindow.FIVE_MINUTES))
+                .map(Client::host)
+                .filter(host -> !host.isEmpty() && !overruns.byHost.containsKey(host))
+                .distinct()
+                .count();
+        // A single overrun always has a single host, and so says nothing against that host.
+        boolean isOneOfSeveral = culprits.size() == 1 && otherHosts > 0 && late > 1;
+        Symptom symptom = new Symptom(FindingKind.LEASE_OVERRUN, account.pattern(), severity, overruns.sinceNanos)
                 .keys(List.of(overruns.last.key()))
                 .clients(overruns.clients)
-                .withIntensity((double) summary.lateReleases())
-                .withLostTime(summary.lateReleases() * summary.longestOverrun())
+                .withIntensity((double) late)
+                .withLostTime(late * longestNanos)
                 .addSentence(
                         "overrun.late",
-                        summary.lateReleases(),
-                        summary.releases(),
-                        activity.subject(),
+                        late,
+                        sums.get(Item.RELEASES),
+                        account.subject(),
                         FindingMessage.span(leaseNanos),
-                        FindingMessage.span(summary.longestOverrun()),
-                        FindingMessage.time(activity.beginNanos(TimeWindow.FIVE_MINUTES, now.nanos())))
-                .addSentence(
-                        summary.overlaps() > 0
-                                ? "overrun.overlaps"
-                                : overruns.hadOverlap ? "overrun.earlier" : "overrun.alone",
-                        summary.overlaps())
-                .count("lateReleases", summary.lateReleases())
-                .count("overlaps", summary.overlaps())
-                .seconds("longestOverrunSeconds", summary.longestOverrun());
-        now.report(describe(symptom, activity, summary, leaseNanos, "overrun.advice", now));
+                        FindingMessage.span(longestNanos),
+                        FindingMessage.time(countedNanos))
+                .addSentence(isOneOfSeveral ? "overrun.host" : "overrun.hosts", culprits, otherHosts + 1)
+                .addSentence(overlaps > 0 ? "overrun.overlaps" : "overrun.alone", overlaps)
+                .count("lateReleases", late)
+                .count("overlaps", overlaps)
+                .seconds("longestOverrunSeconds", longestNanos)
+                .count("releases", sums.get(Item.RELEASES));
+        String advice = isOneOfSeveral ? "overrun.advice.host" : "overrun.advice";
+        now.report(describe(symptom, account, summary, leaseNanos, advice, culprits, now));
     }
 
-    private void noticeIfTight(PatternActivity activity, CheckRound now) {
-        PatternSummary summary = activity.summary(TimeWindow.FIVE_MINUTES, now.nanos());
+    private void noticeIfTight(PatternAccount account, CheckRound now) {
+        PatternSummary summary = PatternStatistics.of(account, TimeWindow.FIVE_MINUTES, now.nanos());
         if (summary.fit() == LeaseFit.TIGHT) {
             Symptom symptom = new Symptom(
-                            kind(), new Near(activity.pattern()), Severity.NOTICE, activity.lastTightNanos())
-                    .addSentence("overrun.near", activity.subject(), FindingMessage.span(summary.longestHold()));
-            now.report(describe(symptom, activity, summary, summary.shortestLease(), "overrun.advice.near", now));
+                            FindingKind.LEASE_OVERRUN,
+                            new Near(account.pattern()),
+                            Severity.NOTICE,
+                            account.lastTightNanos())
+                    .addSentence("overrun.near", account.subject(), FindingMessage.span(summary.longestHold()))
+                    .count("releases", summary.releases());
+            now.report(describe(
+                    symptom, account, summary, summary.shortestLease(), "overrun.advice.near", List.of(), now));
         }
     }
 
     private static Symptom describe(
             Symptom symptom,
-            PatternActivity activity,
+            PatternAccount account,
             PatternSummary summary,
             long leaseNanos,
             String advice,
+            List<ClientSnapshot> culprits,
             CheckRound now) {
         // Other keys of the pattern may have other leases and other work.
         long workNanos =
-                Math.max(activity.usage().withLease(leaseNanos).longestWorkNanos(), activity.longestDeclaredNanos());
+                Math.max(account.usage().withLease(leaseNanos).longestWorkNanos(), account.longestDeclaredNanos());
         int forWork = LeaseRules.secondsFor(workNanos);
         int suggested = forWork * SECOND > leaseNanos ? forWork : LeaseRules.secondsFor(leaseNanos);
-        return symptom.withSubject(activity.subject())
-                .allKeysOf(activity.pattern())
-                .count("releases", summary.releases())
+        return symptom.withSubject(account.subject())
+                .allKeysOf(account.pattern())
                 .seconds("leaseSeconds", leaseNanos)
                 .seconds("longestHoldSeconds", summary.longestHold())
                 .count("suggestedLeaseSeconds", suggested)
                 .withAdvice(
-                        new NextStep.ShowPattern(activity.pattern()),
+                        new NextStep.ShowPattern(account.pattern()),
                         advice,
                         FindingMessage.span(suggested * SECOND),
-                        FindingMessage.span(leaseNanos))
+                        FindingMessage.span(leaseNanos),
+                        culprits)
                 .chart(() -> new EvidenceChart(
                         EvidenceChart.Metric.HOLD_SECONDS,
-                        activity.longestHolds(now.nanos()),
+                        account.ledger()
+                                .longest(Item.LONGEST_HOLD_NANOS, TimeWindow.FIVE_MINUTES, now.nanos())
+                                .map((_, seconds) -> seconds == 0 ? Double.NaN : seconds),
                         OptionalDouble.of(leaseNanos / (double) SECOND)));
     }
 }

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -12,6 +14,13 @@ import java.util.function.Predicate;
 
 /** The action that is suggested to the operator for a finding. Instances are immutable. */
 public sealed interface NextStep {
+    /** Suggests looking at a key's timeline, or at a pattern's figures. */
+    static NextStep lookAt(Cut cut) {
+        return cut instanceof KeyAccount own
+                ? new ShowTimeline(own.key())
+                : new ShowPattern(cut.patternAccount().pattern());
+    }
+
     /**
      * Suggests force-releasing keys.
      *

@@ -13,8 +13,14 @@ final class NoLeaderCheck implements Check {
     /** How long a cluster must lack a leader to be reported. An ordinary failover takes less time. */
     static final long ELECTION_NANOS = 5 * SECOND;
 
+    /** Starting all nodes of a new cluster takes less time than this. After it, the cluster is probably stuck. */
+    private static final long FOUNDING_NANOS = 120 * SECOND;
+
     private final NodeAbsences absences;
     private final AnsweringNodes counts;
+
+    /** When the cluster was founded, if all its nodes were seen without data in the present time without a leader. */
+    private OptionalLong foundedNanos = OptionalLong.empty();
 
     NoLeaderCheck(NodeAbsences absences, AnsweringNodes counts) {
         this.absences = absences;
@@ -22,23 +28,15 @@ final class NoLeaderCheck implements Check {
     }
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.NO_LEADER;
-    }
-
-    @Override
-    public boolean worksThroughRelay() {
-        return false;
-    }
-
-    @Override
-    public boolean needsKeys() {
-        return false;
-    }
-
-    @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
+        OptionalLong foundingNanos = foundingSince(nodes);
+        if (absences.withoutLeaderSince(now.nanos()).isEmpty()) {
+            foundedNanos = OptionalLong.empty();
+        } else if (foundingNanos.isPresent()
+                && nodes.all().stream().allMatch(node -> node.isLive() && node.hasStatistics())) {
+            foundedNanos = foundingNanos;
+        }
         OptionalLong sinceNanos = absences.withoutLeaderSince(now.nanos() - ELECTION_NANOS);
         if (sinceNanos.isEmpty()
                 || !(nodes.link() instanceof Link.NoLeader none)
@@ -52,7 +50,8 @@ final class NoLeaderCheck implements Check {
         List<String> names = away.stream()
                 .map(node -> NodeDownCheck.nameWithAddress(node, nodes))
                 .toList();
-        Symptom symptom = new Symptom(kind(), "", Severity.CRITICAL, sinceNanos.getAsLong())
+        Severity severity = severity(foundingNanos, missing, now.nanos());
+        Symptom symptom = new Symptom(FindingKind.NO_LEADER, "", severity, sinceNanos.getAsLong())
                 .withSubject(away.stream().map(NodeState::name).collect(Collectors.joining(",")))
                 .withLostTime(now.nanos() - sinceNanos.getAsLong())
                 .withIntensity(missing)
@@ -61,7 +60,13 @@ final class NoLeaderCheck implements Check {
                 .count("majority", AnsweringNodes.majority(nodes))
                 .seconds("withoutLeaderSeconds", now.nanos() - sinceNanos.getAsLong())
                 .chart(() -> counts.chart(nodes, now.nanos()));
-        if (missing <= 0) {
+        if (foundingNanos.isPresent()) {
+            symptom.addSentence("leaderless.first", answering, nodes.all().size())
+                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.first");
+        } else if (missing > 0 && away.stream().anyMatch(NodeState::lacksHistory)) {
+            symptom.addSentence("leaderless.unrecorded", answering, nodes.all().size())
+                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice", missing, names);
+        } else if (missing <= 0) {
             symptom.addSentence("leaderless.election", answering, nodes.all().size())
                     .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.election");
         } else {
@@ -76,5 +81,30 @@ final class NoLeaderCheck implements Check {
                     .withAdvice(new NextStep.ShowNodes(), "leaderless.advice", missing, names);
         }
         now.report(symptom);
+    }
+
+    private Severity severity(OptionalLong foundingNanos, int missing, long nowNanos) {
+        if (foundingNanos.isPresent()) {
+            return nowNanos - foundingNanos.getAsLong() < FOUNDING_NANOS ? Severity.NOTICE : Severity.WARNING;
+        }
+        // The first election may take several terms, and these commit entries before any leader has served.
+        boolean isFirstElection =
+                missing <= 0 && foundedNanos.isPresent() && nowNanos - foundedNanos.getAsLong() < FOUNDING_NANOS;
+        return isFirstElection ? Severity.NOTICE : Severity.CRITICAL;
+    }
+
+    /**
+     * Returns when the first of the answering nodes started, if nothing shows that the cluster ever had a leader. Every
+     * leader commits an entry when it is elected.
+     */
+    private static OptionalLong foundingSince(Nodes nodes) {
+        boolean hadLeader = nodes.leadership().tenure().isPresent()
+                || nodes.all().stream()
+                        .map(node -> node.facts().figures())
+                        .anyMatch(figures -> figures.getCommitIndex() > 0 || figures.getAppliedIndex() > 0);
+        return nodes.all().stream()
+                .filter(node -> !hadLeader && node.isLive() && node.hasStatistics())
+                .mapToLong(node -> node.facts().startNanos())
+                .min();
     }
 }

@@ -4,7 +4,10 @@ import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.protocol.HostPort;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Finds a node that has lost contact with its cluster. The check relies on the report of the leader or of a relay, because this program
@@ -20,20 +23,11 @@ final class NodeDownCheck implements Check {
 
     private final NodeAbsences absences;
     private final AnsweringNodes counts;
+    private final Map<HostPort, Long> lastSilentNanos = new HashMap<>();
 
     NodeDownCheck(NodeAbsences absences, AnsweringNodes counts) {
         this.absences = absences;
         this.counts = counts;
-    }
-
-    @Override
-    public FindingKind kind() {
-        return FindingKind.NODE_DOWN;
-    }
-
-    @Override
-    public boolean needsKeys() {
-        return false;
     }
 
     @Override
@@ -61,10 +55,16 @@ final class NodeDownCheck implements Check {
                                 && now.nanos() - node.claimedSinceNanos() >= NoLeaderCheck.ELECTION_NANOS));
         Severity severity =
                 now.nanos() - sinceNanos < RESTART_NANOS && !mayBeUnserved ? Severity.NOTICE : Severity.WARNING;
-        Symptom symptom = new Symptom(kind(), node.id(), severity, sinceNanos)
+        if (!node.isLive()) {
+            lastSilentNanos.put(node.id(), now.nanos());
+        }
+        // A restarted node answers observers a moment before it follows the leader again.
+        boolean isCutOff =
+                node.isLive() && lastSilentNanos.getOrDefault(node.id(), Long.MIN_VALUE) < now.nanos() - RESTART_NANOS;
+        Symptom symptom = new Symptom(FindingKind.NODE_DOWN, node.id(), severity, sinceNanos)
                 .withSubject(node.name())
                 .addSentence(
-                        nodes.isRelay() ? "relay.node" : node.isLive() ? "down.cut" : "down.away",
+                        nodes.isRelay() ? "relay.node" : isCutOff ? "down.cut" : "down.away",
                         nameWithAddress(node, nodes),
                         FindingMessage.time(sinceNanos))
                 .seconds("awaySeconds", now.nanos() - sinceNanos)
@@ -72,7 +72,21 @@ final class NodeDownCheck implements Check {
                 .withAdvice(
                         new NextStep.ShowNodes(), node.isReachable() ? "down.advice.cut" : "down.advice", node.name())
                 .chart(() -> counts.chart(nodes, now.nanos()));
+        List<String> others = unconfirmed(nodes);
+        if (!others.isEmpty()) {
+            symptom.addSentence("down.others", others);
+        }
         now.report(nodes.leader().isPresent() && spare == 0 ? symptom.addSentence("down.last") : symptom);
+    }
+
+    /** Returns the nodes that do not answer, and have no finding only because no leader is left to miss them. */
+    private List<String> unconfirmed(Nodes nodes) {
+        return nodes.all().stream()
+                .filter(_ -> !nodes.isRelay() && nodes.link() instanceof Link.NoLeader)
+                .filter(node -> absences.unseen(node).isPresent()
+                        && absences.missedSince(node).isEmpty())
+                .map(node -> nameWithAddress(node, nodes))
+                .toList();
     }
 
     /**

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.clients.OwnerSeries;
 import io.ticketing.observer.ObservedHolder;
@@ -23,44 +24,22 @@ import java.util.stream.Stream;
  * Finds grants whose reply never reached the client. With protocol version 0.3, such a client retries its acquire on a
  * new connection with the same owner id. That retry is good evidence, unless forked workers use the same ids.
  *
- * <p>Without a retry, a grant is reported as a guess if the previous leader issued it just before it failed and the
- * grant has lasted far longer than usual.
+ * <p>Without a retry, a grant is reported as a guess if it was young when a failover or a restart began, and has lasted
+ * longer than usual since. Its reply or its release was then probably lost.
  */
 final class OrphanedGrantCheck implements Check {
     private static final int MAX_REMEMBERED = 20_000;
-    private static final int LONG_HOLD_FACTOR = 10;
-
-    /**
-     * The longest time without a leader that is taken into account when estimating when the old leader stopped. After a
-     * longer time, that moment is unknown.
-     */
-    private static final long MAX_ELECTION_NANOS = 15 * SECOND;
+    /** A client that is alive finds the new server and releases within this time. */
+    private static final long RETURN_NANOS = 5 * SECOND;
 
     private final LockTracker tracker;
     private final Map<Long, Client> retriesByToken = new BoundedMap<>(MAX_REMEMBERED, false);
     private final Map<Long, Client> finishedByOwner = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final Set<Long> reportedTokens = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
     private final Set<Client> forked = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
-    private long lastOldTermNanos = Long.MAX_VALUE;
 
     OrphanedGrantCheck(LockTracker tracker) {
         this.tracker = tracker;
-    }
-
-    @Override
-    public FindingKind kind() {
-        return FindingKind.ORPHANED_GRANT;
-    }
-
-    @Override
-    public boolean worksThroughRelay() {
-        return false;
-    }
-
-    @Override
-    public void newLeader(String node, long sinceNanos, boolean isFirst) {
-        lastOldTermNanos = isFirst
-                ? Long.MAX_VALUE
-                : Math.max(tracker.coverage().gaps().getLast().fromNanos(), sinceNanos - MAX_ELECTION_NANOS);
     }
 
     @Override
@@ -77,14 +56,14 @@ final class OrphanedGrantCheck implements Check {
     }
 
     @Override
-    public void queued(ReportedEvent event, Client client) {
-        noteReuse(event, client);
-        noteRetry(event, client);
+    public void queued(Wait wait) {
+        refused(wait.queued(), wait.client());
     }
 
     @Override
     public void refused(ReportedEvent event, Client client) {
-        queued(event, client);
+        noteReuse(event, client);
+        noteRetry(event, client);
     }
 
     /**
@@ -116,9 +95,10 @@ final class OrphanedGrantCheck implements Check {
                 if (grant.hold().usage().mayBeMarker(grant.profile().declared())) {
                     continue;
                 }
-                if (isRetried(grant)) {
+                if (isRetried(grant) && couldBeLost(grant, now)) {
                     retried.add(grant);
-                } else if (isFromLastMoment(grant, now)) {
+                    reportedTokens.add(grant.holder().fencingToken());
+                } else if (isStranded(grant, now)) {
                     suspected.add(grant);
                 }
             }
@@ -128,6 +108,14 @@ final class OrphanedGrantCheck implements Check {
         } else if (!suspected.isEmpty()) {
             report("orphan.guess", retried, suspected, now);
         }
+    }
+
+    /** An outage closes every connection, so a forked sibling then seems to retry a grant that was delivered long before. */
+    private boolean couldBeLost(BlockedGrant grant, CheckRound now) {
+        return grant.hold().isStranded()
+                || tracker.holds().get(grant.holder().fencingToken()) == null
+                || reportedTokens.contains(grant.holder().fencingToken())
+                || !tracker.coverage().hasOutage(grant.holder().grantedNanos(), now.nanos());
     }
 
     private boolean isRetried(BlockedGrant grant) {
@@ -153,21 +141,14 @@ final class OrphanedGrantCheck implements Check {
         return !isStillConnected && retrier.equals(grant.client());
     }
 
-    private boolean isFromLastMoment(BlockedGrant grant, CheckRound now) {
-        long grantedNanos = grant.holder().grantedNanos();
-        if (grantedNanos >= tracker.termSinceNanos() || grantedNanos <= lastOldTermNanos - SECOND) {
-            return false;
-        }
-        // Measure from the start of the term, because the holder could not release while there was no leader.
-        long heldNanos = now.nanos() - tracker.termSinceNanos();
-        return heldNanos > 5 * SECOND
-                && grant.isWantedNow(now)
+    private boolean isStranded(BlockedGrant grant, CheckRound now) {
+        return grant.hold().isStranded()
+                && grant.hold().workedNanos(now.nanos()) > RETURN_NANOS
+                && (grant.isWantedNow(now) || (now.isActive(FindingKind.ORPHANED_GRANT, "") && !grant.isGivenUp(now)))
                 && !grant.profile().isMeantToStay()
+                && grant.profile().typicalHold().isPresent()
                 && !grant.isWithinUsualTime()
-                && grant.profile()
-                        .typicalHold()
-                        .filter(usual -> usual.isExceeded(LONG_HOLD_FACTOR, heldNanos))
-                        .isPresent();
+                && !grant.hasPrecedent();
     }
 
     private void report(String sentence, List<BlockedGrant> retried, List<BlockedGrant> suspected, CheckRound now) {
@@ -182,8 +163,14 @@ final class OrphanedGrantCheck implements Check {
                 .mapToLong(grant -> grant.holder().grantedNanos())
                 .min()
                 .orElseThrow();
+        // A guess gets the patience that the same hold would get without a failover.
+        boolean isTolerated = retried.isEmpty() && suspected.stream().allMatch(BlockedGrant::isTolerated);
         now.reportHolds(
-                new Symptom(kind(), "", Severity.WARNING, sinceNanos)
+                new Symptom(
+                                FindingKind.ORPHANED_GRANT,
+                                "",
+                                isTolerated ? Severity.NOTICE : Severity.WARNING,
+                                sinceNanos)
                         .withSubject(now.subjectOf(keys))
                         .keys(keys)
                         .clients(grants.stream().map(BlockedGrant::client).toList())
@@ -193,8 +180,12 @@ final class OrphanedGrantCheck implements Check {
                         .count("retried", retried.size())
                         .seconds("leaseLeftSeconds", leftNanos)
                         .withAdvice(
-                                new NextStep.Release(BlockedGrant.statesOf(grants)),
-                                suspected.isEmpty() ? "orphan.advice" : "orphan.advice.guess")
+                                isTolerated
+                                        ? new NextStep.ShowTimeline(keys.getFirst())
+                                        : new NextStep.Release(BlockedGrant.statesOf(grants)),
+                                isTolerated
+                                        ? "orphan.advice.wait"
+                                        : suspected.isEmpty() ? "orphan.advice" : "orphan.advice.guess")
                         .chart(() -> now.demandChart(keys)),
                 grants);
     }

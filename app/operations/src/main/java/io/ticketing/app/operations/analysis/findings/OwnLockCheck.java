@@ -1,6 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.attribution.ChargedHold;
+import io.ticketing.app.operations.analysis.account.ChargedHold;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,11 +9,6 @@ import java.util.stream.Collectors;
 final class OwnLockCheck implements Check {
     /** The reply to a release arrives before the key's new state. In between, the hold must not become a stranger's. */
     private Set<ChargedHold> reported = Set.of();
-
-    @Override
-    public FindingKind kind() {
-        return FindingKind.OWN_LOCK;
-    }
 
     @Override
     public void examine(CheckRound now) {
@@ -30,7 +25,7 @@ final class OwnLockCheck implements Check {
         long leaseLeftNanos = grant.holder().leaseEndsNanos() - now.nanos();
         now.reportHolds(
                 new Symptom(
-                                kind(),
+                                FindingKind.OWN_LOCK,
                                 grant.key(),
                                 isHarmful ? Severity.WARNING : Severity.NOTICE,
                                 grant.demand().firstNanos())

@@ -1,10 +1,9 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals;
+import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Increment;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Reason;
-import io.ticketing.app.operations.analysis.series.RateCounter;
 import io.ticketing.app.operations.state.Nodes;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -25,8 +24,6 @@ final class RefusedConnectionsCheck implements Check {
     private static final long WARNING_NANOS = 20 * SECOND;
     private static final int MAX_HOSTS = 100;
 
-    private final ConnectionRefusals counters = new ConnectionRefusals();
-    private final RateCounter rate = new RateCounter();
     private final Map<Reason, Refusals> byReason = new EnumMap<>(Reason.class);
 
     private static final class Refusals {
@@ -70,27 +67,13 @@ final class RefusedConnectionsCheck implements Check {
     }
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.REFUSED_CONNECTIONS;
-    }
-
-    @Override
-    public boolean needsKeys() {
-        return false;
-    }
-
-    @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
         byReason.values().removeIf(known -> now.nanos() - known.lastNanos > QUIET_NANOS);
-        for (Increment more : counters.read(nodes)) {
-            now.account().refusedConnections(more.host(), more.count(), more.toNanos());
+        for (Increment more : now.account().newRefusals()) {
+
             if (more.reason() != Reason.LIMIT || nodes.isRelay()) {
                 byReason.computeIfAbsent(more.reason(), Refusals::new).add(more);
-                // Refusals from before the observation would look like a burst in the chart.
-                if (more.fromNanos() >= now.observations().tracker().coverage().fromNanos(now.nanos())) {
-                    rate.count(more.toNanos(), more.count());
-                }
             }
         }
         List<Refusals> worstFirst = byReason.values().stream()
@@ -107,7 +90,10 @@ final class RefusedConnectionsCheck implements Check {
     private Symptom describe(List<Refusals> worstFirst, CheckRound now) {
         Refusals worst = worstFirst.getFirst();
         Symptom symptom = new Symptom(
-                        kind(), "", worst.isWarning() ? Severity.WARNING : Severity.NOTICE, worst.firstNanos)
+                        FindingKind.REFUSED_CONNECTIONS,
+                        "",
+                        worst.isWarning() ? Severity.WARNING : Severity.NOTICE,
+                        worst.firstNanos)
                 .withSubject(
                         worst.byHost.isEmpty() ? "" : worst.hosts().getFirst().host())
                 .withLostTime(Math.max(1, worst.byHost.size()) * (worst.lastNanos - worst.firstNanos))
@@ -115,9 +101,7 @@ final class RefusedConnectionsCheck implements Check {
                         "refused",
                         worstFirst.stream().mapToLong(known -> known.count).sum())
                 .withAdvice(new NextStep.ShowNodes(), "refused.advice." + worst.id())
-                .chart(() -> new EvidenceChart(
-                        EvidenceChart.Metric.REFUSALS,
-                        rate.series(now.observations().tracker().coverage(), now.nanos())));
+                .chart(() -> now.ratesChart(now.account().refusals(), Item.REFUSED_CONNECTIONS));
         for (Refusals known : worstFirst) {
             symptom.addSentence(
                     "refused." + known.id(),

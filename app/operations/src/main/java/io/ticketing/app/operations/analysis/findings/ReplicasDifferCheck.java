@@ -10,21 +10,6 @@ import java.util.stream.Stream;
 final class ReplicasDifferCheck implements Check {
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.REPLICAS_DIFFER;
-    }
-
-    @Override
-    public boolean worksThroughRelay() {
-        return false;
-    }
-
-    @Override
-    public boolean needsKeys() {
-        return false;
-    }
-
-    @Override
     public void examine(CheckRound now) {
         List<Divergence> all = now.state().nodes().divergences().all();
         if (all.isEmpty()) {
@@ -42,7 +27,7 @@ final class ReplicasDifferCheck implements Check {
                 .flatMap(each -> Stream.of(each.one(), each.other()).map(NodeState::nameOf))
                 .filter(name -> !name.equals(odd))
                 .toList();
-        now.report(new Symptom(kind(), "", Severity.CRITICAL, now.nanos())
+        now.report(new Symptom(FindingKind.REPLICAS_DIFFER, "", Severity.CRITICAL, now.nanos())
                 .withSubject(odd)
                 .addSentence("differ", odd, others, Formats.unsigned(first.appliedIndex()))
                 .count("appliedIndex", first.appliedIndex())

@@ -1,13 +1,19 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.usage.PatternUsage;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.ServerFacts;
+import io.ticketing.app.operations.state.clients.ClientId;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
@@ -18,6 +24,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
@@ -28,27 +36,21 @@ import java.util.stream.Stream;
 
 /**
  * Finds a single server that has restarted and lost locks whose holders may still be working. If the old process was
- * never observed, the restart is inferred from releases of tokens that the new process cannot have issued.
+ * never observed, the restart is inferred from releases with {@link UnknownTokens}.
  */
 final class RestartCheck implements Check {
+    /** A finding lasts this long after its last sign, so that an operator can notice it. */
     private static final long MIN_DURATION_NANOS = 120 * SECOND;
+
+    /** Work that has gone on for this long after a restart no longer keeps its finding active, or starts one. */
     private static final long MAX_DURATION_NANOS = 3_600 * SECOND;
 
-    /**
-     * The number of unknown tokens from one connection that indicates a restart. A few unknown tokens could be typing
-     * mistakes.
-     */
-    private static final int UNKNOWN_TOKENS_PER_CONNECTION = 5;
-
-    /**
-     * Fencing tokens are derived from the wall clock. A token from the last two days is smaller than a current token by
-     * less than this fraction.
-     */
-    private static final double RECENT_TOKEN_SHARE = 1e-4;
+    /** A hold of more than this many long holds is no longer ordinary work. */
+    private static final int LONG_HOLDS = 3;
 
     private final Observations observations;
     private final SequencedMap<Key, Forgotten> atRisk = new LinkedHashMap<>();
-    private final SequencedMap<Key, ReportedEvent> unknownTokens = new LinkedHashMap<>();
+    private final UnknownTokens unknownTokens = new UnknownTokens();
     private final Set<Client> holders = new LinkedHashSet<>();
     private final Set<Key> regranted = new LinkedHashSet<>();
     private final List<Key> keys = new ArrayList<>();
@@ -59,25 +61,12 @@ final class RestartCheck implements Check {
     /** The number of lost locks whose holders may still be working but that are not tracked individually. */
     private int untracked;
 
-    private long firstToken = Long.MAX_VALUE;
-    private long lastToken;
-    private long lastUnknownTokenNanos;
     private boolean sawFirstEvent;
 
     private record Forgotten(ObservedHolder holder, Client client) {}
 
     RestartCheck(Observations observations) {
         this.observations = observations;
-    }
-
-    @Override
-    public FindingKind kind() {
-        return FindingKind.RESTART;
-    }
-
-    @Override
-    public boolean worksThroughRelay() {
-        return false;
     }
 
     /**
@@ -97,8 +86,7 @@ final class RestartCheck implements Check {
         restartNanos = atNanos;
         hasNewKeys = false;
         untracked = keepsLocks ? 0 : observations.tracker().keysLeftOut();
-        Stream.of(atRisk.keySet(), unknownTokens.keySet(), holders, regranted, keys)
-                .forEach(Collection::clear);
+        Stream.of(atRisk.keySet(), holders, regranted, keys).forEach(Collection::clear);
         forgotten = untracked;
         long heardNanos = observations.tracker().coverage().lastContactNanos(atNanos);
 
@@ -109,8 +97,8 @@ final class RestartCheck implements Check {
                 // If the hold was of normal length when the server went down, and is far longer than normal by now,
                 // assume that the holder has finished.
                 boolean isDone = usualHoldOf(state.key(), holder)
-                        .filter(usual -> heardNanos - holder.grantedNanos() <= 3 * usual.p90Nanos() + SECOND
-                                && usual.isExceeded(3, atNanos - holder.grantedNanos()))
+                        .filter(usual -> heardNanos - holder.grantedNanos() <= LONG_HOLDS * usual.p90Nanos() + SECOND
+                                && usual.isExceeded(LONG_HOLDS, atNanos - holder.grantedNanos()))
                         .isPresent();
                 if (!isDone && atRisk.size() >= KeysByClient.MAX_LISTED) {
                     untracked++;
@@ -160,8 +148,7 @@ final class RestartCheck implements Check {
     @Override
     public void granted(Hold hold) {
         ReportedEvent grant = hold.grant();
-        firstToken = Math.min(firstToken, grant.fencingToken());
-        lastToken = Math.max(lastToken, grant.fencingToken());
+        unknownTokens.issued(grant.fencingToken());
         for (Key key : grant.keys()) {
             Forgotten old = atRisk.get(key);
             if (old != null
@@ -174,21 +161,14 @@ final class RestartCheck implements Check {
 
     @Override
     public void onEvent(ReportedEvent event) {
-        Key key = event.keys().getFirst();
         long token = event.fencingToken();
         sawFirstEvent |= event.sequence() == 1;
         if (event.kind() == ObservedEvent.Kind.RELEASE_REQUESTED) {
             for (Key each : event.keys()) {
                 atRisk.computeIfPresent(each, (_, old) -> old.holder().fencingToken() == token ? null : old);
             }
-        } else if (event.kind() == ObservedEvent.Kind.NOT_CURRENT
-                && restartNanos == Long.MIN_VALUE
-                && !event.isKeepAlive()
-                && token != 0
-                && (token < firstToken || token > lastToken)
-                && unknownTokens.size() < KeysByClient.MAX_LISTED) {
-            unknownTokens.put(key, event);
-            lastUnknownTokenNanos = event.atNanos();
+        } else if (event.kind() == ObservedEvent.Kind.NOT_CURRENT) {
+            unknownTokens.refused(event);
         }
     }
 
@@ -202,33 +182,26 @@ final class RestartCheck implements Check {
             boolean hasNewFigures = now.state().facts().statisticsNanos() >= restartNanos;
             reportSeen(hasNewFigures ? Math.min(startNanos.orElse(restartNanos), restartNanos) : restartNanos, now);
         } else if (startNanos.isPresent()
-                && areOfEarlierProcess(unknownTokens.values())
-                && now.nanos() - lastUnknownTokenNanos < MIN_DURATION_NANOS
-                && lastUnknownTokenNanos - startNanos.getAsLong() < MAX_DURATION_NANOS
-                && sawFirstEvent
-                && observations.tracker().missedEvents() == 0) {
-            reportInferred(startNanos.getAsLong(), now);
+                && now.nanos() - startNanos.getAsLong() < MAX_DURATION_NANOS + MIN_DURATION_NANOS
+                && hasSeenEveryGrantOfOneProcess()) {
+            List<ReportedEvent> releases =
+                    unknownTokens.ofOlderProcess(now.state().facts().figures().getHighestToken());
+            if (releases.stream().anyMatch(release -> now.nanos() - release.atNanos() < MIN_DURATION_NANOS)) {
+                reportInferred(releases, startNanos.getAsLong(), now);
+            }
         }
     }
 
-    private boolean areOfEarlierProcess(Collection<ReportedEvent> releases) {
-        long recent = releases.stream()
-                .mapToLong(ReportedEvent::fencingToken)
-                .filter(token -> token < firstToken && token > firstToken * (1 - RECENT_TOKEN_SHARE))
-                .distinct()
-                .count();
-        return recent >= 2
-                || releases.stream()
-                        .collect(Collectors.groupingBy(ReportedEvent::address, Collectors.counting()))
-                        .values()
-                        .stream()
-                        .anyMatch(count -> count >= UNKNOWN_TOKENS_PER_CONNECTION);
+    private boolean hasSeenEveryGrantOfOneProcess() {
+        return restartNanos == Long.MIN_VALUE
+                && sawFirstEvent
+                && observations.tracker().missedEvents() == 0;
     }
 
     private void reportSeen(long atNanos, CheckRound now) {
         boolean isHarmless = keys.isEmpty() && untracked == 0;
         Severity severity = isHarmless ? Severity.NOTICE : regranted.isEmpty() ? Severity.WARNING : Severity.CRITICAL;
-        Symptom symptom = new Symptom(kind(), restartNanos, severity, atNanos)
+        Symptom symptom = new Symptom(FindingKind.RESTART, restartNanos, severity, atNanos)
                 .withSubject(keys.isEmpty() ? "" : now.subjectOf(keys))
                 .keys(regranted)
                 .keys(keys)
@@ -248,17 +221,54 @@ final class RestartCheck implements Check {
         now.report(describe(symptom, now));
     }
 
-    private void reportInferred(long startNanos, CheckRound now) {
-        Symptom symptom = new Symptom(kind(), "", Severity.WARNING, startNanos)
-                .withSubject(now.subjectOf(unknownTokens.keySet()))
-                .keys(unknownTokens.keySet())
+    private void reportInferred(List<ReportedEvent> releases, long startNanos, CheckRound now) {
+        List<Key> released = releases.stream()
+                .flatMap(release -> release.keys().stream())
+                .distinct()
+                .toList();
+        List<Subject.OfAddress> hosts = releases.stream()
+                .map(release -> new Subject.OfAddress(ClientId.hostOf(release.address())))
+                .distinct()
+                .toList();
+        boolean isRestart = wereHeldHere(releases, startNanos, now);
+        Symptom symptom = new Symptom(
+                        FindingKind.RESTART, "", isRestart ? Severity.WARNING : Severity.NOTICE, startNanos)
+                .withSubject(now.subjectOf(released))
+                .keys(released)
                 .addSentence(
-                        "restart.inferred",
+                        isRestart ? "restart.inferred" : "restart.unknown",
                         FindingMessage.time(startNanos),
-                        unknownTokens.size(),
-                        now.keysOrPatterns(unknownTokens.keySet()))
-                .count("unknownTokens", unknownTokens.size());
-        now.report(describe(symptom, now));
+                        released.size(),
+                        now.keysOrPatterns(released),
+                        hosts)
+                .count("unknownTokens", released.size());
+        now.report(
+                isRestart
+                        ? describe(symptom, now)
+                        : symptom.withAdvice(new NextStep.ShowEvents(), "restart.advice.unknown", hosts));
+    }
+
+    /**
+     * Tells an earlier process of this server from another server. Clients take such keys here too, and the releases
+     * stop once every lease from before the start has ended. Tokens that count from 1 could as well be made up.
+     */
+    private boolean wereHeldHere(List<ReportedEvent> releases, long startNanos, CheckRound now) {
+        Map<KeyPattern, Long> lastReleaseNanos = releases.stream()
+                .filter(release -> UnknownTokens.isFromClock(release.fencingToken()))
+                .collect(Collectors.toMap(
+                        release ->
+                                observations.patterns().patternOf(release.keys().getFirst()),
+                        ReportedEvent::atNanos,
+                        Math::max));
+        List<PatternSummary> usedHere = observations.patterns().all().stream()
+                .filter(activity -> lastReleaseNanos.containsKey(activity.pattern()))
+                .map(activity -> PatternStatistics.of(activity, TimeWindow.HOUR, now.nanos()))
+                .filter(summary -> summary.grants() > 0)
+                .toList();
+        return !usedHere.isEmpty()
+                && usedHere.stream()
+                        .allMatch(summary -> Objects.requireNonNull(lastReleaseNanos.get(summary.pattern()))
+                                <= startNanos + summary.longestLease());
     }
 
     private static Symptom describe(Symptom symptom, CheckRound now) {

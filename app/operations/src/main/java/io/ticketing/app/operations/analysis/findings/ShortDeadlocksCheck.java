@@ -1,9 +1,10 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
@@ -16,7 +17,11 @@ final class ShortDeadlocksCheck implements Check {
     /** By chance, a few of any pattern's time-outs look like the end of a cycle. */
     private static final double MIN_SHARE = 0.4;
 
+    /** Fewer cycles that are only guessed can reach that share by chance. */
     private static final int MIN_GUESSES = 5;
+
+    /** A hold that outlasts the longest cycle by this factor is a problem of its own. */
+    private static final int LONGER_THAN_CYCLES = 3;
 
     private final BrokenCycles broken;
     private final RunningCounts counts = new RunningCounts(FindingKind.DEADLOCK);
@@ -26,20 +31,10 @@ final class ShortDeadlocksCheck implements Check {
     }
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.DEADLOCK;
-    }
-
-    @Override
-    public long lingerNanos() {
-        return 2 * SECOND;
-    }
-
-    @Override
     public void examine(CheckRound now) {
         broken.since(now.nanos() - Recurrence.WINDOW_NANOS).stream()
                 .collect(Collectors.groupingBy(
-                        cycle -> now.account().of(Collections.min(cycle.keys())),
+                        cycle -> now.account().patterns().of(Collections.min(cycle.keys())),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .forEach((account, cycles) -> examine(account, cycles, now));
@@ -52,7 +47,7 @@ final class ShortDeadlocksCheck implements Check {
                 .sorted()
                 .toList();
         List<PatternAccount> accounts =
-                keys.stream().map(now.account()::of).distinct().toList();
+                keys.stream().map(now.account().patterns()::of).distinct().toList();
         long sinceNanos = cycles.getFirst().sinceNanos();
         boolean isCertain =
                 2 * cycles.stream().filter(BrokenCycles.Cycle::isCertain).count() > cycles.size();
@@ -69,14 +64,14 @@ final class ShortDeadlocksCheck implements Check {
                 .mapToLong(cycle -> cycle.untilNanos() - cycle.sinceNanos())
                 .max()
                 .orElseThrow();
-        RunningCounts.Count count = counts.add(
-                first.activity().pattern(), sinceNanos, cycles.stream().mapToLong(BrokenCycles.Cycle::untilNanos), now);
+        RunningCounts.Count count =
+                counts.add(first.pattern(), sinceNanos, cycles.stream().mapToLong(BrokenCycles.Cycle::untilNanos), now);
         long spanNanos = count.lastNanos() - count.sinceNanos();
         List<Wait> waits = keys.stream()
                 .flatMap(key -> now.observations().tracker().queues().of(new Subject.OfKey(key)).stream())
                 .toList();
         boolean isOwn = cycles.stream().allMatch(cycle -> cycle.keys().size() == 1);
-        Symptom symptom = new Symptom(kind(), first.activity().pattern(), Severity.WARNING, sinceNanos)
+        Symptom symptom = new Symptom(FindingKind.DEADLOCK, first.pattern(), Severity.WARNING, sinceNanos)
                 .withSubject(keys.getFirst())
                 .keys(keys)
                 .clients(clients)
@@ -94,10 +89,23 @@ final class ShortDeadlocksCheck implements Check {
                 .count("clients", clients.size())
                 .count("keys", keys.size())
                 .seconds("lastedSeconds", spanNanos)
-                .withAdvice(new NextStep.ShowTimeline(keys.getFirst()), isOwn ? "cycles.advice.own" : "cycles.advice")
-                .chart(() -> now.harmChart(
-                        accounts.stream().map(PatternAccount::ledger).toList()));
-        now.reportPatterns(symptom, accounts, grant -> grant.heldNanos() <= 3 * longestNanos);
+                .withAdvice(new NextStep.ShowTimeline(keys.getFirst()), isOwn ? "cycles.advice.own" : "cycles.advice");
+        nameHosts(symptom, cycles, clients);
+        now.reportHarm(symptom, accounts, accounts, grant -> grant.heldNanos() <= LONGER_THAN_CYCLES * longestNanos);
+    }
+
+    /** A host that takes the keys in another order than the rest is in every cycle, and the rest are its victims. */
+    private static void nameHosts(Symptom symptom, List<BrokenCycles.Cycle> cycles, List<Client> clients) {
+        List<ClientSnapshot> all = FindingMessage.hosts(clients);
+        List<ClientSnapshot> always = all.stream()
+                .filter(host -> cycles.stream().allMatch(cycle -> cycle.clients().stream()
+                        .anyMatch(client -> client.host().equals(host.host()))))
+                .toList();
+        if (always.isEmpty() || always.size() == all.size()) {
+            symptom.addSentence("cycles.hosts", all, all.size());
+        } else {
+            symptom.addSentence("cycles.hosts.always", always, always.size(), cycles.size());
+        }
     }
 
     /** The requests that queue behind a cycle time out too, so cycles are also compared with the holds of their length. */

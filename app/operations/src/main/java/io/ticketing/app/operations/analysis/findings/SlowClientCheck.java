@@ -1,14 +1,16 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Harm;
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.account.Ledger;
-import io.ticketing.app.operations.analysis.attribution.HoldRecord;
-import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +21,7 @@ final class SlowClientCheck implements Check {
     private static final int FACTOR = 3;
     private static final int MANY_DELAYS = 10;
 
-    private record Case(PatternAccount account, long sinceNanos, SlowHolders slow) {
+    private record Case(Cut victim, Cut source, long sinceNanos, SlowHolders slow) {
         String host() {
             return slow.charges().clients().stream()
                     .map(Client::host)
@@ -29,29 +31,22 @@ final class SlowClientCheck implements Check {
     }
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.SLOW_CLIENT;
-    }
-
-    @Override
-    public long lingerNanos() {
-        return 15 * SECOND;
-    }
-
-    @Override
     public void examine(CheckRound now) {
-        now.unexplainedPatterns().stream()
-                .flatMap(account -> account.harm().flatMap(harm -> examine(account, harm, now)).stream())
+        now.unexplainedHarm().stream()
+                .flatMap(victim -> victim.harm().flatMap(harm -> examine(victim, harm, now)).stream())
                 .sorted(Comparator.comparingLong(each -> -each.slow().charges().totalNanos()))
                 .collect(Collectors.groupingBy(Case::host, LinkedHashMap::new, Collectors.toList()))
                 .forEach((host, cases) -> report(host, cases, now));
     }
 
-    private static Optional<Case> examine(PatternAccount account, Harm harm, CheckRound now) {
-        return account.periodsOf(harm).stream()
+    private static Optional<Case> examine(Cut victim, Harm harm, CheckRound now) {
+        Cut source = victim.sourceOf(victim.chargesSince(harm.sinceNanos()));
+        return victim.periodsOf(harm).stream()
                 .flatMap(sinceNanos ->
-                        SlowHolders.find(account, sinceNanos).map(slow -> new Case(account, sinceNanos, slow)).stream())
-                .filter(found -> !account.isHeldUpByOthers() && found.slow().holdNanos() > account.declaredHoldNanos())
+                        SlowHolders.find(source.releasedSince(sinceNanos), victim.chargesSince(sinceNanos))
+                                .map(slow -> new Case(victim, source, sinceNanos, slow))
+                                .stream())
+                .filter(found -> found.slow().holdNanos() > source.declaredHoldNanos())
                 .filter(found -> harm.isLarge()
                         || (harm.recent().get(Item.DELAYS) >= MANY_DELAYS
                                 && (harm.level() == Harm.Level.STANDING_QUEUE || hasBecomeSlow(found, now))))
@@ -62,11 +57,11 @@ final class SlowClientCheck implements Check {
     private static boolean hasBecomeSlow(Case found, CheckRound now) {
         List<Client> clients = found.slow().charges().clients();
         long medianNanos =
-                HoldRecord.medianNanos(found.account().releasedSince(found.sinceNanos() + Ledger.SLOT_NANOS).stream()
+                HoldRecord.medianNanos(found.source().releasedSince(found.sinceNanos() + Ledger.SLOT_NANOS).stream()
                         .filter(hold -> clients.contains(hold.client()))
                         .toList());
         return now.account()
-                .clients()
+                .hosts()
                 .of(found.host())
                 .usualBefore(found.sinceNanos())
                 .filter(usual -> FACTOR * usual.meanHoldNanos() <= medianNanos)
@@ -77,10 +72,13 @@ final class SlowClientCheck implements Check {
         SlowHolders worst = cases.getFirst().slow();
         List<Client> clients = worst.charges().clients();
         List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
-        List<PatternAccount> accounts = cases.stream().map(Case::account).toList();
+        Set<Cut> all = cases.stream().map(Case::victim).collect(Collectors.toCollection(LinkedHashSet::new));
+        List<Cut> victims = all.stream()
+                .filter(cut -> cut instanceof PatternAccount || !all.contains(cut.patternAccount()))
+                .toList();
         Object subject = now.subjectOf(worst.charges().keys());
         Symptom symptom = new Symptom(
-                        kind(),
+                        FindingKind.SLOW_CLIENT,
                         host,
                         Severity.WARNING,
                         cases.stream().mapToLong(Case::sinceNanos).min().orElseThrow())
@@ -102,21 +100,22 @@ final class SlowClientCheck implements Check {
                 .seconds("holdSeconds", worst.holdNanos())
                 .seconds("othersHoldSeconds", worst.othersHoldNanos())
                 .rate("share", worst.share())
-                .withAdvice(new NextStep.ShowTimeline(worst.charges().keys().getFirst()), "slow.advice", hosts)
-                .chart(() -> now.harmChart(
-                        accounts.stream().map(PatternAccount::ledger).toList()));
-        if (cases.size() > 1) {
-            symptom.addSentence(
-                    "degraded.also",
-                    accounts.stream()
-                            .skip(1)
-                            .map(account -> account.activity().subject())
-                            .toList());
+                .withAdvice(new NextStep.ShowTimeline(worst.charges().keys().getFirst()), "slow.advice", hosts);
+        DegradedCheck.describeVictim(
+                symptom, cases.getFirst().victim(), cases.getFirst().source());
+        List<Object> others = victims.stream()
+                .filter(cut ->
+                        !cut.patternAccount().equals(cases.getFirst().victim().patternAccount()))
+                .map(Cut::subject)
+                .toList();
+        if (!others.isEmpty()) {
+            symptom.addSentence("degraded.also", others);
         }
         Set<String> slowHosts = clients.stream().map(Client::host).collect(Collectors.toSet());
-        now.reportPatterns(
+        now.reportHarm(
                 symptom,
-                accounts,
+                victims,
+                cases.stream().map(Case::source).toList(),
                 grant -> slowHosts.contains(grant.client().host()) && grant.heldNanos() <= FACTOR * worst.holdNanos());
     }
 }

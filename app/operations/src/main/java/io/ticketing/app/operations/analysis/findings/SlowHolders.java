@@ -1,8 +1,7 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.attribution.Charges;
-import io.ticketing.app.operations.analysis.attribution.HoldRecord;
-import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,17 +21,15 @@ import java.util.stream.Collectors;
 record SlowHolders(Charges charges, double share, long holdNanos, int others, long othersHoldNanos) {
     private static final int FACTOR = 4;
     private static final int MIN_HOLDS = 3;
-    private static final double MIN_SHARE = 0.6;
 
     /** Compares hosts first, because a host may start a new process for each request, and then single programs. */
-    static Optional<SlowHolders> find(PatternAccount account, long sinceNanos) {
-        return find(account, sinceNanos, hold -> hold.client().host())
-                .or(() -> find(account, sinceNanos, HoldRecord::client));
+    static Optional<SlowHolders> find(List<HoldRecord> released, Charges all) {
+        return find(released, all, hold -> hold.client().host()).or(() -> find(released, all, HoldRecord::client));
     }
 
     private static Optional<SlowHolders> find(
-            PatternAccount account, long sinceNanos, Function<HoldRecord, Object> holder) {
-        List<HoldRecord> released = account.releasedSince(sinceNanos);
+            List<HoldRecord> released, Charges all, Function<HoldRecord, Object> holder) {
+
         List<Double> means = released.stream()
                 .collect(Collectors.groupingBy(holder, Collectors.averagingLong(HoldRecord::heldNanos)))
                 .values()
@@ -43,8 +40,10 @@ record SlowHolders(Charges charges, double share, long holdNanos, int others, lo
             return Optional.empty();
         }
         double limitNanos = FACTOR * means.get((means.size() - 1) / 2);
-        Charges all = account.chargesSince(sinceNanos);
-        Charges overlong = all.where(hold -> hold.heldNanos() >= limitNanos);
+
+        // The holds of another pattern are long because they wait for these.
+        Charges overlong = all.where(hold -> hold.heldNanos() >= limitNanos
+                && hold.pattern().equals(released.getLast().pattern()));
         Map<Object, Long> counts = overlong.holds().stream()
                 .filter(HoldRecord::isReleased)
                 .collect(Collectors.groupingBy(holder, Collectors.counting()));
@@ -53,7 +52,7 @@ record SlowHolders(Charges charges, double share, long holdNanos, int others, lo
         List<HoldRecord> ofOthers = released.stream().filter(isSlow.negate()).toList();
         int others = (int) ofOthers.stream().map(holder).distinct().count();
         // If others have long holds too, it may be chance that these clients had more of them.
-        boolean standOut = slow.totalNanos() >= MIN_SHARE * all.totalNanos()
+        boolean standOut = slow.totalNanos() >= Charges.MOST * all.totalNanos()
                 && slow.holds().size()
                         > FACTOR * (overlong.holds().size() - slow.holds().size())
                 && ofOthers.size() >= MIN_HOLDS

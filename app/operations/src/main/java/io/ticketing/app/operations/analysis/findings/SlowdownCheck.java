@@ -1,27 +1,29 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Harm;
-import io.ticketing.app.operations.analysis.account.Item;
-import io.ticketing.app.operations.analysis.attribution.Charges;
-import io.ticketing.app.operations.analysis.attribution.HoldRecord;
-import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternActivity;
+import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Finds harm that is charged to holds which take longer than they used to, on most clients. */
 final class SlowdownCheck implements Check {
     private static final int FACTOR = 2;
+
+    /** A few long holds of one host may be separate hangs, so it needs more of them than several hosts do. */
     private static final int MIN_HOLDS = 5;
+
     private static final int OUTLIER_FACTOR = 10;
     private static final int MIN_OUTLIERS = 3;
-    private static final double MIN_SHARE = 0.6;
 
     /** Waits that are merely longer than usual may be chance, so then the holds must show more. */
     private static final int CLEAR_FACTOR = 4;
@@ -31,8 +33,13 @@ final class SlowdownCheck implements Check {
 
     private static final long STALL_NANOS = 5 * SECOND;
 
+    /** The holds of this time are the present ones, which a sentence in the present tense describes. */
+    private static final long PRESENT_NANOS = 20 * SECOND;
+
+    /** The harm of a victim, and the holds of its source that cause it. The two differ if the locks are nested. */
     private record Case(
-            PatternAccount account,
+            Cut victim,
+            Cut source,
             long sinceNanos,
             Charges charges,
             long holdNanos,
@@ -41,79 +48,72 @@ final class SlowdownCheck implements Check {
             String sentence) {}
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.SLOWDOWN;
-    }
-
-    @Override
-    public long lingerNanos() {
-        return 15 * SECOND;
-    }
-
-    @Override
     public void examine(CheckRound now) {
-        Map<PatternActivity, List<BlockedGrant>> blocked = now.blockedGrants()
-                .collect(Collectors.groupingBy(grant -> grant.hold().pattern()));
-        List<Case> cases = now.unexplainedPatterns().stream()
-                .flatMap(account -> account
-                        .harm()
-                        .flatMap(harm -> slowed(account, harm))
-                        .or(() -> stalled(account, blocked.getOrDefault(account.activity(), List.of()), now))
-                        .stream())
-                .sorted(Comparator.comparingLong(each -> -each.charges().totalNanos()))
-                .toList();
+        List<Case> cases = new ArrayList<>();
+        for (Cut victim : now.unexplainedHarm()) {
+            if (cases.stream().noneMatch(wider -> wider.victim().equals(victim.patternAccount()))) {
+                victim.harm()
+                        .filter(Harm::isIncident)
+                        .flatMap(harm -> slowed(victim, harm, now))
+                        .ifPresent(cases::add);
+            }
+        }
+        now.blockedGrants()
+                .collect(
+                        Collectors.groupingBy(grant -> grant.hold().pattern(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((pattern, blocked) -> {
+                    if (now.claims().ofCut(pattern).isEmpty()
+                            && cases.stream().noneMatch(known -> known.victim().equals(pattern))) {
+                        stalled(pattern, blocked, now).ifPresent(cases::add);
+                    }
+                });
+        cases.sort(Comparator.comparingLong(each -> -each.charges().totalNanos()));
         if (!cases.isEmpty()) {
             report(cases, now);
         }
     }
 
-    private static Optional<Case> slowed(PatternAccount account, Harm harm) {
-        if (!harm.isIncident() || account.isHeldUpByOthers()) {
-            return Optional.empty();
-        }
-        return harm.usual()
-                .filter(usual -> usual.get(Item.RELEASES) >= MIN_HOLDS)
-                .flatMap(
-                        usual -> account.periodsOf(harm).stream()
-                                .flatMap(sinceNanos -> slowed(
-                                        account,
-                                        sinceNanos,
-                                        usual.meanHoldNanos(),
-                                        harm.isLarge() ? FACTOR : CLEAR_FACTOR)
-                                        .stream())
-                                .findFirst()
-                                .or(() -> slowedAtTimes(account, harm, usual.meanHoldNanos())));
+    private static Optional<Case> slowed(Cut victim, Harm harm, CheckRound now) {
+        Cut source = victim.sourceOf(victim.chargesSince(harm.sinceNanos()));
+        return source.usualHoldBefore(harm.sinceNanos()).flatMap(usualNanos -> victim.periodsOf(harm).stream()
+                .flatMap(sinceNanos ->
+                        slowed(victim, source, sinceNanos, usualNanos, harm.isLarge() ? FACTOR : CLEAR_FACTOR, now)
+                                .stream())
+                .findFirst()
+                .or(() -> slowedAtTimes(victim, source, harm, usualNanos)));
     }
 
-    private static Optional<Case> slowed(PatternAccount account, long sinceNanos, long usualNanos, int factor) {
-        long limitNanos = Math.max(factor * usualNanos, account.declaredHoldNanos());
-        List<HoldRecord> released = account.releasedSince(sinceNanos);
+    private static Optional<Case> slowed(
+            Cut victim, Cut source, long sinceNanos, long usualNanos, int factor, CheckRound now) {
+        long limitNanos = Math.max(factor * usualNanos, source.declaredHoldNanos());
+        List<HoldRecord> released = source.releasedSince(sinceNanos);
         List<HoldRecord> slow =
                 released.stream().filter(hold -> hold.heldNanos() > limitNanos).toList();
-        long holdNanos = HoldRecord.medianNanos(released);
-        Charges charges = account.chargesSince(sinceNanos);
-        boolean isGeneral = slow.size() >= MIN_HOLDS
-                && holdNanos > limitNanos
+        Charges charges = victim.chargesSince(sinceNanos);
+        boolean isGeneral = slow.size() >= (hostsOf(slow) > 1 ? MIN_OUTLIERS : MIN_HOLDS)
+                && HoldRecord.medianNanos(released) > limitNanos
                 && 2 * hostsOf(slow) > hostsOf(released)
-                && charges.shareOf(hold -> hold.heldNanos() > limitNanos) >= MIN_SHARE;
-        return isGeneral
-                ? Optional.of(new Case(
-                        account,
-                        sinceNanos,
-                        charges,
-                        holdNanos,
-                        usualNanos,
-                        slow.stream().map(HoldRecord::client).distinct().toList(),
-                        "slowdown"))
-                : Optional.empty();
+                && charges.shareOf(hold -> hold.heldNanos() > limitNanos) >= Charges.MOST;
+        if (!isGeneral) {
+            return Optional.empty();
+        }
+        long presentNanos = Math.min(
+                now.nanos() - PRESENT_NANOS,
+                slow.get(slow.size() - MIN_OUTLIERS).untilNanos());
+        long holdNanos = HoldRecord.medianNanos(
+                slow.stream().filter(hold -> hold.untilNanos() >= presentNanos).toList());
+        List<Client> clients = slow.stream().map(HoldRecord::client).distinct().toList();
+        return Optional.of(new Case(victim, source, sinceNanos, charges, holdNanos, usualNanos, clients, "slowdown"));
     }
 
     /** Finds a few very long holds among ordinary ones, when they do not all come from one of several clients. */
-    private static Optional<Case> slowedAtTimes(PatternAccount account, Harm harm, long usualNanos) {
-        long limitNanos = Math.max(OUTLIER_FACTOR * usualNanos, account.declaredHoldNanos());
-        long sinceNanos = account.periodsOf(harm).getFirst();
-        Charges all = account.chargesSince(sinceNanos);
-        Charges slow = all.where(hold -> hold.isReleased() && hold.heldNanos() > limitNanos);
+    private static Optional<Case> slowedAtTimes(Cut victim, Cut source, Harm harm, long usualNanos) {
+        long limitNanos = Math.max(OUTLIER_FACTOR * usualNanos, source.declaredHoldNanos());
+        long sinceNanos = victim.periodsOf(harm).getFirst();
+        Charges all = victim.chargesSince(sinceNanos);
+        Charges slow = all.where(hold -> hold.isReleased()
+                && hold.heldNanos() > limitNanos
+                && hold.pattern().equals(source.patternAccount()));
         // The holds of one chain are all long at once, and count as one.
         long moments = slow.holds().stream()
                 .mapToLong(hold -> hold.untilNanos() / STALL_NANOS)
@@ -122,11 +122,12 @@ final class SlowdownCheck implements Check {
         // The ordinary holds bear the waiting while each queue drains, so the long ones need only half the share.
         boolean isCause = harm.isLarge()
                 && moments >= MIN_OUTLIERS
-                && slow.totalNanos() >= MIN_SHARE / 2 * all.totalNanos()
+                && slow.totalNanos() >= Charges.MOST / 2 * all.totalNanos()
                 && slow.clients().size() >= Math.min(2, all.clients().size());
         return isCause
                 ? Optional.of(new Case(
-                        account,
+                        victim,
+                        source,
                         sinceNanos,
                         slow,
                         HoldRecord.medianNanos(slow.holds()),
@@ -146,13 +147,14 @@ final class SlowdownCheck implements Check {
                 .filter(grant -> !grant.isHolderGone()
                         && grant.profile().is(KeyUse.MUTEX)
                         && grant.profile().typicalHold().isPresent()
-                        && !grant.isWithinUsualTime())
-                .filter(grant -> grant.client().isConcurrent() || grant.client().openWaits() == 0)
+                        && !grant.isWithinUsualTime()
+                        && !grant.hold().isStranded()
+                        && !now.tree().doesHolderWait(grant.key()))
                 .toList();
         List<Client> clients =
                 stuck.stream().map(BlockedGrant::client).distinct().toList();
         Optional<BlockedGrant> oldest = stuck.stream()
-                .filter(HangingHolderCheck::isOverdue)
+                .filter(grant -> grant.hold().isOverdueAt(now.nanos()))
                 .max(Comparator.comparingLong(BlockedGrant::heldNanos));
         if (clients.size() < STALLED_CLIENTS || oldest.isEmpty()) {
             return Optional.empty();
@@ -161,10 +163,11 @@ final class SlowdownCheck implements Check {
         long sinceNanos = oldest.get().holder().grantedNanos();
         Charges charges = account.chargesSince(sinceNanos);
         boolean othersWork = account.releasedSince(Math.min(now.nanos(), sinceNanos + STALL_NANOS)).stream()
-                .anyMatch(hold -> !usual.isExceeded(FACTOR, hold.heldNanos()));
+                .anyMatch(hold -> hold.heldNanos() <= usual.longestOrdinaryNanos());
         return othersWork || charges.holds().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Case(
+                        account,
                         account,
                         sinceNanos,
                         charges,
@@ -176,16 +179,15 @@ final class SlowdownCheck implements Check {
 
     private void report(List<Case> cases, CheckRound now) {
         Case worst = cases.getFirst();
-        List<PatternAccount> accounts = cases.stream().map(Case::account).toList();
+        List<Cut> victims = cases.stream().map(Case::victim).toList();
         List<Object> subjects =
-                accounts.stream().map(account -> account.activity().subject()).toList();
+                cases.stream().map(each -> each.source().subject()).distinct().toList();
         Symptom symptom = new Symptom(
-                        kind(),
+                        FindingKind.SLOWDOWN,
                         "",
                         Severity.WARNING,
                         cases.stream().mapToLong(Case::sinceNanos).min().orElseThrow())
-                .withSubject(subjects.getFirst())
-                .allKeysOf(worst.account().activity().pattern())
+                .about(worst.source())
                 .keys(cases.stream()
                         .flatMap(each -> each.charges().keys().stream())
                         .toList())
@@ -199,18 +201,17 @@ final class SlowdownCheck implements Check {
                         worst.clients().size())
                 .seconds("holdSeconds", worst.holdNanos())
                 .seconds("usualHoldSeconds", worst.usualNanos())
-                .count("patterns", cases.size())
-                .withAdvice(new NextStep.ShowPattern(worst.account().activity().pattern()), "slowdown.advice")
-                .chart(() -> now.harmChart(
-                        accounts.stream().map(PatternAccount::ledger).toList()));
-        if (cases.size() > 1) {
+                .count("patterns", subjects.size())
+                .withAdvice(NextStep.lookAt(worst.source()), "slowdown.advice");
+        if (subjects.size() > 1) {
             symptom.addSentence("slowdown.also", subjects.subList(1, subjects.size()));
         }
-        worst.account()
-                .harm()
-                .filter(harm -> harm.level() == Harm.Level.FAILURES || harm.level() == Harm.Level.REFUSALS)
-                .ifPresent(harm -> DegradedCheck.describe(symptom, harm, subjects.getFirst()));
+        DegradedCheck.describeVictim(symptom, worst.victim(), worst.source());
         long longestNanos = cases.stream().mapToLong(Case::holdNanos).max().orElseThrow();
-        now.reportPatterns(symptom, accounts, grant -> grant.heldNanos() <= CLEAR_FACTOR * longestNanos);
+        now.reportHarm(
+                symptom,
+                victims,
+                cases.stream().map(Case::source).toList(),
+                grant -> grant.heldNanos() <= CLEAR_FACTOR * longestNanos);
     }
 }

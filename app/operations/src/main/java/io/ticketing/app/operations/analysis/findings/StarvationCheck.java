@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.Contenders;
+import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.statistics.blocking.Blockage;
-import io.ticketing.app.operations.analysis.statistics.blocking.FailedAttempts;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -20,6 +20,10 @@ import java.util.Map;
  */
 final class StarvationCheck implements Check {
     private static final long MIN_DURATION_NANOS = 15 * SECOND;
+
+    /** A client that still wants the key asks again within this time, or within twice its usual pause. */
+    private static final long RETRY_NANOS = 5 * SECOND;
+
     private static final int MIN_TRIES = 6;
     private static final int MIN_HANDOVERS = 3;
     private static final double MAX_FREE_SHARE = 0.1;
@@ -30,37 +34,22 @@ final class StarvationCheck implements Check {
      */
     private static final int GRANTS_PER_WINNER = 8;
 
-    private record Starved(Key key, FailedAttempts attempts, Blockage.Turnover others) {
+    private record Starved(Key key, Contenders.Attempts attempts, Contenders.Turnover others) {
         boolean isPassedOver() {
             return 2 * others.handovers() >= others.grants();
         }
     }
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.STARVATION;
-    }
-
-    @Override
-    public long lingerNanos() {
-        return 5 * SECOND;
-    }
-
-    @Override
     public void examine(CheckRound now) {
         Map<KeyPattern, List<Starved>> byPattern = new LinkedHashMap<>();
-        for (Blockage blockage : now.observations().blockages().all()) {
-            if (isBlockedByIncident(blockage.key(), now)) {
-                // Otherwise these attempts would count as starvation as soon as the key moves again.
-                blockage.forgetFailedAttempts();
-            }
-            for (FailedAttempts attempts : blockage.failedAttempts()) {
-                Starved starved = new Starved(
-                        blockage.key(), attempts, blockage.turnover().minus(attempts.atFirst()));
-                if (isStarved(starved, blockage, now) && !isExplained(starved, now)) {
+        for (KeyAccount account : now.account().keys().all()) {
+            Contenders contenders = account.contenders();
+            for (Contenders.Attempts attempts : contenders.attempts()) {
+                Starved starved = new Starved(account.key(), attempts, contenders.since(attempts));
+                if (isStarved(starved, contenders.winners(), now) && !isExplained(starved, account, now)) {
                     byPattern
-                            .computeIfAbsent(
-                                    now.observations().patterns().patternOf(blockage.key()), _ -> new ArrayList<>())
+                            .computeIfAbsent(account.patternAccount().pattern(), _ -> new ArrayList<>())
                             .add(starved);
                 }
             }
@@ -68,18 +57,12 @@ final class StarvationCheck implements Check {
         byPattern.forEach((pattern, all) -> report(pattern, all, now));
     }
 
-    private static boolean isBlockedByIncident(Key key, CheckRound now) {
-        return now.causeAt(key)
-                .filter(cause -> cause.isWarning() && cause.kind() != FindingKind.HOT_KEY)
-                .isPresent();
-    }
-
-    private static boolean isStarved(Starved starved, Blockage blockage, CheckRound now) {
-        FailedAttempts attempts = starved.attempts();
+    private static boolean isStarved(Starved starved, int winners, CheckRound now) {
+        Contenders.Attempts attempts = starved.attempts();
         long spanNanos = attempts.lastNanos() - attempts.firstNanos();
         if (spanNanos < MIN_DURATION_NANOS
                 || attempts.count() < (attempts.queued() > 0 ? MIN_TRIES / 2 : MIN_TRIES)
-                || !now.isWithin(Math.max(Blockage.PAUSE_NANOS, 2 * spanNanos / attempts.count()), attempts.lastNanos())
+                || !now.isWithin(Math.max(RETRY_NANOS, 2 * spanNanos / attempts.count()), attempts.lastNanos())
                 || starved.others().freeNanos() > MAX_FREE_SHARE * spanNanos) {
             return false;
         }
@@ -87,19 +70,19 @@ final class StarvationCheck implements Check {
         boolean triesOnceARound = attempts.count() <= 2 * grants && grants <= 2 * attempts.count();
         return starved.isPassedOver()
                 ? starved.others().handovers() >= MIN_HANDOVERS
-                : !triesOnceARound && grants >= (long) GRANTS_PER_WINNER * blockage.winners();
+                : !triesOnceARound && grants >= (long) GRANTS_PER_WINNER * winners;
     }
 
     /**
      * Returns whether the key's use or another finding explains the starvation. A hot key (one whose queue never empties) explains waits
      * that time out. It does not explain a client that never joins the queue, which needs different advice.
      */
-    private static boolean isExplained(Starved starved, CheckRound now) {
+    private static boolean isExplained(Starved starved, KeyAccount account, CheckRound now) {
         KeyProfile profile = now.observations().patterns().profileOf(starved.key());
         boolean isRefusalNormal = profile.isMeantToStay()
                 || (profile.is(KeyUse.JOB) && (profile.declared().use().isPresent() || !starved.isPassedOver()));
         return isRefusalNormal
-                || now.causeOf(now.account().of(starved.key())).isPresent()
+                || now.claims().ofCut(account).isPresent()
                 || now.causeAt(starved.key())
                         .filter(cause -> cause.kind() != FindingKind.HOT_KEY
                                 || starved.attempts().queued() > 0)
@@ -123,7 +106,10 @@ final class StarvationCheck implements Check {
         String why = longest.attempts().queued() > 0 ? "impatient" : longest.isPassedOver() ? "passed" : "outrun";
         Object subject = now.subjectOf(keys);
         now.report(new Symptom(
-                        kind(), pattern, Severity.WARNING, longest.attempts().firstNanos())
+                        FindingKind.STARVATION,
+                        pattern,
+                        Severity.WARNING,
+                        longest.attempts().firstNanos())
                 .withSubject(subject)
                 .keys(keys)
                 .clients(clients)
@@ -134,6 +120,7 @@ final class StarvationCheck implements Check {
                         subject,
                         tries,
                         longest.others().grants())
+                .addSentence("starvation.hosts", FindingMessage.hosts(clients))
                 .count("starvedClients", clients.size())
                 .count("tries", tries)
                 .count("grantsToOthers", longest.others().grants())

@@ -1,22 +1,32 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.KeyAccount;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +34,7 @@ import org.jspecify.annotations.Nullable;
  * symptoms with the same kind and identity into one {@link Finding}, which has a start and an end.
  */
 final class Symptom {
-    private static final int MAX_CLIENTS = 20;
-
-    private static final double NANOS_PER_MILLI = 1e6;
+    static final int MAX_CLIENTS = 20;
 
     private final FindingKind kind;
     private final Object identity;
@@ -40,6 +48,9 @@ final class Symptom {
     private Optional<KeyPattern> pattern = Optional.empty();
     private List<KeyPattern> patterns = List.of();
     private Impact impact = Impact.NONE;
+    private Map<ChargedHold, Impact> holds = Map.of();
+    private List<Ledger> ledgers = List.of();
+    private Map<ChargedHold, Impact> foreignHolds = Map.of();
     private double intensity;
     private long lostNanos;
     private @Nullable FindingMessage advice;
@@ -76,18 +87,62 @@ final class Symptom {
 
     Symptom allKeysOf(KeyPattern all) {
         pattern = Optional.of(all);
-        return aboutPatterns(List.of(all));
-    }
-
-    /** Names the patterns whose harm this explains. */
-    Symptom aboutPatterns(List<KeyPattern> all) {
-        patterns = all;
+        patterns = List.of(all);
         return this;
     }
 
-    Symptom withImpact(Impact cost) {
-        impact = cost;
+    /** Sets the key or the pattern that the problem is about. */
+    Symptom about(Cut cut) {
+        withSubject(cut.subject());
+        return cut instanceof KeyAccount own
+                ? keys(List.of(own.key()))
+                : allKeysOf(cut.patternAccount().pattern());
+    }
+
+    /** Names the keys and patterns whose harm this explains. */
+    Symptom explaining(Collection<Cut> cuts) {
+        patterns = cuts.stream()
+                .filter(PatternAccount.class::isInstance)
+                .map(cut -> cut.patternAccount().pattern())
+                .toList();
+        return keys(cuts.stream()
+                .flatMap(cut -> cut.subject() instanceof Key key ? Stream.of(key) : Stream.empty())
+                .toList());
+    }
+
+    /** Sets who is blocked at this moment, and the holds that are to blame, each with what it has cost so far. */
+    Symptom withImpact(Impact moment, Map<ChargedHold, Impact> ofHolds) {
+        impact = ofHolds.values().stream().reduce(moment, Impact::plus);
+        holds = ofHolds;
         return this;
+    }
+
+    /** Sets the ledgers whose harm this explains, and takes what they have booked since the problem began. */
+    Symptom withImpact(List<Ledger> harmed, long nowNanos) {
+        impact = harmed.stream()
+                .map(ledger -> Impact.of(ledger.since(sinceNanos, nowNanos)))
+                .reduce(Impact.NONE, Impact::plus);
+        ledgers = harmed;
+        return this;
+    }
+
+    /**
+     * Leaves out the holds that another finding blames, although they belong to a key or pattern whose harm this one
+     * explains. Otherwise both would count their cost, and could give opposite advice for one key.
+     */
+    void leaveOut(Map<ChargedHold, Impact> blamedElsewhere, Function<Collection<Key>, List<?>> naming) {
+        foreignHolds = blamedElsewhere.entrySet().stream()
+                .filter(hold -> ledgers.contains(hold.getKey().pattern().ledger()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        if (!foreignHolds.isEmpty()) {
+            List<Key> foreign = foreignHolds.keySet().stream()
+                    .map(ChargedHold::key)
+                    .sorted(Comparator.comparing(Key::text))
+                    .toList();
+            foreign.forEach(keys::remove);
+            impact = impact.beyond(foreignHolds.values().stream().reduce(Impact.NONE, Impact::plus));
+            addSentence("apart", naming.apply(foreign));
+        }
     }
 
     /** Sets how bad this moment is. A finding that has ended is told at its last moment with the highest intensity. */
@@ -137,8 +192,10 @@ final class Symptom {
         return this;
     }
 
+    /** Rounds to milliseconds, or below a second to microseconds, because many holds take less than a millisecond. */
     static double seconds(long nanos) {
-        return Math.round(nanos / NANOS_PER_MILLI) / 1_000.0;
+        double stepsPerSecond = nanos < Check.SECOND ? 1e6 : 1e3;
+        return Math.round(nanos * stepsPerSecond / Check.SECOND) / stepsPerSecond;
     }
 
     /**
@@ -182,6 +239,18 @@ final class Symptom {
         return impact;
     }
 
+    Map<ChargedHold, Impact> holds() {
+        return holds;
+    }
+
+    Map<ChargedHold, Impact> foreignHolds() {
+        return foreignHolds;
+    }
+
+    List<Ledger> ledgers() {
+        return ledgers;
+    }
+
     double intensity() {
         return intensity;
     }
@@ -206,6 +275,8 @@ final class Symptom {
                 pattern,
                 sinceNanos,
                 OptionalLong.empty(),
+                OptionalLong.empty(),
+                List.of(),
                 lostNanos,
                 List.copyOf(summary),
                 Objects.requireNonNull(advice),

@@ -7,7 +7,6 @@ import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
-import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,7 +42,8 @@ public final class ThresholdFindings {
         List<Finding> causes = Stream.concat(diagnosis.active().stream(), diagnosis.ended().stream())
                 .toList();
         Function<List<Alarm>, Stream<Finding>> unexplained = all -> all.stream()
-                .filter(alarm -> causes.stream().noneMatch(cause -> explains(cause, alarm)))
+                .filter(alarm -> sentence(alarm.threshold()).isPresent()
+                        && causes.stream().noneMatch(cause -> explains(cause, alarm)))
                 .collect(Collectors.groupingBy(ThresholdFindings::cause, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -79,7 +79,7 @@ public final class ThresholdFindings {
     }
 
     private static boolean explains(Finding cause, Alarm alarm) {
-        boolean overlaps = cause.sinceNanos() - SLACK_NANOS
+        boolean overlaps = cause.firstNanos() - SLACK_NANOS
                         <= alarm.end().map(ClockReading::nanos).orElse(Long.MAX_VALUE)
                 && (cause.isActive()
                         || cause.untilNanos().getAsLong()
@@ -102,10 +102,7 @@ public final class ThresholdFindings {
                                 FindingKind.LEAK,
                                 FindingKind.UNRELEASED_LOCKS)
                         .contains(cause.kind());
-            case Threshold.LeaderChanges _ -> cause.kind() == FindingKind.NO_LEADER;
-            case Threshold.NodeDown _ ->
-                Set.of(FindingKind.NODE_DOWN, FindingKind.NO_LEADER, FindingKind.UNREACHABLE, FindingKind.RESTART)
-                        .contains(cause.kind());
+            case Threshold.LeaderChanges _, Threshold.NodeDown _ -> cause.kind() == FindingKind.NO_LEADER;
         };
     }
 
@@ -117,17 +114,16 @@ public final class ThresholdFindings {
                         alarm -> alarm.about() instanceof AlarmSubject.OfKey(Key key) ? Stream.of(key) : Stream.empty())
                 .distinct()
                 .toList();
-        String node = first.about() instanceof AlarmSubject.OfNode(HostPort client) ? client.toString() : "";
         Symptom symptom = new Symptom(
                         FindingKind.THRESHOLD,
                         first.number(),
                         severity(first),
                         first.start().nanos())
-                .withSubject(keys.isEmpty() ? node : keys.getFirst())
+                .withSubject(keys.isEmpty() ? "" : keys.getFirst())
                 .keys(keys)
                 .addSentence(
-                        sentence(first.threshold()),
-                        keys.isEmpty() ? node : keys,
+                        sentence(first.threshold()).orElseThrow(),
+                        keys,
                         new FindingMessage.Worst(worst),
                         first.threshold().text())
                 .rate("worst", worst.worstInSeconds())
@@ -149,14 +145,15 @@ public final class ThresholdFindings {
         return episode.asEnded();
     }
 
-    private static String sentence(Threshold threshold) {
+    /** An absent node gets no sentence, because the checks of the nodes tell of every absence that is worth a finding. */
+    private static Optional<String> sentence(Threshold threshold) {
         return switch (threshold) {
-            case Threshold.Waiters _ -> "threshold.waiters";
-            case Threshold.WaitTime _ -> "threshold.wait";
-            case Threshold.Share _, Threshold.Rate _ -> "threshold.refusals";
-            case Threshold.Expiries _ -> "threshold.expiries";
-            case Threshold.LeaderChanges _ -> "threshold.changes";
-            case Threshold.NodeDown _ -> "threshold.down";
+            case Threshold.Waiters _ -> Optional.of("threshold.waiters");
+            case Threshold.WaitTime _ -> Optional.of("threshold.wait");
+            case Threshold.Share _, Threshold.Rate _ -> Optional.of("threshold.refusals");
+            case Threshold.Expiries _ -> Optional.of("threshold.expiries");
+            case Threshold.LeaderChanges _ -> Optional.of("threshold.changes");
+            case Threshold.NodeDown _ -> Optional.empty();
         };
     }
 

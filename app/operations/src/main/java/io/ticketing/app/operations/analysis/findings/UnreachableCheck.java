@@ -28,16 +28,6 @@ final class UnreachableCheck implements Check {
     }
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.UNREACHABLE;
-    }
-
-    @Override
-    public boolean needsKeys() {
-        return false;
-    }
-
-    @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
         if (nodes.isDownBehindRelay()) {
@@ -117,7 +107,7 @@ final class UnreachableCheck implements Check {
     }
 
     private Symptom symptom(String node, Severity severity, long sinceNanos, CheckRound now) {
-        return new Symptom(kind(), node, severity, sinceNanos)
+        return new Symptom(FindingKind.UNREACHABLE, node, severity, sinceNanos)
                 .withSubject(node)
                 .seconds("unseenSeconds", now.nanos() - sinceNanos)
                 .withAdvice(new NextStep.CheckConnection(), "unreachable.advice")

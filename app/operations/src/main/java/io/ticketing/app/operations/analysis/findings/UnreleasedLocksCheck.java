@@ -1,9 +1,9 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Harm;
-import io.ticketing.app.operations.analysis.attribution.Charges;
-import io.ticketing.app.operations.analysis.attribution.HoldRecord;
-import io.ticketing.app.operations.analysis.attribution.PatternAccount;
+import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -21,18 +21,13 @@ final class UnreleasedLocksCheck implements Check {
     private final RunningCounts crashes = new RunningCounts(FindingKind.UNRELEASED_LOCKS);
 
     @Override
-    public FindingKind kind() {
-        return FindingKind.UNRELEASED_LOCKS;
-    }
-
-    @Override
     public void examine(CheckRound now) {
         long fromNanos = now.nanos() - Recurrence.WINDOW_NANOS;
-        for (PatternAccount account : now.unexplainedPatterns()) {
+        for (PatternAccount account : now.account().patterns().all()) {
             // Late releases show that the holders are slow rather than forgetful.
             if (account.lastExpiryNanos() >= fromNanos
-                    && !now.isActive(
-                            FindingKind.LEASE_OVERRUN, account.activity().pattern())) {
+                    && now.claims().ofCut(account).isEmpty()
+                    && !now.isActive(FindingKind.LEASE_OVERRUN, account.pattern())) {
                 examine(
                         account,
                         account.chargesSince(fromNanos)
@@ -63,7 +58,7 @@ final class UnreleasedLocksCheck implements Check {
                 .min()
                 .orElseThrow();
         long leaseNanos = expired.by(HoldRecord::leaseNanos).getFirst().of();
-        Usage usage = account.activity().usage().withLease(leaseNanos);
+        Usage usage = account.usage().withLease(leaseNanos);
         boolean mayBeMeant =
                 usage.isSeldomReleased() && account.harm().filter(Harm::isLarge).isEmpty();
         if (!mayBeMeant
@@ -71,8 +66,9 @@ final class UnreleasedLocksCheck implements Check {
                                 .where(hold -> !hold.isRunning())
                                 .shareOf(UnreleasedLocksCheck::hasExpired)
                         >= MIN_SHARE) {
-            now.reportPatterns(
+            now.reportHarm(
                     describe(account, expired, sinceNanos, leaseNanos, now),
+                    List.of(account),
                     List.of(account),
                     grant -> grant.hold().usage().equals(usage));
         }
@@ -80,13 +76,13 @@ final class UnreleasedLocksCheck implements Check {
 
     private Symptom describe(
             PatternAccount account, Charges expired, long sinceNanos, long leaseNanos, CheckRound now) {
-        KeyPattern pattern = account.activity().pattern();
+        KeyPattern pattern = account.pattern();
         RunningCounts.Count all = expiries.add(pattern, sinceNanos, endsOf(expired), now);
         long count = all.total();
         long disconnects = crashes.add(pattern, sinceNanos, endsOf(expired.where(HoldRecord::wasDisconnected)), now)
                 .total();
         Object subject = now.subjectOf(expired.keys());
-        return new Symptom(kind(), pattern, Severity.WARNING, sinceNanos)
+        return new Symptom(FindingKind.UNRELEASED_LOCKS, pattern, Severity.WARNING, sinceNanos)
                 .withSubject(subject)
                 .keys(expired.keys())
                 .clients(expired.clients())
@@ -108,8 +104,7 @@ final class UnreleasedLocksCheck implements Check {
                 .seconds("leaseSeconds", leaseNanos)
                 .withAdvice(
                         new NextStep.ShowTimeline(expired.keys().getFirst()),
-                        2 * disconnects > count ? "unreleased.advice.crashes" : "unreleased.advice")
-                .chart(() -> now.harmChart(List.of(account.ledger())));
+                        2 * disconnects > count ? "unreleased.advice.crashes" : "unreleased.advice");
     }
 
     private static LongStream endsOf(Charges charges) {

@@ -13,4 +13,9 @@ package io.ticketing.app.operations.analysis.locks;
 public record InsightLimits(int keys, int waits, int holds, int spans, int focusSpans) {
     /** The default limits. They use about 200 MB when all are reached, and a tenth of that under a typical load. */
     public static final InsightLimits DEFAULT = new InsightLimits(1_000, 20_000, 150_000, 150_000, 10_000);
+
+    /** Returns these limits for an analysis whose timelines nobody reads. */
+    public InsightLimits withoutTimelines() {
+        return new InsightLimits(keys, waits, holds, 1, 1);
+    }
 }

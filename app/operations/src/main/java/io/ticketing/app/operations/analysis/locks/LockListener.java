@@ -16,7 +16,7 @@ public interface LockListener {
     default void onEvent(ReportedEvent event) {}
 
     /** Called when a request has joined a queue. */
-    default void queued(ReportedEvent event, Client client) {}
+    default void queued(Wait wait) {}
 
     /** Called when an acquire got a T (timeout) or B (busy) reply without waiting. */
     default void refused(ReportedEvent event, Client client) {}
@@ -33,12 +33,6 @@ public interface LockListener {
 
     /** Called when a wait has ended, for any reason. */
     default void waitEnded(EndedSpan wait) {}
-
-    /**
-     * Called when a new term, a restart or a gap in the history ends waits that were known only from a key's count of
-     * waiters, because their events were not seen.
-     */
-    default void unseenWaitsEnded(WaiterGroup group, long atNanos) {}
 
     /** Called when a hold has ended, for any reason. */
     default void holdEnded(EndedSpan hold) {}

@@ -99,7 +99,7 @@ public record LockSpan(
     /** Creates the span of a wait's newest request. */
     public static LockSpan from(Wait wait, long toNanos, SpanOutcome outcome, long fencingToken) {
         return from(wait.queued(), toNanos, outcome, fencingToken)
-                .with(wait.sinceNanos(), wait.queuedNanos(), OptionalLong.empty(), OptionalLong.empty());
+                .with(wait.sinceNanos(), toNanos, OptionalLong.empty(), OptionalLong.empty());
     }
 
     /**
@@ -152,20 +152,20 @@ public record LockSpan(
 
     /** Returns a copy of this hold with the time at which its holder sent the release, after the end of the lease. */
     public LockSpan releasedLateAt(long nanos) {
-        return with(sinceNanos, fromNanos, leaseEndsNanos, OptionalLong.of(nanos));
+        return with(sinceNanos, toNanos, leaseEndsNanos, OptionalLong.of(nanos));
     }
 
     /** Returns a copy of this hold with another end of its lease, which is empty if it is unknown. */
     public LockSpan withLeaseEnd(OptionalLong nanos) {
-        return nanos.equals(leaseEndsNanos) ? this : with(sinceNanos, fromNanos, nanos, lateReleaseNanos);
+        return nanos.equals(leaseEndsNanos) ? this : with(sinceNanos, toNanos, nanos, lateReleaseNanos);
     }
 
-    /** Returns a copy of this wait that begins later, but keeps its age. */
-    LockSpan beginningAt(long nanos) {
+    /** Returns a copy that ends at another instant. */
+    public LockSpan endingAt(long nanos) {
         return with(sinceNanos, nanos, leaseEndsNanos, lateReleaseNanos);
     }
 
-    private LockSpan with(long since, long from, OptionalLong leaseEnd, OptionalLong lateRelease) {
+    private LockSpan with(long since, long to, OptionalLong leaseEnd, OptionalLong lateRelease) {
         return new LockSpan(
                 kind,
                 sequence,
@@ -177,8 +177,8 @@ public record LockSpan(
                 previousToken,
                 beginSeen,
                 since,
-                from,
-                toNanos,
+                fromNanos,
+                to,
                 outcome,
                 leaseEnd,
                 lateRelease);

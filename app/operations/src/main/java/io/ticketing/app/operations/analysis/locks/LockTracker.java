@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientRegistry;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.platform.BoundedMap;
@@ -37,7 +38,7 @@ public final class LockTracker {
     private static final long SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
     /** The time after which the server's two streams, key states and events, are assumed to agree. */
-    static final long SETTLED_NANOS = 2 * SECOND;
+    private static final long SETTLED_NANOS = 2 * SECOND;
 
     private static final int MAX_FORMER_HOLDERS = 20_000;
 
@@ -49,6 +50,7 @@ public final class LockTracker {
     private final ClientRegistry registry = new ClientRegistry();
     private final ExpiredHolds expired = new ExpiredHolds(coverage);
     private final ServiceOutages outages = new ServiceOutages(coverage);
+    private final Takeovers takeovers = new Takeovers(coverage);
     /**
      * Former holders whose grant event was not seen, by fencing token. The server may report a key without its holder
      * before the event that ends the hold arrives.
@@ -57,13 +59,16 @@ public final class LockTracker {
 
     private final WaitQueues queues;
     private final OpenHolds holds;
-    private final CountedWaits counted;
     private final OpenWaits open;
+    /** When a key's state lost a holder whose end event had not arrived yet, by fencing token. */
+    private final Map<Long, Long> replacedNanos = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
+
     private LongPredicate isOwnForcedRelease = _ -> false;
     private @Nullable Client lastReleaser;
     private @Nullable Tenure term;
     private long termSinceNanos = Long.MIN_VALUE;
     private boolean hasWaitsOfEarlierTerms;
+    private long connectedNanos = Long.MAX_VALUE;
     private long stateNanos;
     private long tidiedNanos = Long.MIN_VALUE;
     private long lastEventNanos;
@@ -74,8 +79,8 @@ public final class LockTracker {
     public LockTracker(InsightLimits limits) {
         queues = new WaitQueues(limits.waits());
         holds = new OpenHolds(limits.holds(), registry);
-        counted = new CountedWaits(coverage, limits.waits());
-        open = new OpenWaits(queues, keys, coverage, counted);
+
+        open = new OpenWaits(queues, keys, coverage);
     }
 
     /** Adds a listener. Listeners are called in the order in which they were added. */
@@ -86,6 +91,7 @@ public final class LockTracker {
 
     /** Looks for outages in one update of the console's state. Call this method before {@link #accept}. */
     public void findOutages(Nodes nodes, Changes changes, long nowNanos) {
+        takeovers.update(nodes, changes);
         outages.update(nodes, changes.events(), nowNanos);
     }
 
@@ -140,8 +146,12 @@ public final class LockTracker {
     private void changeHolder(Key key, @Nullable ObservedHolder after, long nowNanos) {
         ObservedHolder before = keys.holder(key);
         boolean isSameGrant = before != null && after != null && before.fencingToken() == after.fencingToken();
-        if (before != null && !isSameGrant && holds.get(before.fencingToken()) == null) {
-            formerHolders.put(before.fencingToken(), before);
+        if (before != null && !isSameGrant) {
+            if (holds.get(before.fencingToken()) == null) {
+                formerHolders.put(before.fencingToken(), before);
+            } else {
+                replacedNanos.put(before.fencingToken(), nowNanos);
+            }
         }
         if ((before == null) != (after == null)) {
             listeners.forEach(listener -> listener.heldChanged(key, before == null ? 1 : -1));
@@ -189,6 +199,7 @@ public final class LockTracker {
      * have ended.
      */
     public void setConnected(boolean isHeard, long nowNanos) {
+        connectedNanos = isHeard ? nowNanos : connectedNanos;
         lag.setConnected(isHeard, nowNanos);
         coverage.setConnected(isHeard, nowNanos);
     }
@@ -209,6 +220,11 @@ public final class LockTracker {
         isOwnForcedRelease = isOwn;
     }
 
+    /** Returns whether this console has force-released a fencing token. */
+    public boolean isOwnForcedRelease(long fencingToken) {
+        return isOwnForcedRelease.test(fencingToken);
+    }
+
     /**
      * Records a new term. Queues exist only on the leader and end with its term, even if the same node leads again.
      * Holds continue.
@@ -221,8 +237,9 @@ public final class LockTracker {
         term = next;
         termSinceNanos = sinceNanos;
         if (!isFirst) {
-            endUnseenWaiters(sinceNanos, nowNanos);
-            coverage.add(new Gap(Math.min(coverage.lastContactNanos(nowNanos), sinceNanos), nowNanos, 0));
+            // Keys and events of the new term may have arrived already, so the last contact can be later than the gap.
+            long heardNanos = Math.min(connectedNanos, coverage.lastContactNanos(nowNanos));
+            coverage.add(new Gap(Math.min(heardNanos, sinceNanos), nowNanos, 0));
         }
         // End the old waits at the start of the term: their clients have been in the new queues since then, even if
         // this program learns of the term later.
@@ -251,7 +268,7 @@ public final class LockTracker {
      */
     public void skipUnobservedTime(boolean holdsGoOn, long nowNanos) {
         long heardNanos = coverage.lastContactNanos(nowNanos);
-        endUnseenWaiters(heardNanos, nowNanos);
+
         if (heardNanos < nowNanos) {
             coverage.add(new Gap(heardNanos, nowNanos, 0));
             coverage.include(nowNanos);
@@ -260,14 +277,6 @@ public final class LockTracker {
         if (!holdsGoOn) {
             List.copyOf(holds.all()).forEach(hold -> endUnseen(hold, heardNanos));
         }
-    }
-
-    /** Call this method before the known waits are ended, or they would be taken for unseen ones. */
-    private void endUnseenWaiters(long atNanos, long nowNanos) {
-        for (WaiterGroup group : open.unseen(nowNanos)) {
-            listeners.forEach(listener -> listener.unseenWaitsEnded(group, Math.max(atNanos, group.fromNanos())));
-        }
-        counted.addAllUntil(atNanos);
     }
 
     private boolean isOfEarlierTerm(ReportedEvent event) {
@@ -329,7 +338,7 @@ public final class LockTracker {
             hasWaitsOfEarlierTerms = true;
         }
         queues.add(wait);
-        listeners.forEach(listener -> listener.queued(event, wait.client()));
+        listeners.forEach(listener -> listener.queued(wait));
     }
 
     private void granted(ReportedEvent event) {
@@ -354,7 +363,7 @@ public final class LockTracker {
         EndedSpan ended;
         if (wait == null) {
             ended = new EndedSpan(
-                    counted.remainderOf(LockSpan.until(event, LockSpan.Kind.WAIT, waited, outcome)),
+                    LockSpan.until(event, LockSpan.Kind.WAIT, waited, outcome),
                     registry.of(event),
                     event,
                     event,
@@ -371,7 +380,7 @@ public final class LockTracker {
     }
 
     private void notifyWaitEnded(EndedSpan wait) {
-        counted.add(wait.span());
+
         listeners.forEach(listener -> listener.waitEnded(wait));
     }
 
@@ -427,14 +436,20 @@ public final class LockTracker {
     }
 
     static boolean isFromOtherHost(ReportedEvent release, Client holder) {
+        return isFromOtherHost(release, holder.host());
+    }
+
+    /** Returns whether a release is known to come from another host, or another token name, than its holder's. */
+    public static boolean isFromOtherHost(ReportedEvent release, String holderHost) {
         return !release.address().isEmpty()
-                && !holder.host().isEmpty()
-                && !holder.host().equals(ClientId.hostOf(release.address()));
+                && !holderHost.isEmpty()
+                && !holderHost.equals(ClientId.hostOf(release.address()));
     }
 
     private EndedSpan holdEnded(ReportedEvent event, Function<Client, LockSpan.SpanOutcome> outcome) {
         Hold hold = holds.remove(event.fencingToken());
         ObservedHolder former = formerHolders.remove(event.fencingToken());
+        replacedNanos.remove(event.fencingToken());
         long held = exact(
                 event.heldMillis(),
                 hold == null ? 0 : event.atNanos() - hold.grant().atNanos());
@@ -481,14 +496,34 @@ public final class LockTracker {
                 .filter(wait -> isOver(wait, nowNanos))
                 .toList()
                 .forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.queuedNanos(), nowNanos)));
+        keys.contended().values().forEach(state -> endSurplusWaits(state, nowNanos));
         holds.all().stream()
                 .filter(hold -> isOver(hold.grant(), nowNanos))
                 .toList()
                 .forEach(hold -> endUnseen(hold, coverage.latestEnd(hold.grant().atNanos(), nowNanos)));
     }
 
+    /** If the server counts fewer waiters than are known, the ends of the oldest were among the missed events. */
+    private void endSurplusWaits(ReportedKey state, long nowNanos) {
+        Collection<Wait> known = queues.of(new Subject.OfKey(state.key()));
+        if (known.size() > state.waiters()) {
+            List<Wait> settled = known.stream()
+                    .filter(wait -> isSettled(wait.queuedNanos(), nowNanos))
+                    .toList();
+            settled.stream()
+                    .filter(wait -> !wait.isCertain())
+                    .limit(Math.max(0, settled.size() - state.waiters()))
+                    .forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.queuedNanos(), nowNanos)));
+        }
+    }
+
+    /** Returns whether a wait's deadline is so long past that the event of its end should have arrived. */
+    public static boolean isOverdue(Wait wait, long nowNanos) {
+        return nowNanos - wait.endsNanos() > SETTLED_NANOS;
+    }
+
     private boolean isOver(Wait wait, long nowNanos) {
-        return nowNanos - wait.endsNanos() > SETTLED_NANOS
+        return isOverdue(wait, nowNanos)
                 || (isSettled(wait.queuedNanos(), nowNanos)
                         && !keys.contended().containsKey(wait.queued().keys().getFirst()));
     }
@@ -500,7 +535,9 @@ public final class LockTracker {
         boolean isLeftOut = keysLeftOut > 0
                 && !keys.all().containsKey(key)
                 && grant.atNanos() >= coverage.unbrokenSinceNanos(nowNanos);
-        return isSettled(grant.atNanos(), nowNanos) && !isLeftOut && keys.token(key) != grant.fencingToken();
+        return keys.token(key) != grant.fencingToken()
+                && !isLeftOut
+                && isSettled(replacedNanos.getOrDefault(grant.fencingToken(), grant.atNanos()), nowNanos);
     }
 
     /**
@@ -511,7 +548,9 @@ public final class LockTracker {
         return keys.isRead() && stateNanos >= beganNanos && nowNanos - beganNanos > SETTLED_NANOS;
     }
 
-    private void endUnseen(Wait wait, long atNanos) {
+    /** Ends a wait whose end was not seen. It cannot have lasted beyond its deadline. */
+    private void endUnseen(Wait wait, long latestNanos) {
+        long atNanos = Math.min(latestNanos, wait.endsNanos());
         queues.remove(wait);
         EndedSpan ended = new EndedSpan(
                 LockSpan.from(wait, atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0),

@@ -48,6 +48,9 @@ final class ServiceOutages {
     void update(Nodes nodes, List<ReportedEvent> events, long nowNanos) {
         if (downSinceNanos <= nowNanos - SECOND) {
             coverage.addOutage(downSinceNanos, nowNanos);
+            if (nodes.isDownBehindRelay()) {
+                coverage.addDowntime(downSinceNanos, nowNanos);
+            }
         }
         downSinceNanos = isDown(nodes) ? Math.min(downSinceNanos, nowNanos) : Long.MAX_VALUE;
         ServerFacts facts = nodes.facts();
@@ -124,6 +127,7 @@ final class ServiceOutages {
             if (request != null && ServerTime.betweenNanos(request, event) >= STALL_NANOS) {
                 // This is all that a relay sees of a paused server.
                 coverage.addOutage(request.atNanos(), event.atNanos());
+                coverage.addDowntime(request.atNanos(), event.atNanos());
             }
         }
     }

@@ -25,7 +25,7 @@ public final class WaitQueues {
     }
 
     void add(Wait wait) {
-        if (all.size() >= limit) {
+        if (isFull()) {
             leftOut++;
             return;
         }
@@ -75,6 +75,11 @@ public final class WaitQueues {
 
     public Collection<Wait> all() {
         return all;
+    }
+
+    /** Returns whether further waits are only counted. */
+    public boolean isFull() {
+        return all.size() >= limit;
     }
 
     /** Returns how many waits were dropped because of the size limit. */

@@ -63,10 +63,11 @@ public final class NodeAbsences {
                             sinceNanos -> missedSinceNanos.merge(node.id(), sinceNanos, Math::min),
                             () -> missedSinceNanos.remove(node.id()));
         }
-        boolean isKnown = !next.awaitsLogin() && next.all().stream().noneMatch(NodeState::lacksHistory);
-        withoutLeaderNanos = isKnown && next.link() instanceof Link.NoLeader
-                ? Math.min(withoutLeaderNanos, nowNanos)
-                : Long.MAX_VALUE;
+        // A leader that the others name may have served its clients without keeping a history.
+        boolean isWithoutLeader = !next.awaitsLogin()
+                && next.link() instanceof Link.NoLeader none
+                && (none.claimed().isEmpty() || next.all().stream().noneMatch(NodeState::lacksHistory));
+        withoutLeaderNanos = isWithoutLeader ? Math.min(withoutLeaderNanos, nowNanos) : Long.MAX_VALUE;
     }
 
     private static Unseen stillUnseen(Link link, @Nullable Unseen before, long nowNanos) {

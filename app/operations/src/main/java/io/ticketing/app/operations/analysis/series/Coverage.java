@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -19,9 +20,13 @@ public final class Coverage {
     /** The start of each period in which the service did not answer its clients, by the period's end. */
     private final NavigableMap<Long, Long> outages = new TreeMap<>();
 
+    /** The same for the downtimes, which leave out what is only known not to have been observed. */
+    private final NavigableMap<Long, Long> downtimes = new TreeMap<>();
+
     private long fromNanos = Long.MAX_VALUE;
     private long lastContactNanos = Long.MIN_VALUE;
     private boolean isConnected = true;
+    private OptionalLong firstTakeoverNanos = OptionalLong.empty();
 
     /** Extends the observed period to include a time that the server has reported on. */
     public void include(long nanos) {
@@ -50,16 +55,55 @@ public final class Coverage {
 
     /** Records a period in which the service did not answer its clients. The period still counts as observed. */
     public void addOutage(long from, long to) {
-        outages.subMap(Math.min(from, to), true, to, false).values().removeIf(start -> start >= from);
-        outages.merge(to, from, Math::min);
-        if (outages.size() > MAX_GAPS) {
-            outages.pollFirstEntry();
-        }
+        addPeriod(outages, from, to);
     }
 
     /** Takes back an outage that was only suspected. */
     public void removeOutage(long from, long to) {
         outages.remove(to, from);
+    }
+
+    /**
+     * Records a period in which the service is known to have failed, at its greatest possible length. Unlike an outage,
+     * it includes neither mere silence nor a time in which the other nodes followed a leader that was not observed.
+     */
+    public void addDowntime(long from, long to) {
+        addPeriod(downtimes, from, to);
+    }
+
+    private static void addPeriod(NavigableMap<Long, Long> periods, long from, long to) {
+        periods.subMap(Math.min(from, to), true, to, false).values().removeIf(start -> start >= from);
+        periods.merge(to, from, Math::min);
+        if (periods.size() > MAX_GAPS) {
+            periods.pollFirstEntry();
+        }
+    }
+
+    /** Records when the first server or leader that was observed took over, after a downtime of unknown length. */
+    public void setFirstTakeover(long nanos) {
+        firstTakeoverNanos = OptionalLong.of(nanos);
+    }
+
+    /** Returns that time. It is empty if nothing shows that there was an earlier server or leader. */
+    public OptionalLong firstTakeoverNanos() {
+        return firstTakeoverNanos;
+    }
+
+    /** Returns how much of this time span lies in {@linkplain #addDowntime downtimes}. */
+    public long downtimeNanos(long from, long to) {
+        return overlapNanos(downtimes, from, to);
+    }
+
+    private static long overlapNanos(NavigableMap<Long, Long> periods, long from, long to) {
+        long sum = 0;
+        long countedFrom = to;
+        for (Map.Entry<Long, Long> period :
+                periods.tailMap(from, false).reversed().entrySet()) {
+            long start = Math.max(from, period.getValue());
+            sum += Math.max(0, Math.min(countedFrom, period.getKey()) - start);
+            countedFrom = Math.min(countedFrom, start);
+        }
+        return sum;
     }
 
     public List<Gap> gaps() {
@@ -130,6 +174,16 @@ public final class Coverage {
         return !outages.isEmpty()
                 && outages.lastKey() > from
                 && outages.tailMap(from, false).values().stream().anyMatch(start -> start < to);
+    }
+
+    /** Returns the share of the time between two instants, in either order, that was no outage. It is from 0 to 1. */
+    public double servedShare(long one, long other) {
+        long from = Math.min(one, other);
+        long to = Math.max(one, other);
+        if (outages.isEmpty() || outages.lastKey() <= from || from == to) {
+            return 1;
+        }
+        return 1 - overlapNanos(outages, from, to) / (double) (to - from);
     }
 
     /**

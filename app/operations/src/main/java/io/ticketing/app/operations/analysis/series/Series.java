@@ -36,6 +36,21 @@ public record Series(long fromNanos, long slotNanos, List<Double> values) {
         return values.stream().filter(value -> !value.isNaN()).reduce(0.0, Math::max);
     }
 
+    /** Computes a new value from each slot and its value. */
+    public interface Mapping {
+        double apply(int slot, double value);
+    }
+
+    /** Returns a series with the same time intervals and other values. */
+    public Series map(Mapping mapping) {
+        return new Series(
+                fromNanos,
+                slotNanos,
+                IntStream.range(0, values.size())
+                        .mapToObj(slot -> mapping.apply(slot, values.get(slot)))
+                        .toList());
+    }
+
     /** Returns the sum of this series and another one that has the same time intervals. */
     public Series plus(Series other) {
         if (values.isEmpty()) {

@@ -57,16 +57,6 @@ public final class SlidingWindow<T> {
                 .toList();
     }
 
-    /** Calls {@code count} for each slot that a time span overlaps, with the length of the overlap in nanoseconds. */
-    public void spread(long fromNanos, long toNanos, ObjLongConsumer<T> count) {
-        long at = Math.max(fromNanos, beginNanos(toNanos));
-        while (at < toNanos) {
-            long end = Math.min(toNanos, (Math.floorDiv(at, slotNanos) + 1) * slotNanos);
-            count.accept(at(at), end - at);
-            at = end;
-        }
-    }
-
     /**
      * Calls {@code read} for each used slot of the window that ends now, with the slot's start time. The order is
      * unspecified.

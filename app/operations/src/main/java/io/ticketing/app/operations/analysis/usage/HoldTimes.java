@@ -50,7 +50,7 @@ public final class HoldTimes {
         typical = Optional.empty();
     }
 
-    Optional<TypicalHold> typical() {
+    public Optional<TypicalHold> typical() {
         if (typical.isEmpty() && !sample.isEmpty()) {
             long[] sorted = sample.stream().mapToLong(Long::longValue).sorted().toArray();
             typical = Optional.of(new TypicalHold(

@@ -47,7 +47,8 @@ public record KeyProfile(Optional<KeyUse> inferred, Expectation declared, Option
             return heldNanos <= declaredHoldNanos();
         }
         return typicalHold
-                .filter(usual -> !usual.isExceeded(2, heldNanos) || (usual.hasPrecedent(heldNanos) && isHarmless))
+                .filter(usual ->
+                        heldNanos <= usual.longestOrdinaryNanos() || (usual.hasPrecedent(heldNanos) && isHarmless))
                 .isPresent();
     }
 }

@@ -16,6 +16,10 @@ import java.util.Optional;
 public final class PatternUsage {
     private static final int MAX_KEYS = 100;
     private static final int SAMPLE_OF_A_KEY = 20;
+
+    /** A key whose few holds were this much longer than its pattern's has only a similar name, and is judged by itself. */
+    private static final int UNLIKE_FACTOR = 100;
+
     private static final HoldTimes NO_TIMES = new HoldTimes(0);
 
     private final Map<Integer, Usage> byLease = new HashMap<>();
@@ -51,6 +55,11 @@ public final class PatternUsage {
                 .min(Map.Entry.comparingByKey())
                 .map(Map.Entry::getValue)
                 .orElseGet(() -> withLease(heldNanos));
+    }
+
+    /** Returns whether the leases of all these keys are meant to end without a release. */
+    public boolean isMeantToExpire(Expectation declared) {
+        return byLease.values().stream().allMatch(usage -> usage.isMeantToExpire(declared));
     }
 
     /** Returns the usage that has had the most grants. */
@@ -90,7 +99,7 @@ public final class PatternUsage {
 
     /** Returns what is normal for one key. */
     public KeyProfile profile(Usage usage, HoldTimes ofKey, Expectation declared) {
-        if (usage.mayBeLeader() && declared.use().isEmpty()) {
+        if (usage.mayBeLeader() && !usage.isRenewed() && declared.use().isEmpty()) {
             return new KeyProfile(usage.use(), declared, Optional.empty());
         }
         KeyProfile own = new KeyProfile(usage.use(), declared, ofKey.typical());
@@ -109,7 +118,8 @@ public final class PatternUsage {
     }
 
     private static TypicalHold combine(TypicalHold ofKey, TypicalHold ofAll) {
-        TypicalHold better = ofKey.isWellKnown() ? ofKey : ofAll;
+        TypicalHold better =
+                ofKey.isWellKnown() || ofAll.isExceeded(UNLIKE_FACTOR, ofKey.medianNanos()) ? ofKey : ofAll;
         return new TypicalHold(
                 better.medianNanos(),
                 better.p90Nanos(),

@@ -13,6 +13,11 @@ public record TypicalHold(long medianNanos, long p90Nanos, long longestHarmlessN
         return heldNanos > times * p90Nanos;
     }
 
+    /** Returns the time within which an ordinary hold ends. */
+    public long longestOrdinaryNanos() {
+        return 2 * p90Nanos;
+    }
+
     /** Returns whether a hold of about this duration has ended well before. */
     public boolean hasPrecedent(long heldNanos) {
         return heldNanos <= Math.max(p90Nanos, longestHarmlessNanos) * 3 / 2;

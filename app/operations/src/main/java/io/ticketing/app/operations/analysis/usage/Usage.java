@@ -29,10 +29,14 @@ public final class Usage {
     private long releases;
     private long expiries;
     private long holdsWithStandbys;
+    private long renewals;
 
     private long longestWorkNanos;
     private boolean refusesItsHolder;
     private boolean wasQueuedFor;
+
+    /** Grants do not show the requests that still wait. One waiter may be an operator, but several show a mutex. */
+    private boolean hadSeveralWaiters;
 
     /** Once keys were released as a rule, missing releases are a fault and no sign of another use. */
     private boolean wasReleasedAsARule;
@@ -69,6 +73,18 @@ public final class Usage {
         terms.addTerm();
     }
 
+    /**
+     * Records that a holder has handed the key to itself. That is one long term if others keep trying the key, and have
+     * never been served.
+     */
+    public void noteRenewal(boolean isPolledInVain) {
+        if (isPolledInVain && (terms.areUncontradicted() || terms.prevail())) {
+            noteStandbys();
+            noteTerm();
+            renewals++;
+        }
+    }
+
     /** Records a hold that has ended without looking like a term. */
     public void noteShortHold(Client holder) {
         terms.addShortHold(holder);
@@ -86,7 +102,7 @@ public final class Usage {
 
     /** Returns the use that the traffic shows, or empty if it shows none yet. */
     public Optional<KeyUse> use() {
-        if (hasStandbys() && terms.prevail()) {
+        if (isLeader()) {
             return Optional.of(KeyUse.LEADER);
         }
         if (mayBeLeader()) {
@@ -100,7 +116,24 @@ public final class Usage {
                 && (someKeys.size() >= MANY_KEYS || (refusesItsHolder && expiries > 0))) {
             return Optional.of(KeyUse.MARKER);
         }
-        return releases + expiries > 0 ? Optional.of(KeyUse.JOB) : Optional.empty();
+        return releases + expiries > 0 ? Optional.of(hadSeveralWaiters ? KeyUse.MUTEX : KeyUse.JOB) : Optional.empty();
+    }
+
+    /** Returns whether the holder keeps handing the key to itself while others stand by. */
+    public boolean isRenewed() {
+        return renewals > 0 && holds.typical().filter(TypicalHold::isWellKnown).isPresent();
+    }
+
+    public boolean isLeader() {
+        return hasStandbys() && terms.prevail();
+    }
+
+    /** Returns whether the leases of these keys are meant to end without a release. */
+    public boolean isMeantToExpire(Expectation declared) {
+        return declared.use()
+                .or(this::use)
+                .map(use -> use != KeyUse.MUTEX && (use != KeyUse.JOB || isSeldomReleased()))
+                .orElse(false);
     }
 
     /** Returns whether most holds have other clients that stand by to take over. */
@@ -124,7 +157,7 @@ public final class Usage {
                 .map(use -> use == KeyUse.MARKER || (use == KeyUse.JOB && isSeldomReleased()))
                 .orElseGet(() -> (isTried() || leavesNewKeys() || (grants == 0 && !wasQueuedFor))
                         && isSeldomReleased()
-                        && !use().equals(Optional.of(KeyUse.LEADER)));
+                        && !isLeader());
     }
 
     /**
@@ -140,7 +173,8 @@ public final class Usage {
         return leavesNewKeys() && !hasStandbys();
     }
 
-    public void noteQueue() {
+    public void noteQueue(int waiters) {
+        hadSeveralWaiters |= waiters > 1;
         wasQueuedFor = true;
     }
 
@@ -152,6 +186,10 @@ public final class Usage {
     /** Returns the longest time from a grant to its holder's release that no outage has delayed. */
     public long longestWorkNanos() {
         return longestWorkNanos;
+    }
+
+    public long releases() {
+        return releases;
     }
 
     public long grants() {
@@ -171,10 +209,12 @@ public final class Usage {
         releases += other.releases;
         expiries += other.expiries;
         holdsWithStandbys += other.holdsWithStandbys;
+        renewals += other.renewals;
         terms.merge(other.terms);
         longestWorkNanos = Math.max(longestWorkNanos, other.longestWorkNanos);
         refusesItsHolder |= other.refusesItsHolder;
         wasQueuedFor |= other.wasQueuedFor;
+        hadSeveralWaiters |= other.hadSeveralWaiters;
         wasReleasedAsARule |= other.wasReleasedAsARule;
     }
 }

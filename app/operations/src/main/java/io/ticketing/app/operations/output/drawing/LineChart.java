@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.output.drawing;
 
 import io.ticketing.app.operations.platform.words.Formats;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -210,13 +211,24 @@ public record LineChart(
         double base = yOf(builder, 0);
         double lastX = 0;
         double lastY = Double.NaN;
-        for (Map.Entry<Long, Double> peak : peaksByPixel(builder).entrySet()) {
-            long x = peak.getKey();
-            double y = yOf(builder, peak.getValue() / top);
+        List<Map.Entry<Long, Double>> peaks = List.copyOf(peaksByPixel(builder).entrySet());
+        for (int index = 0; index < peaks.size(); index++) {
+            long x = peaks.get(index).getKey();
+            Double value = peaks.get(index).getValue();
+            boolean continuesLevel =
+                    index > 0 && value.equals(peaks.get(index - 1).getValue());
+            // Painting is what a chart costs, so a level stretch is one line over one box.
+            if (continuesLevel
+                    && index + 1 < peaks.size()
+                    && value.equals(peaks.get(index + 1).getValue())) {
+                continue;
+            }
+            double y = yOf(builder, value / top);
             if (!Double.isNaN(y) && !Double.isNaN(lastY)) {
-                for (double left = lastX; left < x; left += STEP_PIXELS) {
-                    double edge = lastY + (y - lastY) * (left + STEP_PIXELS / 2.0 - lastX) / (x - lastX);
-                    builder.box(left, edge, STEP_PIXELS, base - edge, colour, AREA_OPACITY);
+                double width = continuesLevel ? x - lastX : STEP_PIXELS;
+                for (double left = lastX; left < x; left += width) {
+                    double edge = lastY + (y - lastY) * (left + width / 2 - lastX) / (x - lastX);
+                    builder.box(left, edge, width, base - edge, colour, AREA_OPACITY);
                 }
                 builder.line(lastX, lastY, (double) x, y, colour, builder.em() / 7);
             }
@@ -238,19 +250,37 @@ public record LineChart(
         return peaks;
     }
 
-    /** Draws the markers. If markers of the same kind would overlap, only the first is drawn. */
+    /**
+     * Draws the markers. If markers of the same kind would overlap, only the first is drawn. A sign moves a little to
+     * the left to make room for a later one of another kind, and is left out if that is not enough.
+     */
     private void drawMarkers(DrawingBuilder builder) {
+        double freeX = Double.MAX_VALUE;
+        for (Marker marker : spacedMarkers(builder).reversed()) {
+            double x = Math.floor(xOf(builder, marker.wallMillis()));
+            builder.box(x, builder.em(), 1, yOf(builder, 0) - builder.em(), marker.colour(), 0.45);
+            double width = builder.widthOf(marker.sign());
+            double left = Math.min(x - width / 2, freeX - width);
+            if (x - left <= 2 * builder.em()) {
+                builder.text(left, builder.em() / 2, marker.sign(), marker.colour());
+                freeX = left - 1;
+            }
+        }
+    }
+
+    private List<Marker> spacedMarkers(DrawingBuilder builder) {
         Map<String, Double> lastXBySign = new HashMap<>();
+        List<Marker> spaced = new ArrayList<>();
         for (Marker marker : markers.stream()
                 .sorted(Comparator.comparingLong(Marker::wallMillis))
                 .toList()) {
             double x = Math.floor(xOf(builder, marker.wallMillis()));
             if (x - lastXBySign.getOrDefault(marker.sign(), 0.0) >= builder.em()) {
                 lastXBySign.put(marker.sign(), x);
-                builder.box(x, builder.em(), 1, yOf(builder, 0) - builder.em(), marker.colour(), 0.45);
-                builder.text(x - builder.widthOf(marker.sign()) / 2, builder.em() / 2, marker.sign(), marker.colour());
+                spaced.add(marker);
             }
         }
+        return spaced;
     }
 
     private double xOf(DrawingBuilder builder, long wallMillis) {

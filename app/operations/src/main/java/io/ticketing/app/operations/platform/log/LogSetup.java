@@ -18,6 +18,11 @@ public final class LogSetup {
 
     private LogSetup() {}
 
+    /** Sets up logging now. If two threads did that at once, SLF4J would print a warning about itself. */
+    public static void start() {
+        var _ = LoggerFactory.getILoggerFactory();
+    }
+
     /** Switches the log on standard error to JSON. */
     public static void writeJson() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Knows which processes of a child program have received this JVM's signals themselves, because they share its process
@@ -58,8 +57,7 @@ final class GroupSignals implements AutoCloseable {
      */
     void noteListeners(List<ProcessHandle> topmost) {
         listeners.removeIf(process -> !process.isAlive());
-        topmost.stream()
-                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+        Descendants.withRoots(topmost).stream()
                 .filter(process -> !listeners.contains(process) && !ignoresKeyboard(process))
                 .forEach(listeners::add);
     }

@@ -18,7 +18,7 @@ final class PollingOrphanFinder implements OrphanFinder {
         List<ProcessHandle> topmost = seen.stream()
                 .filter(process -> process.parent().filter(seen::contains).isEmpty())
                 .toList();
-        topmost.stream().flatMap(ProcessHandle::descendants).forEach(seen::add);
+        seen.addAll(Descendants.withRoots(topmost));
         return topmost.stream().filter(process -> !process.equals(program)).toList();
     }
 

@@ -72,12 +72,39 @@ public final class ProcessTree implements AutoCloseable {
     public List<ProcessHandle> terminate() throws InterruptedException {
         List<ProcessHandle> left = topmost();
         Predicate<ProcessHandle> reached = signals.isPresent() ? signals.get().reached(program.toHandle()) : _ -> false;
-        signalled.retainAll(left);
+        signalled.removeIf(process -> !process.isAlive());
         for (ProcessHandle process : left) {
             if (!reached.test(process) && signalled.add(process)) {
                 process.destroy();
             }
         }
+        return left;
+    }
+
+    /**
+     * Sends SIGTERM to every process of the tree that has not had it from this object, also to the children of running
+     * processes. A shell runs its trap only when its current step has ended, so it would not pass the signal on in time.
+     *
+     * @return the program and its orphans, unless they had ended
+     */
+    public List<ProcessHandle> terminateAll() {
+        List<ProcessHandle> left = topmost();
+        for (ProcessHandle process : Descendants.withRoots(left)) {
+            if (signalled.add(process)) {
+                process.destroy();
+            }
+        }
+        return left;
+    }
+
+    /**
+     * Sends SIGKILL to every process of the tree. Parents come first, so that no script goes on to its next step.
+     *
+     * @return the processes that have not ended yet; call this method again until the list is empty
+     */
+    public List<ProcessHandle> kill() {
+        List<ProcessHandle> left = topmost();
+        Descendants.withRoots(left).forEach(ProcessHandle::destroyForcibly);
         return left;
     }
 

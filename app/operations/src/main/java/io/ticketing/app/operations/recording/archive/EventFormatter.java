@@ -41,13 +41,15 @@ public final class EventFormatter {
 
     private String released(ReportedEvent event) {
         String held = Formats.duration(Duration.ofMillis(event.heldMillis()));
-        return event.forced()
-                ? texts.text(
-                        "kind.RELEASED.forced",
-                        ClientAddress.tokenName(event.address()),
-                        ClientAddress.tokenName(event.holderAddress()),
-                        held)
-                : texts.text("kind.RELEASED", held);
+        if (!event.forced()) {
+            return texts.text("kind.RELEASED", held);
+        }
+        String sender = ClientAddress.tokenName(event.address());
+        String holder = ClientAddress.tokenName(event.holderAddress());
+        // Without two different names, only the console that forced the release knows of it.
+        return sender.isEmpty() || holder.isEmpty() || sender.equals(holder)
+                ? texts.text("kind.RELEASED.own", held)
+                : texts.text("kind.RELEASED.forced", sender, holder, held);
     }
 
     private String granted(ReportedEvent event) {

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.recording.compare;
 
-import io.ticketing.app.operations.analysis.statistics.contention.Totals;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.ticketing.app.operations.recording.compare;
 
-import io.ticketing.app.operations.analysis.statistics.contention.EventCounts;
-import io.ticketing.app.operations.analysis.statistics.contention.Totals;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.replay.StoreSeeker;
 import io.ticketing.app.operations.state.Changes;

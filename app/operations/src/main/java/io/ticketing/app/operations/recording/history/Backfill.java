@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ public final class Backfill implements AutoCloseable {
     private final Consumer<HistoryOutcome> progress;
     private final Store.Subscription subscription;
     private volatile @Nullable Run run;
-    private volatile Preparation preparation = _ -> {};
+    private volatile Preparation preparation = server -> server;
 
     /**
      * The threads that download a history, including those of earlier connections, which may still be deleting their
@@ -69,10 +70,11 @@ public final class Backfill implements AutoCloseable {
         });
     }
 
-    /** Something that must be ready before a server's history is analysed, because that happens only once. */
+    /** What must happen before a server's history is analysed, because that happens only once. */
     @FunctionalInterface
     public interface Preparation {
-        void await(Target server) throws InterruptedException;
+        /** Waits until everything is ready, and returns the server with the token that it accepts now. */
+        Target await(Target server) throws InterruptedException;
     }
 
     /** Sets what the background thread waits for before it reads a history. */
@@ -156,8 +158,8 @@ public final class Backfill implements AutoCloseable {
             // Commands wait for an outcome, so even a bug must produce one.
             Problem problem = AppProblem.of("past.broken");
             try {
-                preparation.await(live.target().orElseThrow());
-                Store past = join.read(live);
+                Target server = preparation.await(live.target().orElseThrow());
+                Store past = join.read(live.withTarget(Optional.of(server)));
                 HistoryEvents earlier = join.earlier();
                 join.catchUp();
                 store.dispatch(new Action.HistoryRead(() -> equals(run), earlier, past));

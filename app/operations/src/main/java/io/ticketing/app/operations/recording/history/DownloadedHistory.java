@@ -26,6 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleConsumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,12 +52,18 @@ final class DownloadedHistory implements AutoCloseable {
                 .addShutdownHook(new Thread(() -> DIRECTORIES.forEach(DownloadedHistory::delete), "history-cleanup"));
     }
 
+    /** The share of the progress that the download stands for. Writing the recording takes the rest. */
+    private static final double DOWNLOAD_SHARE = 0.2;
+
     private final Path folder;
     private final CleanupGuard guard;
     private final List<NodeHistory> nodes = new ArrayList<>();
+    private final DoubleConsumer progress;
     private long nowNanos;
+    private long endNanos;
 
-    private DownloadedHistory(Path folder) {
+    private DownloadedHistory(Path folder, DoubleConsumer progress) {
+        this.progress = progress;
         this.folder = folder;
         this.guard = CleanupGuard.start(Optional.of(folder));
         DIRECTORIES.add(folder);
@@ -64,14 +73,17 @@ final class DownloadedHistory implements AutoCloseable {
      * Downloads the hour before and the hour after a moment from every live node that keeps a history. This method
      * blocks.
      *
+     * @param seen what the console has received itself, oldest first; it stands in for the history that a node has lost
      * @param age how long ago the moment was
      * @param maxBytes the maximum size to download from each node
+     * @param progress receives the share of the work that is done, from 0 to 1, here and in {@link #record}
      * @throws IOException if any node fails, because a partial history would look complete
      */
-    static DownloadedHistory of(ConsoleState state, Duration age, long maxBytes)
+    static DownloadedHistory of(
+            ConsoleState state, List<SignalEntry> seen, Duration age, long maxBytes, DoubleConsumer progress)
             throws IOException, InterruptedException {
         Target target = state.target()
-                .filter(_ -> state.nodes().all().stream().anyMatch(NodeState::isLive))
+                .filter(_ -> !seen.isEmpty() || state.nodes().all().stream().anyMatch(NodeState::isLive))
                 .orElseThrow(() -> new ProblemException(AppProblem.of("past.unconnected")));
         ReadHistory wanted = ReadHistory.newBuilder()
                 .setAgeMillis(Math.max(0, age.toMillis()))
@@ -79,9 +91,12 @@ final class DownloadedHistory implements AutoCloseable {
                 .setMaxBytes(maxBytes)
                 .setNewestFormat(RecordingFormat.CURRENT.version())
                 .build();
-        DownloadedHistory history = new DownloadedHistory(Files.createTempDirectory("ticketing-history-"));
+        DownloadedHistory history = new DownloadedHistory(Files.createTempDirectory("ticketing-history-"), progress);
+        long nowNanos = System.nanoTime();
+        history.endNanos =
+                age.compareTo(REACH) > 0 ? nowNanos - TimeUnit.NANOSECONDS.convert(age.minus(REACH)) : nowNanos;
         try {
-            history.download(target, state.nodes().all(), wanted);
+            history.download(target, state.nodes().all(), wanted, seen);
             return history;
         } catch (IOException | InterruptedException | RuntimeException failed) {
             history.close();
@@ -89,7 +104,7 @@ final class DownloadedHistory implements AutoCloseable {
         }
     }
 
-    private void download(Target target, List<NodeState> all, ReadHistory wanted)
+    private void download(Target target, List<NodeState> all, ReadHistory wanted, List<SignalEntry> seen)
             throws IOException, InterruptedException {
         Map<HostPort, List<PastDownload.Segment>> segments = new LinkedHashMap<>();
         try (SharedTunnel tunnel = SharedTunnel.join(target.tunnel())) {
@@ -103,15 +118,18 @@ final class DownloadedHistory implements AutoCloseable {
                                         wanted,
                                         folder)
                                 : List.of());
+                progress.accept(DOWNLOAD_SHARE * (segments.size() / (double) all.size()));
             }
         }
-        segments.values().stream()
-                .flatMap(List::stream)
-                .mapToLong(PastDownload.Segment::startNanos)
+        List<SignalEntry> inReach =
+                seen.stream().takeWhile(entry -> entry.atNanos() <= endNanos).toList();
+        LongStream.concat(
+                        segments.values().stream().flatMap(List::stream).mapToLong(PastDownload.Segment::startNanos),
+                        inReach.stream().limit(1).mapToLong(SignalEntry::atNanos))
                 .min()
                 .ifPresent(start -> {
                     nowNanos = start;
-                    segments.forEach((node, its) -> nodes.add(new NodeHistory(node, its, start)));
+                    segments.forEach((node, its) -> nodes.add(new NodeHistory(node, its, start, inReach)));
                 });
     }
 
@@ -144,16 +162,22 @@ final class DownloadedHistory implements AutoCloseable {
     /**
      * Writes the whole history as one recording that uses this machine's clocks. The file is deleted by {@link #close}.
      */
-    Path record() throws IOException {
+    Path record() throws IOException, InterruptedException {
         if (isEmpty()) {
             throw new ProblemException(AppProblem.of("past.none"));
         }
         Instant origin = Instant.now().minusNanos(System.nanoTime());
         Path file = folder.resolve("history.rec");
+        long startNanos = nowNanos;
         try (Recorder recorder =
                 Recorder.create(file, Long.MAX_VALUE, this::nowNanos, () -> origin.plusNanos(nowNanos))) {
             for (var entry = next(); entry.isPresent(); entry = next()) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
                 recorder.accept(entry.get().node(), entry.get().signal());
+                double written = Math.min(1, (nowNanos - startNanos) / (double) Math.max(1, endNanos - startNanos));
+                progress.accept(DOWNLOAD_SHARE + (1 - DOWNLOAD_SHARE) * written);
             }
         }
         return file;

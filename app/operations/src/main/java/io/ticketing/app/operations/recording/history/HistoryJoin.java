@@ -13,6 +13,7 @@ import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Store;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -97,7 +98,8 @@ final class HistoryJoin {
      * and returns the store into which the history was played.
      */
     Store read(ConsoleState live) throws IOException, InterruptedException {
-        try (DownloadedHistory history = DownloadedHistory.of(live, Duration.ZERO, HistoryRecordings.BYTES_TO_SHOW)) {
+        try (DownloadedHistory history =
+                DownloadedHistory.of(live, List.of(), Duration.ZERO, HistoryRecordings.BYTES_TO_SHOW, _ -> {})) {
             return play(history, live);
         }
     }

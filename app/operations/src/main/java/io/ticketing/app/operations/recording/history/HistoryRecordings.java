@@ -5,13 +5,16 @@ import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 
 /**
@@ -29,33 +32,47 @@ public final class HistoryRecordings {
     /**
      * Saves the last hour to this file, replacing an existing file. If the future fails, {@link Problem#from} gives the
      * reason.
+     *
+     * @param seen what the console has received itself, oldest first; it stands in for the history that a node has lost
      */
-    public static CompletableFuture<Void> saveLastHour(ConsoleState state, Path file) {
-        return inBackground(() -> {
-                    try (DownloadedHistory history = DownloadedHistory.of(state, Duration.ZERO, BYTES_TO_SAVE)) {
-                        return write(history.record(), file);
-                    }
-                })
+    public static CompletableFuture<Void> saveLastHour(ConsoleState state, List<SignalEntry> seen, Path file) {
+        return inBackground(
+                        () -> {
+                            try (DownloadedHistory history =
+                                    DownloadedHistory.of(state, seen, Duration.ZERO, BYTES_TO_SAVE, _ -> {})) {
+                                return write(history.record(), file);
+                            }
+                        },
+                        _ -> {})
                 .thenAccept(_ -> {});
     }
 
     /** Copies an existing recording to this file, and reports failures like {@link #saveLastHour}. */
     public static CompletableFuture<Void> copy(Path recording, Path file) {
-        return inBackground(() -> write(recording, file)).thenAccept(_ -> {});
+        return inBackground(() -> write(recording, file), _ -> {}).thenAccept(_ -> {});
     }
 
-    /** Opens a replay of the history around a moment of this machine's wall clock. */
-    public static CompletableFuture<HistoryReplay> replayAt(ConsoleState state, Instant moment) {
-        return inBackground(() -> {
-            DownloadedHistory history =
-                    DownloadedHistory.of(state, Duration.between(moment, Instant.now()), BYTES_TO_SHOW);
-            try {
-                return new HistoryReplay(history, moment);
-            } catch (IOException | RuntimeException failed) {
-                history.close();
-                throw failed;
-            }
-        });
+    /**
+     * Opens a replay of the history around a moment of this machine's wall clock. Cancelling the future ends the work
+     * and deletes its files.
+     *
+     * @param seen is used as in {@link #saveLastHour}
+     * @param progress receives the share of the work that is done, from 0 to 1, often and on the working thread
+     */
+    public static CompletableFuture<HistoryReplay> replayAt(
+            ConsoleState state, List<SignalEntry> seen, Instant moment, DoubleConsumer progress) {
+        return inBackground(
+                () -> {
+                    DownloadedHistory history = DownloadedHistory.of(
+                            state, seen, Duration.between(moment, Instant.now()), BYTES_TO_SHOW, progress);
+                    try {
+                        return new HistoryReplay(history, moment);
+                    } catch (IOException | InterruptedException | RuntimeException failed) {
+                        history.close();
+                        throw failed;
+                    }
+                },
+                HistoryReplay::close);
     }
 
     /**
@@ -67,7 +84,7 @@ public final class HistoryRecordings {
      */
     public static <T> T readAround(ConsoleState state, Duration age, Function<Recording, T> reader)
             throws IOException, InterruptedException {
-        try (DownloadedHistory history = DownloadedHistory.of(state, age, BYTES_TO_SHOW);
+        try (DownloadedHistory history = DownloadedHistory.of(state, List.of(), age, BYTES_TO_SHOW, _ -> {});
                 Recording recording = Recording.open(history.record())) {
             return reader.apply(recording);
         }
@@ -82,15 +99,26 @@ public final class HistoryRecordings {
         T run() throws IOException, InterruptedException;
     }
 
-    private static <T> CompletableFuture<T> inBackground(Work<T> work) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return work.run();
-                    } catch (IOException | InterruptedException failed) {
-                        throw new CompletionException(new ProblemException(Problem.from(failed), failed));
-                    }
-                },
-                Thread.ofPlatform().name("console-history").daemon()::start);
+    /** Runs the work until it ends or the future is cancelled. A result that nobody wants any more is discarded. */
+    private static <T> CompletableFuture<T> inBackground(Work<T> work, Consumer<T> discard) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Thread worker = Thread.ofPlatform().name("console-history").daemon().start(() -> {
+            try {
+                T made = work.run();
+                if (!result.complete(made)) {
+                    discard.accept(made);
+                }
+            } catch (IOException | InterruptedException failed) {
+                result.completeExceptionally(new ProblemException(Problem.from(failed), failed));
+            } catch (RuntimeException | Error failed) {
+                result.completeExceptionally(failed);
+            }
+        });
+        var _ = result.whenComplete((_, _) -> {
+            if (result.isCancelled()) {
+                worker.interrupt();
+            }
+        });
+        return result;
     }
 }

@@ -16,7 +16,7 @@ public final class HistoryReplay implements AutoCloseable {
     private final Replay replay;
 
     /** Opens the replay at this moment, or at the nearest moment that the history covers. */
-    HistoryReplay(DownloadedHistory history, Instant moment) throws IOException {
+    HistoryReplay(DownloadedHistory history, Instant moment) throws IOException, InterruptedException {
         this.history = history;
         this.replay = Replay.open(history.record(), System::nanoTime);
         RecordingMetadata metadata = replay.metadata();

@@ -1,25 +1,19 @@
 package io.ticketing.app.operations.recording.history;
 
-import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
-import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
-import io.ticketing.observer.ObserverSubscription;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * Observes a server just long enough for a command to report the problems and statistics that a console would show
@@ -43,12 +37,7 @@ public final class ServerAssessor implements AutoCloseable {
     private static final Set<FindingKind> OF_MISSING_NODES =
             Set.of(FindingKind.UNREACHABLE, FindingKind.NO_LEADER, FindingKind.NODE_DOWN);
 
-    private final Observation observation;
-    private final Supplier<Analysis> fresh;
-    private Analysis analysis;
-    private HistoryOutcome history = new HistoryOutcome.NotReached();
-    private ConsoleState state = ConsoleState.EMPTY;
-    private long firstLiveNanos = Long.MAX_VALUE;
+    private final ServerAnalysis server;
 
     /** Starts observing the server or cluster. */
     public ServerAssessor(
@@ -56,18 +45,7 @@ public final class ServerAssessor implements AutoCloseable {
             ObserveOnlyConnections.SessionOpener network,
             InsightQuery query,
             List<Threshold> thresholds) {
-        fresh = () -> new Analysis(new AnalysisRequest(query, thresholds), Analysis::systemWallMillis);
-        analysis = fresh.get();
-        observation = new Observation(target, ObserverSubscription.EVERYTHING, network, System::nanoTime, this::onStep);
-    }
-
-    private void onStep(ConsoleState next, Changes changes) {
-        long nowNanos = System.nanoTime();
-        state = next;
-        if (next.link().isLive()) {
-            firstLiveNanos = Math.min(firstLiveNanos, nowNanos);
-        }
-        analysis.accept(next, changes, nowNanos);
+        server = new ServerAnalysis(target, network, new AnalysisRequest(query, thresholds));
     }
 
     /**
@@ -75,87 +53,75 @@ public final class ServerAssessor implements AutoCloseable {
      * node does not answer. Call this method only once, before the server's keys have arrived.
      */
     public Assessment assess() throws InterruptedException {
-        try (Backfill _ = new Backfill(observation.store(), fresh, this::onHistory)) {
-            while (history.isPending() && (state.link().isLive() || !hasGivenUp())) {
-                advance();
-            }
-        }
-        long endNanos = observation.elapsedNanos() + SETTLE_TIMEOUT_NANOS;
-        while (!history.isPending() && observation.elapsedNanos() < endNanos && !isSettled(firstLiveNanos)) {
+        server.readHistory(target -> target);
+        while (history().isPending() && (state().link().isLive() || !hasGivenUp())) {
             advance();
         }
-        return analysis.assess(System.nanoTime());
-    }
-
-    private void onHistory(HistoryOutcome outcome) {
-        history = outcome;
-        if (outcome instanceof HistoryOutcome.Read(Analysis rebuilt)) {
-            analysis = rebuilt;
+        long endNanos = server.elapsedNanos() + SETTLE_TIMEOUT_NANOS;
+        while (!history().isPending() && server.elapsedNanos() < endNanos && !isSettled()) {
+            advance();
         }
+        return server.analysis().assess(System.nanoTime());
     }
 
     /** Waits until every node has answered or failed, after which the history can be requested. */
     public void awaitNodes() throws InterruptedException {
-        while (!hasGivenUp() && !(state.nodes().all().stream().anyMatch(NodeState::isLive) && haveAllNodesAnswered())) {
+        while (!hasGivenUp()
+                && !(state().nodes().all().stream().anyMatch(NodeState::isLive) && haveAllNodesAnswered())) {
             advance();
         }
     }
 
     private boolean haveAllNodesAnswered() {
-        return observation.elapsedNanos() >= SETTLE_TIMEOUT_NANOS
-                || state.nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting);
+        return server.elapsedNanos() >= SETTLE_TIMEOUT_NANOS
+                || state().nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting);
     }
 
     private boolean hasGivenUp() {
-        long waitedNanos = observation.elapsedNanos();
-        if (state.link().isReading()) {
+        long waitedNanos = server.elapsedNanos();
+        if (state().link().isReading()) {
             return waitedNanos >= TABLE_NANOS;
         }
-        boolean isFirstAttempt = state.link().equals(new Link.Connecting(1));
+        boolean isFirstAttempt = state().link().equals(new Link.Connecting(1));
         return waitedNanos >= CONNECT_NANOS
-                || (!isFirstAttempt && explainsMissingNodes(analysis.diagnosis(System.nanoTime())));
+                || (!isFirstAttempt && explainsMissingNodes(server.analysis().diagnosis(System.nanoTime())));
     }
 
-    /**
-     * Returns whether the search for problems is complete. The checks must have run once on the live keys, because a
-     * server with very many keys does not keep all of them in its history.
-     */
-    private boolean isSettled(long seamNanos) {
-        Diagnosis now = analysis.diagnosis(System.nanoTime());
-        boolean seesKeys = now.scope().observationState() == DiagnosisScope.ObservationState.LIVE
-                && now.scope().toNanos() - seamNanos >= 0;
-        return state.link().isLive()
-                ? seesKeys && (missingNodes() == 0 || explainsMissingNodes(now))
+    /** Returns whether the search for problems is complete. */
+    private boolean isSettled() {
+        Diagnosis now = server.analysis().diagnosis(System.nanoTime());
+        return state().link().isLive()
+                ? server.isComplete(now) && (missingNodes() == 0 || explainsMissingNodes(now))
                 : explainsMissingNodes(now);
     }
 
     private long missingNodes() {
-        return state.nodes().all().stream().filter(node -> !node.isLive()).count();
+        return state().nodes().all().stream().filter(node -> !node.isLive()).count();
     }
 
     private boolean explainsMissingNodes(Diagnosis now) {
         long findings = now.active().stream()
                 .filter(finding -> OF_MISSING_NODES.contains(finding.kind()))
                 .count();
-        return findings >= (state.link().isLive() ? Math.max(1, missingNodes()) : 1);
+        return findings >= (state().link().isLive() ? Math.max(1, missingNodes()) : 1);
     }
 
     private void advance() throws InterruptedException {
-        var _ = observation.advance(POLL_MILLIS);
+        server.advance(POLL_MILLIS);
     }
 
     /** Returns the console's state after the last update that was processed. */
     public ConsoleState state() {
-        return state;
+        return server.state();
     }
 
     /** Returns whether and how {@link #assess} loaded the history. */
     public HistoryOutcome history() {
-        return history;
+        return server.history();
     }
 
     @Override
     public void close() {
-        observation.close();
+        server.close();
     }
 }

@@ -1,8 +1,16 @@
 package io.ticketing.app.operations.recording.replay;
 
+import java.util.List;
+
 /** Controls the playback of a recording. Implementations are thread-safe and never block. */
 public interface Player {
     ReplayStatus status();
+
+    /** Returns the findings of the whole recording. The list is empty until they have been found in the background. */
+    List<FindingMark> findings();
+
+    /** Returns whether {@link #findings} are still being searched for. */
+    boolean isSearchingFindings();
 
     /** Starts playing. At the end of the recording, it starts again from the beginning. */
     void play();

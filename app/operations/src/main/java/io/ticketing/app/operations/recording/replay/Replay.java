@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
+import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.Action;
@@ -13,6 +14,7 @@ import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -52,12 +54,16 @@ public final class Replay implements Player, AutoCloseable {
     private final StoreSeeker seeker;
     private final AnalysisRequest queries = new AnalysisRequest();
     private final InsightCatchUp catchUp;
+    private final RecordedFindings findings;
     private final QueueFiller queues;
     private final EventSteps steps;
     private final ReplayClock clock;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final LongSupplier real;
     private volatile Analysis analysis;
+    /** The alarms of the last refresh. Those of the analysis run ahead of its statistics during a jump. */
+    private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
+
     private volatile ReplayStatus status;
     /** The failure of the last task, if any. It is accessed only on the replay's thread. */
     private Optional<Problem> problem = Optional.empty();
@@ -95,6 +101,7 @@ public final class Replay implements Player, AutoCloseable {
         this.real = real;
         this.metadata = RecordingMetadata.of(recording);
         this.seeker = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
+        this.findings = new RecordedFindings(recording);
         this.steps = new EventSteps(recording);
         this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
         this.analysis = fresh();
@@ -145,12 +152,22 @@ public final class Replay implements Player, AutoCloseable {
 
     /** Returns the threshold alarms at the instant that is shown. */
     public AlarmSource alarms() {
-        return queries.alarmsFrom(() -> analysis.alarms());
+        return queries.alarmsFrom(() -> alarms);
     }
 
     @Override
     public ReplayStatus status() {
         return status;
+    }
+
+    @Override
+    public List<FindingMark> findings() {
+        return findings.all();
+    }
+
+    @Override
+    public boolean isSearchingFindings() {
+        return findings.isSearching();
     }
 
     /** Starts the thread that keeps the replay's state at the playback position. */
@@ -230,6 +247,7 @@ public final class Replay implements Player, AutoCloseable {
 
     private void closeFile() {
         catchUp.close();
+        findings.close();
         try {
             recording.close();
         } catch (IOException readOnly) {
@@ -276,6 +294,7 @@ public final class Replay implements Player, AutoCloseable {
         refresh(hasArrived && !clock.isPlaying());
         if (hasArrived) {
             clock.arrivedAt(wantedNanos);
+            findings.follow(declared, queries.thresholds());
         } else {
             clock.waitFor(seeker.nowNanos());
         }
@@ -320,6 +339,7 @@ public final class Replay implements Player, AutoCloseable {
         seeker.store().dispatch(new Action.EarlierPartRead(result.seeker().store()));
         next.refresh(seeker.nowNanos());
         analysis = next;
+        alarms = next.alarms();
         sinceNanos = result.sinceNanos();
         needsHistory = true;
     }
@@ -329,10 +349,12 @@ public final class Replay implements Player, AutoCloseable {
         long now = real.getAsLong();
         if (stands) {
             refreshedNanos = now;
-            analysis.refreshFully(seeker.nowNanos());
+            analysis.refreshAtRest(seeker.nowNanos());
+            alarms = analysis.alarms();
         } else if (now - refreshedNanos >= IDLE_MILLIS * NANOS_PER_MILLI) {
             refreshedNanos = now;
             analysis.refresh(seeker.nowNanos());
+            alarms = analysis.alarms();
         }
     }
 

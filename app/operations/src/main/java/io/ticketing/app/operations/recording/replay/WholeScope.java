@@ -44,6 +44,7 @@ final class WholeScope {
                 end.events(),
                 false,
                 first.startedNanos(),
-                end.served());
+                end.served(),
+                end.blindSpots());
     }
 }

@@ -37,6 +37,7 @@ class AuditFileTest {
                 "order:1",
                 List.of(),
                 "18446744073709551614",
+                "10.0.3.7:4000",
                 "",
                 reason,
                 "",

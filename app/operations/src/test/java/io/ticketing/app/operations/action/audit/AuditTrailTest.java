@@ -70,6 +70,7 @@ class AuditTrailTest {
                         List.of("stock:A"),
                         "5012",
                         "",
+                        "",
                         "the holder hangs",
                         "",
                         "",

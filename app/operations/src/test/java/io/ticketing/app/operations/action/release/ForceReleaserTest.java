@@ -166,6 +166,7 @@ class ForceReleaserTest {
         Stream<ReportedKey> set = Stream.of("a", "b").map(key -> Observed.inSet(Observed.held(key, 7, 0), "a", "b"));
 
         assertThat(SeenLock.allOf(set))
-                .containsExactly(new SeenLock(Key.of("a"), KeySet.of(Key.of("a"), Key.of("b")), 7));
+                .extracting(SeenLock::request)
+                .containsExactly(new ReleaseRequest(KeySet.of(Key.of("a"), Key.of("b")), 7));
     }
 }

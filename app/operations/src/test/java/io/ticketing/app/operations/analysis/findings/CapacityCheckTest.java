@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import static io.ticketing.app.operations.analysis.findings.FindingKind.CAPACITY;
 import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
@@ -48,5 +49,24 @@ class CapacityCheckTest {
     void theEvidenceKeepsItsReleasedNames(int keys, String name) {
         fill(keys);
         scene.findings().assertEvidence(CAPACITY, "limit", name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90", "101"})
+    void theHostThatHoldsMostKeysIsNamed(int keys) {
+        fill(keys);
+        assertThat(scene.findings().text(CAPACITY))
+                .contains("10.0.3.1 holds " + Math.min(keys, 100) + " of the keys.", "Find out why 10.0.3.1 needs");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, Find out where the demand", "10, 10.0.3.2 has 10 of the waiters."})
+    void aHostIsNamedOnlyIfItHasMostOfAQueue(int own, String expected) {
+        fill(1);
+        Actor eager = scene.client();
+        scene.times(own, 0.01, _ -> eager.hold("order:0", 0.1));
+        scene.queue(18 - own, "order:0");
+        scene.run(3);
+        assertThat(scene.findings().text(CAPACITY)).contains(expected);
     }
 }

@@ -70,4 +70,13 @@ class DeadlockCheckTest {
                 .assertEvidence(
                         DEADLOCK, "clients", "keys", "lastedSeconds", "blockedClients", "waiting", "lostSeconds");
     }
+
+    @Test
+    void theHostsOfTheCycleAreNamedAndThoseBehindItAreNot() {
+        cross(scene.client(), scene.client());
+        scene.run(1);
+        scene.queue(1, "account:1");
+        scene.run(5);
+        assertThat(scene.findings().text(DEADLOCK)).contains("10.0.3.1 and 10.0.3.2 are involved.");
+    }
 }

@@ -2,10 +2,14 @@ package io.ticketing.app.operations.analysis.findings;
 
 import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +50,7 @@ class EpisodeTrackerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 40, WARNING", "2, 50,", "3, 70, WARNING", "3, 80,"})
+    @CsvSource({"2, 40, WARNING", "2, 50,", "3, 70, WARNING", "3, 85,"})
     void aFindingThatHasReturnedLastsWhileItIsExpectedBack(int times, int quiet, Severity expected) {
         scene.times(times - 1, 40, _ -> hang());
         hang();
@@ -55,6 +59,82 @@ class EpisodeTrackerTest {
                 scene.findings().assertSeverity(HANGING_HOLDER, expected).assertOffers();
         assertThat(findings.evidence(HANGING_HOLDER, "occurrences")).isEqualTo(times);
         assertThat(findings.evidence(HANGING_HOLDER, "failures")).isEqualTo(times);
+    }
+
+    @Test
+    void aFindingTellsItsPresentOccurrenceAndListsTheEarlierOnes() {
+        hang();
+        scene.run(60);
+        holder.hold("ledger", 60);
+        scene.run(1);
+        scene.client().waiting(12).take("ledger");
+        scene.run(14);
+
+        Findings findings = scene.findings();
+        Finding finding = findings.only(HANGING_HOLDER);
+        assertThat(finding.earlier()).singleElement().satisfies(earlier -> {
+            assertThat(earlier.keys()).containsExactly(Key.of("ledger"));
+            assertThat(seconds(finding.sinceNanos() - earlier.sinceNanos())).isCloseTo(75, within(2.0));
+            assertThat(seconds(finding.sinceNanos() - earlier.untilNanos())).isCloseTo(61, within(3.0));
+        });
+        assertThat(findings.text(HANGING_HOLDER))
+                .containsPattern("and 1 has failed. This has happened 2 times, earlier from .+ to .+ \\(ledger\\)\\.")
+                .contains("of waiting and 2 failed requests.");
+    }
+
+    private static double seconds(long nanos) {
+        return nanos / (double) Check.SECOND;
+    }
+
+    @Test
+    void allOccurrencesAreCountedButOnlyTheNewestAreListed() {
+        scene.times(Finding.MAX_EARLIER + 3, 90, _ -> hang());
+
+        Findings findings = scene.findings();
+        assertThat(findings.only(HANGING_HOLDER).earlier())
+                .hasSize(Finding.MAX_EARLIER)
+                .isSortedAccordingTo(
+                        Comparator.comparingLong(Occurrence::sinceNanos).reversed());
+        assertThat(findings.text(HANGING_HOLDER)).contains("23 times", "and 19 more.");
+    }
+
+    @Test
+    void aWarningThatPausesStandsAfterACheaperOneThatIsHappening() {
+        Actor other = scene.usuallyHeld("stock", 0.1);
+        scene.times(3, 20, _ -> hang());
+        other.hold("stock", 60);
+        scene.run(1);
+        scene.client().waiting(12).take("stock");
+        scene.run(14);
+
+        assertThat(scene.assess().diagnosis().active())
+                .extracting(Finding::subject, Finding::severity, Finding::isPaused)
+                .containsExactly(tuple("stock", Severity.WARNING, false), tuple("ledger", Severity.WARNING, true));
+    }
+
+    @Test
+    void criticalTroubleThatPausesIsAWarningInThePastTense() {
+        Symptom symptom = new Symptom(FindingKind.CAPACITY, "", Severity.CRITICAL, 0)
+                .addSentence("down.last")
+                .withAdvice(new NextStep.ShowKeys(), "hot.advice");
+        Episode episode = new Episode(1, 0, symptom, 0);
+        episode.checked(5 * Check.SECOND);
+        assertThat(episode.asActive().severity()).isEqualTo(Severity.CRITICAL);
+
+        episode.checked(6 * Check.SECOND);
+        assertThat(episode.asActive().severity()).isEqualTo(Severity.WARNING);
+        assertThat(episode.asActive().summary())
+                .extracting(FindingMessage::name)
+                .containsExactly("down.last.past");
+    }
+
+    @Test
+    void timeThatWasNotObservedDoesNotShowThatTroubleHasStayedAway() {
+        scene.times(2, 10, _ -> hang());
+        scene.restart(100);
+        scene.run(110);
+
+        scene.findings().assertSeverity(HANGING_HOLDER, Severity.WARNING);
     }
 
     @Test

@@ -36,6 +36,57 @@ class FindingFormatterTest {
     }
 
     @Test
+    void aRestartIsToldAsTimeWithoutServiceForFiveMinutes() {
+        scene.usuallyHeld("ledger", 0.1);
+        scene.restart(20);
+        scene.run(40);
+        assertThat(scope(scene.assess()))
+                .containsPattern("In the last 5\\d s, 10 grants were seen. There was no service for up to 2[01] s")
+                .doesNotContain("none failed");
+
+        scene.run(280);
+        scene.usuallyHeld("ledger", 0.1);
+        assertThat(scope(scene.assess())).contains("none failed").doesNotContain("no service");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anObservationThatBeginsWithATakeoverSaysSo(boolean isCluster) {
+        Scene late = isCluster ? Scene.ofCluster() : scene;
+        late.client().take("ledger");
+        late.runUnobserved(10);
+        if (isCluster) {
+            late.failOver(20);
+        } else {
+            late.restart(20);
+        }
+        late.runUnobserved(20.5);
+        late.usuallyHeld("stock", 0.1);
+        assertThat(scope(late.assess())).contains("took over at").doesNotContain("none failed");
+    }
+
+    @Test
+    void theTimesWithoutALeaderAreAddedUp() {
+        Scene cluster = Scene.ofCluster();
+        cluster.run(10);
+        cluster.times(2, 40, _ -> cluster.failOver(15));
+        assertThat(scope(cluster.assess()))
+                .containsPattern("no service for up to 3[01] s")
+                .doesNotContain("no request failed");
+    }
+
+    @Test
+    void aLeaderThatOnlyThisProgramCannotReachIsNoTimeWithoutService() {
+        Scene cluster = Scene.ofCluster();
+        cluster.run(10);
+        cluster.setReachable(false);
+        cluster.run(60);
+        cluster.setReachable(true);
+        cluster.run(10);
+        assertThat(scope(cluster.assess())).doesNotContain("no service");
+    }
+
+    @Test
     void theScopeCountsRefusedConnections() {
         ReportingNodes nodes = new ReportingNodes(1, false);
         nodes.run(5);
@@ -49,8 +100,7 @@ class FindingFormatterTest {
         scene.declare("primary", KeyUse.LEADER);
         scene.clients(2).forEach(client -> client.hold("primary", 60));
         scene.run(70);
-        assertThat(scope(scene.assess()))
-                .contains("Apart from those to standbys, 99 % of the grants came within 1 ms.");
+        assertThat(scope(scene.assess())).contains("Apart from standbys, 99 % of the requests waited less than 1 ms.");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,8 +20,9 @@ class HangingHolderCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.1, 9,", "0.1, 11, WARNING", "10, 29,", "10, 31, WARNING"})
-    void aHoldHangsAfterTenSecondsAndThreeTimesItsUsualTime(double usual, int held, Severity expected) {
+    @CsvSource({"0.1, 9,", "0.1, 11, NOTICE", "0.1, 19, NOTICE", "0.1, 21, WARNING", "10, 29,", "10, 31, WARNING"})
+    void aHoldThatMakesNobodyFailHangsAfterTwentySecondsAndThreeTimesItsUsualTime(
+            double usual, int held, Severity expected) {
         hang(scene.usuallyHeld("ledger", usual));
         scene.queue(2, "ledger");
         scene.run(held - 1);
@@ -47,13 +49,45 @@ class HangingHolderCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, NOTICE", "2, WARNING"})
-    void aFirstLongHoldIsAWarningOnceRequestsTimeOut(int timeouts, Severity expected) {
+    @CsvSource({"1, true, NOTICE", "2, true, WARNING", "1, false, NOTICE", "2, false, NOTICE"})
+    void aFirstLongHoldIsAWarningOnceRequestsTimeOutThatNoStandbyWouldSend(
+            int timeouts, boolean isOneClient, Severity expected) {
         hang(scene.client());
         scene.queue(1, "ledger");
-        scene.clients(timeouts).forEach(client -> client.waiting(5).take("ledger"));
+        Actor threads = scene.client().waiting(5);
+        scene.times(timeouts, 1, _ -> (isOneClient ? threads : scene.client().waiting(5)).take("ledger"));
         scene.run(40);
         scene.findings().assertSeverity(HANGING_HOLDER, expected).assertOffers();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 5, NOTICE", "false, 5, WARNING", "false, 30, NOTICE"})
+    void clientsThatKeepAskingAreStandbysUnlessTheyMayHaveBeenServedBefore(
+            boolean isGrantSeen, int wait, Severity expected) {
+        scene.client().take("primary");
+        if (isGrantSeen) {
+            scene.run(1);
+        } else {
+            scene.runUnobserved(1);
+            scene.restart(1);
+            scene.runUnobserved(5);
+        }
+        scene.clients(3).forEach(standby -> standby.waiting(wait).repeat("primary", 500, 1));
+        scene.run(120);
+        scene.findings().assertSeverity(HANGING_HOLDER, expected).assertSeverity(FindingKind.DEGRADED, null);
+    }
+
+    @Test
+    void forgottenSlotsOfASemaphoreAreOneFindingThatOffersThemAll() {
+        List<Actor> workers = scene.clients(3);
+        scene.times(60, 0.5, round -> workers.get(round % 3).trying().hold("slot:" + round % 2, 0.4));
+        workers.forEach(worker -> worker.repeat("other", 0.1, 3));
+        scene.times(2, 15, slot -> {
+            workers.get(slot).take("slot:" + slot);
+            workers.getLast().repeat("slot:" + slot, 0.4, 0.5);
+        });
+        scene.run(30);
+        scene.findings().assertWarnings(HANGING_HOLDER).assertOffers("slot:0", "slot:1");
     }
 
     @ParameterizedTest

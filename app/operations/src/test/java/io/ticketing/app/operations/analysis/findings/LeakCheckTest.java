@@ -7,6 +7,9 @@ import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameTable;
+import java.util.Random;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,14 +22,26 @@ class LeakCheckTest {
         scene.times(count, everySeconds, _ -> client.take("session:" + keys++));
     }
 
+    /** Starts a hold each second, whose length depends on its number. */
+    private void work(Actor client, int count, IntToDoubleFunction seconds) {
+        scene.times(count, 1, round -> client.hold("session:" + keys++, seconds.applyAsDouble(round)));
+    }
+
+    private void assertNeverAWarning() {
+        Diagnosis diagnosis = scene.assess().diagnosis();
+        assertThat(Stream.concat(diagnosis.active().stream(), diagnosis.ended().stream()))
+                .as("%s", scene.findings())
+                .allMatch(finding -> finding.severity() == Severity.NOTICE);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "40, 1, 600,",
-        "55, 1, 600, WARNING",
+        "55, 1, 600, NOTICE",
         "60, 1, 99,",
-        "60, 1, 100, WARNING",
+        "60, 1, 100, NOTICE",
         "20, 4, 600,",
-        "32, 2.5, 600, WARNING"
+        "32, 2.5, 600, NOTICE"
     })
     void fifteenKeysWithLongLeasesMustPileUpOverFiftySeconds(int count, double every, int lease, Severity expected) {
         leak(scene.client().leasing(lease), count, every);
@@ -50,10 +65,10 @@ class LeakCheckTest {
     }
 
     @Test
-    void keysThatLookLikeMarkersLeakIfTheyAreDeclaredAsMutexes() {
+    void keysThatLookLikeMarkersAreReportedIfTheyAreDeclaredAsMutexes() {
         scene.declare("session:*", KeyUse.MUTEX);
         leak(scene.client().trying(), 70, 1);
-        scene.findings().assertWarnings(LEAK);
+        scene.findings().assertSeverity(LEAK, Severity.NOTICE);
     }
 
     @ParameterizedTest
@@ -68,6 +83,7 @@ class LeakCheckTest {
     @Test
     void declaringMarkersQuietsIt() {
         Actor client = scene.client();
+        work(client, 30, _ -> 0.1);
         leak(client, 70, 1);
         scene.findings().assertWarnings(LEAK);
         scene.declare("session:*", KeyUse.MARKER);
@@ -76,7 +92,7 @@ class LeakCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0, Too many markers", "0, 60, Too many markers", "5, 0, Leak"})
+    @CsvSource({"0, 0, Too many markers", "0, 60, Too many markers", "5, 0, More keys held"})
     void theTitleFitsTheUseAndTheDateIsWithinTheObservation(int wait, int quiet, String title) {
         scene = Scene.withLimits(500, 100);
         scene.runUnobserved(2);
@@ -87,5 +103,92 @@ class LeakCheckTest {
                 .isEqualTo(title);
         assertThat(finding.sinceNanos())
                 .isEqualTo(scene.assess().diagnosis().scope().fromNanos());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 140, 180", "600, 600, 3600", "1, 600, 3600"})
+    void theWarmUpOfLongHoldsIsNeverAWarning(int shortest, int longest, int lease) {
+        Random random = new Random(1);
+        work(scene.client().leasing(lease), longest + 120, _ -> random.nextInt(shortest, longest + 1));
+        assertNeverAWarning();
+        scene.findings().assertSeverity(LEAK, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2", "10"})
+    void longHoldsAmongShortOnesAreNoWarningIfTheyWereThereFromTheStart(int oneIn) {
+        work(scene.client().leasing(3_600), 700, round -> round % oneIn == 0 ? 600 : 0.1);
+        assertNeverAWarning();
+    }
+
+    @Test
+    void aSecondWarmUpIsNotReported() {
+        Actor client = scene.client().leasing(3_600);
+        work(client, 30, _ -> 300);
+        scene.run(700);
+        work(client, 100, _ -> 300);
+        scene.findings().assertSeverity(LEAK, null);
+    }
+
+    @Test
+    void longHoldsUnderANewLeaseAreNotJudgedByTheShortOnes() {
+        work(scene.client().leasing(30), 60, _ -> 0.1);
+        work(scene.client().leasing(3_600), 100, _ -> 600);
+        assertNeverAWarning();
+    }
+
+    @Test
+    void keysThatUsedToBeReleasedStayALeakAndItsHostIsNamed() {
+        work(scene.client().leasing(3_600), 30, _ -> 0.1);
+        Actor forgetful = scene.client().leasing(3_600);
+        leak(forgetful, 60, 1);
+        scene.findings().assertWarnings(LEAK);
+        leak(forgetful, 500, 1);
+        assertThat(scene.findings().assertWarnings(LEAK).text(LEAK))
+                .contains("10.0.3.2 took most")
+                .doesNotContain("10.0.3.1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, WARNING", "300,"})
+    void aDeclaredLongestHoldDecides(int seconds, Severity expected) {
+        scene.declareHold("session:*", seconds);
+        leak(scene.client(), 70, 1);
+        scene.findings().assertSeverity(LEAK, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, NOTICE", "110, WARNING"})
+    void anyGrowthIsAWarningHalfwayToTheLimit(int count, Severity expected) {
+        scene = Scene.withLimits(200, 100);
+        leak(scene.client(), count, 1);
+        scene.findings().assertSeverity(LEAK, expected);
+    }
+
+    @Test
+    void aBusyProgramNeedsOnlyAQuarterOfAMinuteOfReleasesBeforeItsLeak() {
+        Actor client = scene.client().leasing(3_600);
+        scene.times(150, 0.1, _ -> client.hold("session:" + keys++, 0.001));
+        leak(client, 600, 0.1);
+        scene.findings().assertWarnings(LEAK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"70, true", "85, false"})
+    void aReleaseOfAHoldAcrossAnOutageIsNotDenied(int seconds, boolean isNoneSeen) {
+        Actor early = scene.client();
+        early.take("session:" + keys++);
+        scene.run(2);
+        scene.restart(3);
+        scene.run(10);
+        Actor client = scene.client();
+        scene.times(seconds, 1, round -> {
+            client.take("session:" + keys++);
+            if (round == 75) {
+                early.release();
+            }
+        });
+
+        assertThat(scene.findings().text(LEAK).contains("No release")).isEqualTo(isNoneSeen);
     }
 }

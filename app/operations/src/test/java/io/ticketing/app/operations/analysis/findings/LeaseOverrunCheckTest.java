@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.settings.names.NameTable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,5 +88,45 @@ class LeaseOverrunCheckTest {
                         "leaseSeconds",
                         "longestHoldSeconds",
                         "suggestedLeaseSeconds");
+    }
+
+    @Test
+    void theOnlyHostThatOverrunsIsNamedAndTheAdviceBeginsWithIt() {
+        Actor healthy = scene.client().leasing(10);
+        scene.times(3, 20, _ -> {
+            holder.hold("order:1", 12);
+            healthy.hold("order:2", 1);
+        });
+        assertThat(scene.findings().text(LEASE_OVERRUN))
+                .contains("3 of 5 holders", "10.0.3.1 is the only one of 2 hosts", "could have. 10.0.3.1 may freeze")
+                .doesNotContain("10.0.3.2");
+    }
+
+    @Test
+    void theAdviceBeginsWithTheLeaseIfSeveralHostsOverrun() {
+        holder.hold("order:1", 12);
+        scene.client().leasing(10).hold("order:2", 13);
+        scene.client().leasing(10).hold("order:3", 1);
+        scene.run(15);
+        assertThat(scene.findings().text(LEASE_OVERRUN))
+                .contains("10.0.3.1 and 10.0.3.2 did so", "could have. Ask for a lease");
+    }
+
+    @Test
+    void theFiguresCountFromTheTimeInTheHeading() {
+        scene.run(60);
+        scene.times(20, 30, _ -> holder.hold("ledger", 12));
+        Finding finding = scene.findings().only(LEASE_OVERRUN);
+        FindingFormatter formatter =
+                new FindingFormatter(NameTable.EMPTY, scene.assess().at());
+        assertThat(formatter.summary(finding)).startsWithIgnoringCase(formatter.period(finding) + ", 20 of 20 holders");
+    }
+
+    @Test
+    void aSingleOverrunNamesItsHostWithoutSuspectingIt() {
+        holder.hold("order:1", 12);
+        scene.client().leasing(10).hold("order:2", 1);
+        scene.run(15);
+        assertThat(scene.findings().text(LEASE_OVERRUN)).contains("10.0.3.1 did so", "could have. Ask for a lease");
     }
 }

@@ -1,9 +1,17 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import static io.ticketing.app.operations.analysis.findings.Check.SECOND;
 import static io.ticketing.app.operations.analysis.findings.FindingKind.NO_LEADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.state.Link;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.problem.Problem;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,5 +37,67 @@ class NoLeaderCheckTest {
                         .assertEvidence(NO_LEADER, "nodes", "answering", "majority", "withoutLeaderSeconds")
                         .text(NO_LEADER))
                 .contains(words);
+    }
+
+    @Test
+    void eachLossOfTheLeaderHasItsOwnTimeAndEndsWithTheElection() {
+        scene.run(10);
+        scene.times(3, 40, _ -> scene.failOver(20));
+        scene.findings().assertCalm();
+
+        scene.failOver(20);
+        scene.run(10);
+        Assessment now = scene.assess();
+        Finding finding = now.diagnosis().active().getFirst();
+        assertThat(now.at().nowNanos() - finding.sinceNanos()).isBetween(9 * SECOND, 10 * SECOND);
+        assertThat(finding.earlier()).hasSize(3);
+        assertThat(scene.findings().endedKinds()).filteredOn(NO_LEADER::equals).hasSize(3);
+    }
+
+    /** Returns a cluster in which only the first node answers, without knowing a leader. */
+    private static ReportingNodes alone(long commitIndex, Problem others) {
+        ReportingNodes nodes = new ReportingNodes(3, false);
+        nodes.figures.subList(1, 3).clear();
+        nodes.figures.getFirst().setRole(Role.ROLE_FOLLOWER).setLeaderSlot(-1).setCommitIndex(commitIndex);
+        nodes.startNanos = nodes.script.now;
+        for (int slot = 1; slot < 3; slot++) {
+            nodes.send(slot, new Signal.Lost(ClusterObservations.observer(slot), others, 0));
+        }
+        return nodes;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 110, notice no-leader The cluster seems to be new",
+        "0, 130, warning no-leader The cluster seems to be new",
+        "1, 10, critical no-leader The majority is lost"
+    })
+    void aClusterThatNeverHadALeaderHasLostNoMajority(int commitIndex, int seconds, String start) {
+        ReportingNodes nodes = alone(commitIndex, Problem.of("nobody.listens", "a:1"));
+        nodes.run(seconds);
+
+        assertThat(nodes.findings()).singleElement().asString().startsWith(start);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 10, notice", "0, 130, critical", "1, 10, critical"})
+    void aFirstElectionMayCommitEntriesBeforeALeaderServes(int commitIndexAtStart, int seconds, String severity) {
+        ReportingNodes nodes = new ReportingNodes(3, false);
+        nodes.startNanos = nodes.script.now;
+        nodes.figures.forEach(
+                node -> node.setRole(Role.ROLE_FOLLOWER).setLeaderSlot(-1).setCommitIndex(commitIndexAtStart));
+        nodes.run(10);
+        nodes.figures.getFirst().setCommitIndex(2);
+        nodes.run(seconds);
+
+        assertThat(nodes.findings()).singleElement().asString().startsWith(severity + " no-leader 3 of 3 nodes answer");
+    }
+
+    @Test
+    void theHistoryOfTheSurvivorIsEnoughToShowALostMajority() {
+        ReportingNodes nodes = alone(7, Link.NO_HISTORY);
+        nodes.run(10);
+
+        assertThat(nodes.findings()).singleElement().asString().contains("the history of the others is missing");
     }
 }

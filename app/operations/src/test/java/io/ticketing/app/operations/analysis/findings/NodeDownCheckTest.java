@@ -1,8 +1,11 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import static io.ticketing.app.operations.analysis.findings.FindingKind.NODE_DOWN;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.settings.names.NameTable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,5 +19,22 @@ class NodeDownCheckTest {
         scene.killFollower();
         scene.run(seconds);
         scene.findings().assertSeverity(NODE_DOWN, expected).assertEvidence(NODE_DOWN, "awaySeconds", "nodes");
+    }
+
+    @Test
+    void aNodeThatNoLeaderIsLeftToMissIsNamedToo() {
+        scene.run(10);
+        scene.killFollower();
+        scene.run(30);
+        assertThat(scene.findings().text(NODE_DOWN)).doesNotContain("either");
+
+        scene.failOver(600);
+        scene.killFollower();
+        scene.run(10);
+
+        assertThat(scene.findings().text(NODE_DOWN)).containsPattern("n[01].* cannot be reached either");
+        assertThat(new FindingFormatter(NameTable.EMPTY, scene.assess().at())
+                        .subject(scene.findings().only(FindingKind.NO_LEADER)))
+                .matches("n[01], n2");
     }
 }

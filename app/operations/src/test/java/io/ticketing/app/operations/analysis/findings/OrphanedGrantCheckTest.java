@@ -22,7 +22,7 @@ class OrphanedGrantCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.5, 4,", "0.5, 7, WARNING", "2, 7,"})
+    @CsvSource({"0.5, 4,", "0.5, 7, NOTICE", "0.5, 22, WARNING", "2, 7,"})
     void aGrantFromALeadersLastSecondIsSuspectedFiveSecondsAfterTheElection(
             double before, int after, Severity expected) {
         scene.usuallyHeld("ledger", 0.1).take("ledger");

@@ -2,7 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.operations.analysis.account.Item;
+import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.RefusedConnections;

@@ -47,20 +47,22 @@ class RestartCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1,", "2, WARNING"})
-    void twoTokensOfAnEarlierProcessShowAnUnobservedRestart(int locks, Severity expected) {
-        Actor holder = scene.client();
+    @CsvSource({"1, order:9, 2,", "2, order:9, 2, WARNING", "2, ledger, 2, NOTICE", "2, order:9, 40, NOTICE"})
+    void oldTokensShowARestartOnlyIfSuchKeysAreTakenHereAndTheirLeasesCouldStillRun(
+            int locks, String takenHere, int releasedAfter, Severity expected) {
+        Actor holder = scene.client().leasing(30);
         IntStream.range(0, locks).forEach(id -> holder.take("order:" + id));
         scene.runUnobserved(1);
         scene.restart(1);
         scene.runUnobserved(2);
-        scene.queue(1, "ledger");
-        scene.run(2);
+        scene.client().leasing(30).hold(takenHere, 0.1);
+        scene.run(releasedAfter);
         holder.release();
         scene.run(2);
         Findings findings = scene.findings().assertSeverity(RESTART, expected);
         if (expected != null) {
-            findings.assertEvidence(RESTART, "unknownTokens");
+            assertThat(findings.assertEvidence(RESTART, "unknownTokens").text(RESTART))
+                    .contains("10.0.3.1", expected == Severity.WARNING ? "forgotten" : "another server");
         }
     }
 }

@@ -58,4 +58,20 @@ class ShortDeadlocksCheckTest {
                 .assertEvidence(
                         DEADLOCK, "clients", "keys", "lastedSeconds", "blockedClients", "waiting", "lostSeconds");
     }
+
+    @Test
+    void theHostsAreNamed() {
+        deadlock(3, 5);
+        assertThat(scene.findings().text(DEADLOCK)).contains("10.0.3.1", "10.0.3.2", "were involved.");
+    }
+
+    @Test
+    void theHostThatIsInEveryCycleIsSingledOut() {
+        scene.times(4, 5, _ -> {
+            first.nest("account:1", "account:2");
+            scene.client().nest("account:2", "account:1");
+        });
+        assertThat(scene.findings().text(DEADLOCK))
+                .contains("10.0.3.1 was the only host that was involved in each of the last 4.");
+    }
 }

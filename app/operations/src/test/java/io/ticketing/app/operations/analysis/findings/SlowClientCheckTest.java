@@ -22,7 +22,8 @@ class SlowClientCheckTest {
     void theOneSlowClientIsNamedWithItsShare() {
         work(3, 5, 0.05);
         Findings findings = scene.findings().assertWarnings(SLOW_CLIENT).assertOffers();
-        assertThat(findings.text(SLOW_CLIENT)).startsWith("10.0.3.1 holds invoice for 3 s, and 5 other clients for 5");
+        assertThat(findings.text(SLOW_CLIENT))
+                .startsWith("10.0.3.1 holds invoice for 3 s, while 5 other clients need only 5");
         assertThat(findings.evidence(SLOW_CLIENT, "share")).isBetween(0.9, 0.94);
         assertThat(findings.endedKinds()).isEmpty();
     }

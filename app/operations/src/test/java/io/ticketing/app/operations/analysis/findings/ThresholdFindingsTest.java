@@ -31,7 +31,7 @@ class ThresholdFindingsTest {
     void aFindingThatExplainsTheAlarmReplacesIt() {
         queue("waiters>3", 4);
         assertThat(scene.findings().evidence(THRESHOLD, "worst")).isEqualTo(4);
-        scene.run(5);
+        scene.run(15);
         scene.findings().assertWarnings(HANGING_HOLDER);
     }
 }

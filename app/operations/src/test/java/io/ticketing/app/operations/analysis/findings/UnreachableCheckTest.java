@@ -36,6 +36,7 @@ class UnreachableCheckTest {
         scene.usuallyHeld("ledger", 0.1).take("ledger");
         scene.run(1);
         scene.queue(2, "ledger");
+        scene.run(10);
         hide(120);
         scene.findings().assertWarnings(HANGING_HOLDER, UNREACHABLE);
     }

@@ -118,4 +118,17 @@ class UsageTest {
         scene.declare("order:*", Expectation.NONE);
         assertUse("order:*", KeyUse.MUTEX);
     }
+
+    @ParameterizedTest
+    @CsvSource({"1, JOB", "2, MUTEX"})
+    void aTriedKeyIsNoJobOnceSeveralClientsQueueForIt(int waiters, KeyUse expected) {
+        Scene scene = new Scene();
+        Actor trying = scene.client().trying();
+        scene.times(30, 1, _ -> trying.hold("ledger", 0.1));
+        trying.take("ledger");
+        scene.run(1);
+        scene.queue(waiters, "ledger");
+        scene.run(3);
+        assertThat(scene.profileOf("ledger").use()).contains(expected);
+    }
 }

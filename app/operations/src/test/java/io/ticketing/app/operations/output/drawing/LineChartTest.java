@@ -33,7 +33,7 @@ class LineChartTest {
     void aPeakOfOneSecondSurvivesInAnHourOnFewPixels() {
         LineChart chart = draw(second -> second == 1_801 ? 4_000.0 : 0);
 
-        assertThat(line()).hasSize(200);
+        assertThat(line()).as("level, up, down and level").hasSize(4);
         assertThat(line().filter(part -> part.toY() == 14).map(part -> chart.millisAt(builder, part.toX())))
                 .containsExactly(HOUR / 2);
         assertThat(marks(DrawingElement.Text.class).map(DrawingElement.Text::text))
@@ -44,7 +44,7 @@ class LineChartTest {
     void unknownValuesLeaveAGapInTheLine() {
         LineChart chart = draw(second -> second > 900 && second < 2_700 ? Double.NaN : 3);
 
-        assertThat(line()).hasSize(100).allMatch(part -> part.toX() <= 132 || part.fromX() >= 332);
+        assertThat(line()).hasSize(2).allMatch(part -> part.toX() <= 132 || part.fromX() >= 332);
         assertThat(chart.valueAt(HOUR / 2)).isNaN();
         assertThat(chart.valueAt(HOUR)).isEqualTo(3);
     }
@@ -61,6 +61,12 @@ class LineChartTest {
         assertThat(marks(DrawingElement.Text.class)
                         .filter(text -> text.colour() == ThemeColour.ALARM)
                         .map(DrawingElement.Text::text))
-                .containsExactly("b", "c");
+                .containsExactlyInAnyOrder("b", "c");
+        List<Double> lefts = marks(DrawingElement.Text.class)
+                .filter(text -> text.colour() == ThemeColour.ALARM)
+                .map(DrawingElement.Text::x)
+                .sorted()
+                .toList();
+        assertThat(lefts.getLast() - lefts.getFirst()).isGreaterThan(builder.widthOf("b"));
     }
 }

@@ -4,7 +4,6 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.ticketing.app.operations.analysis.statistics.contention.Totals;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;

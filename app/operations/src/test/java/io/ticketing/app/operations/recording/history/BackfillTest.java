@@ -90,10 +90,10 @@ class BackfillTest {
             for (int pauseSeconds : List.of(10, 20, 40)) {
                 history.readIf(_ -> true);
                 assertThat(history.isPending()).isTrue();
-                store.dispatch(new Action.RequestsCleared());
+                store.dispatch(new Action.DivergencesAcknowledged());
                 silent.accept().close();
                 await().until(() -> readers().isEmpty());
-                store.dispatch(new Action.RequestsCleared());
+                store.dispatch(new Action.DivergencesAcknowledged());
 
                 now.addAndGet(TimeUnit.SECONDS.toNanos(pauseSeconds) - 1);
                 history.readIf(_ -> true);
@@ -127,7 +127,10 @@ class BackfillTest {
     void theHistoryIsNotReadBeforeTheNamesOfItsServer() throws IOException {
         ServerNames names = new ServerNames(new ReverseDnsCache(_ -> "", Runnable::run, () -> 0));
         names.setReadFor(Optional.of(Target.at(HostPort.DEFAULT)));
-        backfill.prepareWith(server -> names.awaitReadFor(server, Duration.ofHours(1)));
+        backfill.prepareWith(server -> {
+            names.awaitReadFor(server, Duration.ofHours(1));
+            return server;
+        });
         connect(true);
         await().untilAsserted(() -> {
             assertThat(readers().getFirst().getState()).isEqualTo(Thread.State.TIMED_WAITING);

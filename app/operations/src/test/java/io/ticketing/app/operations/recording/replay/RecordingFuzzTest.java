@@ -101,7 +101,8 @@ class RecordingFuzzTest extends FuzzTarget {
     }
 
     private static void readAsHistory(Path file) throws IOException {
-        try (NodeHistory history = new NodeHistory(NODE, List.of(new PastDownload.Segment(file, SECOND)), 0)) {
+        try (NodeHistory history =
+                new NodeHistory(NODE, List.of(new PastDownload.Segment(file, SECOND)), 0, List.of())) {
             List<Long> instants = new ArrayList<>();
             while (history.nextNanos() != Long.MAX_VALUE) {
                 instants.add(history.take().atNanos());

@@ -1,11 +1,14 @@
 package io.ticketing.app.console.views.actions.audit;
 
 import io.ticketing.app.operations.action.audit.AuditLine;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * One operator request in the audit file, with its latest known state.
@@ -24,8 +27,17 @@ public record AuditRow(AuditLine asked, AuditLine last) {
         return newestFirst;
     }
 
-    /** Returns whether no outcome was recorded for the request. */
-    boolean hasNoOutcome() {
-        return last.stage() == AuditLine.Stage.INTENT;
+    /** Returns the outcome as the file stores it, which is "unknown" if none was recorded. */
+    public String outcome() {
+        return last.stage() == AuditLine.Stage.INTENT ? "unknown" : last.outcome();
+    }
+
+    /** Returns when the request was sent, or empty if the file was edited by hand and has no valid time. */
+    public OptionalLong wallMillis() {
+        try {
+            return OptionalLong.of(Instant.parse(asked.time()).toEpochMilli());
+        } catch (DateTimeException | ArithmeticException unreadable) {
+            return OptionalLong.empty();
+        }
     }
 }

@@ -1,4 +1,4 @@
-/** The view of the audit file, which lists what operators did on this machine and with which outcome. */
+/** Reads the requests in the audit file, and exports them. */
 @NullMarked
 package io.ticketing.app.console.views.actions.audit;
 

@@ -6,9 +6,10 @@ import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 
 /** The columns for exporting the operator's requests. */
-final class RequestColumns extends Columns<RequestEntry> {
+public final class RequestColumns extends Columns<RequestEntry> {
 
-    RequestColumns() {
+    /** Creates the columns. */
+    public RequestColumns() {
         field("started", (request, now) -> now.time(request.startedNanos()));
         field("ended", (request, now) -> request.isRunning() ? Cell.NOTHING : now.time(request.endedNanos()));
         field("request", request -> new Cell.Text(request.kind().name()));

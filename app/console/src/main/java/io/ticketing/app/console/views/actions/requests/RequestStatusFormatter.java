@@ -88,26 +88,4 @@ public final class RequestStatusFormatter {
                         Formats.unsigned(by.fencingToken()));
         };
     }
-
-    /** Returns the style class for a status. */
-    public String styleOf(RequestStatus status) {
-        return switch (status) {
-            case RequestStatus.Granted _, RequestStatus.Released _ -> "status-good";
-            case RequestStatus.Unknown _, RequestStatus.NoLongerHeld _, RequestStatus.Left _ -> "status-unknown";
-            case RequestStatus.Running _, RequestStatus.Cancelled _ -> "muted";
-            case RequestStatus.Batch batch ->
-                batch.releases().stream()
-                        .map(RequestEntry::status)
-                        .filter(each -> !(each instanceof RequestStatus.Released))
-                        .findFirst()
-                        .map(this::styleOf)
-                        .orElse("status-good");
-            case RequestStatus.TimedOut _,
-                    RequestStatus.Busy _,
-                    RequestStatus.NotCurrent _,
-                    RequestStatus.Refused _,
-                    RequestStatus.NotHeld _,
-                    RequestStatus.StillHeld _ -> "status-bad";
-        };
-    }
 }

@@ -1,4 +1,4 @@
-/** The requests that an operator types, the release form, and the list of requests with their status. */
+/** The requests that an operator types, and how their status and bytes are shown. */
 @NullMarked
 package io.ticketing.app.console.views.actions.requests;
 

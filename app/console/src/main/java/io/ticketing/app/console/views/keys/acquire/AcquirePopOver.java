@@ -9,7 +9,6 @@ import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.settings.names.NameLookup;
-import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -79,8 +78,7 @@ public final class AcquirePopOver {
     private CompletionSearch suggestions() {
         LiveKeys live = keys.liveKeys();
         return new CompletionSearch(
-                () -> live.states().map(ReportedKey::key),
-                () -> insights.newest().patterns().stream().map(PatternSummary::pattern));
+                live::knownKeys, () -> insights.newest().patterns().stream().map(PatternSummary::pattern));
     }
 
     private static PopOver popOverOf(AcquirePane pane) {

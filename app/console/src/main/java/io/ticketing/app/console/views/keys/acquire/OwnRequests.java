@@ -14,7 +14,6 @@ import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedKey;
-import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,14 +40,6 @@ public final class OwnRequests {
                 : state.requests().stream()
                         .filter(entry -> entry.isAcquire() && !(entry.status() instanceof RequestStatus.Left))
                         .toList();
-    }
-
-    /** Returns the oldest request that holds the selected key or waits for it. */
-    Optional<RequestEntry> ofSelectedKey() {
-        Key selected = keys.selectedKeyProperty().get();
-        return all().reversed().stream()
-                .filter(entry -> entry.isOpen() && entry.key().equals(selected))
-                .findFirst();
     }
 
     boolean blocksOthers(RequestEntry entry) {

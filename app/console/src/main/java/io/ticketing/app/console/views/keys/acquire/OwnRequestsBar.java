@@ -2,9 +2,12 @@ package io.ticketing.app.console.views.keys.acquire;
 
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.CutColumn;
+import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.MissingLetters;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.SeverityStyles;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.protocol.KeyText;
@@ -16,6 +19,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The bar below every view with the keys that the console holds or waits for. Use it only on the JavaFX thread. */
 public final class OwnRequestsBar extends HBox {
@@ -90,18 +94,22 @@ public final class OwnRequestsBar extends HBox {
     private final class Line extends HBox {
         private final OwnRequestButton button = new OwnRequestButton(OwnRequestsBar.this::act);
         private final Label sentence = Labels.of("", "own-sentence");
+        private final FontIcon warning = Icons.of(SeverityStyles.icon(Severity.WARNING), "finding-warning");
         private final Label timeLeft = Labels.uncut("", "hint");
 
         Line() {
             getStyleClass().add("own-line");
             cuts.add(sentence);
-            getChildren().addAll(button, sentence, Panes.spacer(), timeLeft);
+            warning.managedProperty().bind(warning.visibleProperty());
+            getChildren().addAll(button, warning, sentence, Panes.spacer(), timeLeft);
         }
 
         void show(RequestEntry entry, long nowNanos) {
             sentence.setText(requests.describe(entry, MissingLetters.escaped(KeyText.escaped(entry.key())), nowNanos));
             sentence.pseudoClassStateChanged(BLOCKING, requests.blocksOthers(entry));
-            sentence.pseudoClassStateChanged(ENDED, !entry.isOpen());
+            boolean hasFailed = entry.status().isFailure();
+            sentence.pseudoClassStateChanged(ENDED, !entry.isOpen() && !hasFailed);
+            warning.setVisible(hasFailed);
             timeLeft.setText(requests.timeLeft(entry, nowNanos));
             button.show(entry, sentence.getText());
         }

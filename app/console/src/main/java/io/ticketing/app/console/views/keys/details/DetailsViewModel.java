@@ -5,8 +5,8 @@ import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.KeyFacts;
 import io.ticketing.app.operations.analysis.series.Series;
-import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
@@ -39,6 +39,10 @@ public final class DetailsViewModel {
             watchQueues.accept(selected == null ? Set.of() : Set.of(selected));
             source.query(query -> query.withSelected(Optional.ofNullable(selected)));
         });
+    }
+
+    void onSelection(Runnable action) {
+        keys.selectedKeyProperty().subscribe(action);
     }
 
     /** Returns the details of the selected key at the given time, or empty if no key is selected. */
@@ -84,10 +88,15 @@ public final class DetailsViewModel {
         return newest.query().selected().equals(Optional.of(key)) ? newest.queue() : Series.NONE;
     }
 
-    /** Returns what is normal for the key, or empty until that has been computed for this key. */
-    Optional<KeyProfile> profileOf(Key key) {
+    /** Returns what the account knows about the key, or empty until that has been computed for this key. */
+    Optional<KeyFacts> factsOf(Key key) {
         InsightSnapshot newest = source.newest();
-        return newest.query().selected().filter(key::equals).map(_ -> newest.profile());
+        return newest.query().selected().filter(key::equals).map(_ -> newest.selected());
+    }
+
+    /** Returns whether a key that the table lacks is known to have been free at the last update. */
+    boolean areAllKeysKnown() {
+        return keys.areAllKeysKnown();
     }
 
     private KeyDetails detailsOf(KeyRow row, long nowNanos) {

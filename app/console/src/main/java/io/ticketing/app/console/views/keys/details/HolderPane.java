@@ -4,29 +4,33 @@ import io.ticketing.app.console.kit.CopyLabel;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LeaseBar;
 import io.ticketing.app.console.kit.NamedValue;
+import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows the holder of a key: its address, its token and lease, its connection, and the keys that
- * were granted together with this one. A row without a value is left out.
+ * Shows the holder of a key with its token and lease. The facts that are seldom needed are in {@link #rest}. A row
+ * without a value is left out.
  */
 final class HolderPane extends VBox {
     private final Texts texts;
     private final NameLookup lookup;
-    private final Label address = Labels.paragraph("", "holder-address");
+    private final HostLink address = new HostLink("holder-address");
+    private final VBox rest = Panes.column("holder-facts", 0);
     private final Label doubt = Labels.note("holder-doubt", "hint");
     private final CopyLabel token;
     private final Label lease = Labels.uncut("");
@@ -50,19 +54,36 @@ final class HolderPane extends VBox {
         this.setRow = new NamedValue(texts.text("set"), set);
         getStyleClass().add("holder-facts");
         leaseBar.setMaxWidth(Double.MAX_VALUE);
+        address.node().setWrapText(true);
+        address.node().setMinHeight(USE_PREF_SIZE);
         getChildren()
                 .addAll(
-                        address,
+                        address.node(),
                         doubt,
                         new NamedValue(texts.text("token"), token),
                         new NamedValue(texts.text("lease"), lease),
                         leaseBar,
+                        setRow);
+        rest.managedProperty().bind(rest.visibleProperty());
+        rest.getChildren()
+                .addAll(
                         new NamedValue(texts.text("length"), length),
                         new NamedValue(texts.text("granted"), granted),
                         new NamedValue(texts.text("ends"), ends),
                         new NamedValue(texts.text("owner"), owner),
-                        connectionRow,
-                        setRow);
+                        connectionRow);
+    }
+
+    /** Returns the rows with the times of the lease, the owner and the connection, which are shown further down. */
+    Node rest() {
+        return rest;
+    }
+
+    /** Keeps the facts of a hold that has ended, and stops its countdown. */
+    void showEnded() {
+        lease.setText(texts.text("lease.ended"));
+        ends.setText(texts.text("lease.ended"));
+        leaseBar.setShare(0);
     }
 
     /** Shows what does not change with time. The times of day are set only here, so that they cannot flicker. */
@@ -87,12 +108,13 @@ final class HolderPane extends VBox {
      * @param lastAddress the holder's last known address, if the server no longer knows it
      */
     void tick(ObservedHolder holder, Optional<String> lastAddress, boolean isOurs, KeyStatus status, ClockMapping now) {
-        address.setText(
+        address.show(
                 isOurs
                         ? lookup.ownClient(holder.address())
                         : lastAddress
                                 .map(last -> KeyColumns.ALL.lastKnown(last, lookup))
-                                .orElseGet(() -> lookup.client(holder.address())));
+                                .orElseGet(() -> lookup.client(holder.address())),
+                ClientId.hostOf(lastAddress.orElse(holder.address())));
         String why = doubtAbout(holder, lastAddress.isPresent());
         doubt.setText(isOurs ? "" : why);
         connectionRow.setVisible(why.isEmpty());

@@ -14,6 +14,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import java.util.stream.IntStream;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
@@ -24,7 +25,7 @@ final class QueueChart extends VBox {
     private static final double HEIGHT = 80;
 
     private final Texts texts;
-    private final Label verdict = Labels.note("queue-trend");
+    private final Label verdict = Labels.note("queue-trend", "strip-title");
     private final ThemeColours colours = new ThemeColours();
     private final DrawingPane canvas = new DrawingPane(colours, this::draw);
     private Series queue = Series.NONE;
@@ -36,7 +37,12 @@ final class QueueChart extends VBox {
         canvas.setId("queue-chart");
         canvas.managedProperty().bind(canvas.visibleProperty());
         Ems.prefHeight(canvas, HEIGHT);
-        getChildren().addAll(colours.node(), verdict, canvas);
+        getChildren().addAll(colours.node(), canvas);
+    }
+
+    /** Returns the sentence, which is the title of the queue. */
+    Node verdict() {
+        return verdict;
     }
 
     void show(Series next, int waiters, boolean isLive, ClockMapping nextNow) {

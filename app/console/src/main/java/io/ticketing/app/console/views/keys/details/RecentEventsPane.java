@@ -14,7 +14,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Lists the key's latest events, newest first. Each entry says what happened, and below that when, for which client, with
+ * Lists the key's latest events, newest first. Each entry says what happened, and below that for which client, when, with
  * which token, and which rule of the specification (such as A4) applied.
  */
 final class RecentEventsPane extends VBox {
@@ -54,23 +54,21 @@ final class RecentEventsPane extends VBox {
     private final class Entry extends VBox {
         private final Label what = Labels.paragraph("");
         private final Label when = Labels.of("");
-        private final Label client = Labels.of("", Labels.CUT_IN_MIDDLE);
+        private final Label client = Labels.of("", "muted", Labels.CUT_IN_MIDDLE);
         private final Label token = Labels.of("");
         private final Label rule = Labels.of("");
 
         Entry() {
             // A fact that does not fit moves to the next line as a whole.
-            FlowPane facts = new FlowPane(8, 0);
+            FlowPane facts = new FlowPane(8, 0, when, token, rule);
             facts.getStyleClass().add("recent-event-facts");
             facts.setMinWidth(0);
-            for (Label fact : List.of(when, client, token, rule)) {
+            for (Label fact : List.of(client, when, token, rule)) {
                 fact.visibleProperty().bind(fact.textProperty().isNotEmpty());
                 fact.managedProperty().bind(fact.visibleProperty());
-                facts.getChildren().add(fact);
             }
-            client.maxWidthProperty().bind(RecentEventsPane.this.widthProperty());
             getStyleClass().add("event-row");
-            getChildren().addAll(what, facts);
+            getChildren().addAll(what, client, facts);
         }
 
         void show(EventLine line) {

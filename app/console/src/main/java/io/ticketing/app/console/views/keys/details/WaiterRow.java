@@ -6,6 +6,7 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedWaiter;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ final class WaiterRow extends HBox {
     private final Texts texts;
     private final NameLookup lookup;
     private final Label positionLabel = Labels.uncut("", "place");
-    private final Label who = Labels.of("", Labels.CUT_IN_MIDDLE);
+    private final HostLink who = new HostLink(Labels.CUT_IN_MIDDLE);
     private final Label requests = Labels.uncut("", "strip-title");
     private final Label times = Labels.paragraph("", "muted", "waiter-times");
     private final Tooltip hint = new Tooltip();
@@ -38,8 +39,8 @@ final class WaiterRow extends HBox {
         this.texts = texts;
         this.lookup = lookup;
         getStyleClass().add("waiter-row");
-        who.setTooltip(hint);
-        getChildren().addAll(positionLabel, new VBox(new HBox(4, who, requests), times));
+        who.node().setTooltip(hint);
+        getChildren().addAll(positionLabel, new VBox(new HBox(4, who.node(), requests), times));
     }
 
     void show(
@@ -49,11 +50,11 @@ final class WaiterRow extends HBox {
             ClockMapping now) {
         ObservedWaiter first = ofClient.getFirst();
         positionLabel.setText(Integer.toString(queue.indexOf(first) + 1));
-        who.setText(lookup.client(first.address()));
+        who.show(lookup.client(first.address()), ClientId.hostOf(first.address()));
         requests.setText(ofClient.size() == 1 ? "" : "× " + ofClient.size());
         times.setText(times(first, isLowerBound.test(first), now));
         hint.setText(
-                who.isHover()
+                who.node().isHover()
                         ? ofClient.stream()
                                 .limit(MAX_HINTED)
                                 .map(waiter -> line(
@@ -61,7 +62,7 @@ final class WaiterRow extends HBox {
                                         queue.indexOf(waiter) + 1,
                                         times(waiter, isLowerBound.test(waiter), now)))
                                 .collect(Collectors.joining("\n"))
-                        : who.getText());
+                        : who.node().getText());
     }
 
     private String line(ObservedWaiter waiter, int position, String ownTimes) {

@@ -11,7 +11,7 @@ import io.ticketing.observer.ReportedKey;
 import java.util.Optional;
 
 /** Words the facts on which the decision about a force release rests, and says so where one is unknown. */
-final class HoldFormatter {
+public final class HoldFormatter {
     private final Texts texts = Texts.forPackageOf(HoldFormatter.class);
 
     /** Compares the age of a hold with the usual or the declared hold time. */
@@ -29,7 +29,7 @@ final class HoldFormatter {
     }
 
     /** Returns the usual hold time, if enough holds were seen. */
-    Optional<String> usual(KeyProfile profile) {
+    public Optional<String> usual(KeyProfile profile) {
         return profile.typicalHold()
                 .filter(_ -> profile.isHoldKnown())
                 .map(usual -> Formats.duration(usual.medianNanos()));

@@ -62,7 +62,7 @@ final class ReleaseConfirmation {
      * @param confirmed receives the force-release request when the release button is pressed; the dialog stays open
      */
     ReleaseConfirmation(List<SeenLock> locks, ReleaseContext context, Consumer<ForceReleaseRequest> confirmed) {
-        this.locks = locks;
+        this.locks = context.withHolders(locks);
         this.context = context;
         this.production = context.server().safeguards().production();
         this.dialog = new ConsoleDialog(context.owner(), "force-release-dialog", texts.text("title"));

@@ -1,12 +1,14 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.LiveKeys;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.analysis.HoldFacts;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.stage.Window;
@@ -25,6 +27,21 @@ record ReleaseContext(
         InsightSource insights,
         Consumer<Intent> intents,
         @Nullable Window owner) {
+    /**
+     * Returns the locks with the addresses that the dialogs show for their holders. After a failover that is the last
+     * known address, which the server no longer reports. Call this only on the JavaFX thread.
+     */
+    List<SeenLock> withHolders(List<SeenLock> locks) {
+        LiveKeys now = keys.liveKeys();
+        return locks.stream()
+                .map(lock -> lock.holderIn(now.state(lock.key()))
+                        .map(holder -> now.addressOf(lock.key(), holder))
+                        .filter(address -> !address.isEmpty())
+                        .map(address -> new SeenLock(lock.key(), lock.keys(), lock.fencingToken(), address))
+                        .orElse(lock))
+                .toList();
+    }
+
     /** Returns what the analysis knows about a lock of the open dialog. Any thread may call this. */
     Optional<HoldFacts> factsOf(SeenLock lock) {
         return Optional.ofNullable(insights.newest().holds().get(lock.key()))

@@ -1,8 +1,10 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -13,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * Tells the operator, a few seconds after a force release, who got the keys and whether their queues move. A queue that
@@ -27,7 +28,7 @@ public final class ReleaseFollowUps {
     private final Map<Long, Watch> byRequest = new LinkedHashMap<>();
     private final KeysViewModel keys;
     private final NameLookup lookup;
-    private final Consumer<String> notices;
+    private final Notifier notices;
     private long newestId = Long.MIN_VALUE;
 
     private static final class Watch {
@@ -42,7 +43,7 @@ public final class ReleaseFollowUps {
         }
     }
 
-    public ReleaseFollowUps(KeysViewModel keys, NameLookup lookup, Consumer<String> notices) {
+    public ReleaseFollowUps(KeysViewModel keys, NameLookup lookup, Notifier notices) {
         this.keys = keys;
         this.lookup = lookup;
         this.notices = notices;
@@ -98,7 +99,7 @@ public final class ReleaseFollowUps {
         }
         String subject = new RequestStatusFormatter(lookup).subjectOf(watch.entry);
         if (watch.hasGap || !keys.state().link().isLive()) {
-            notices.accept(texts.text("after.unseen", subject));
+            notices.warn(texts.text("after.unseen", subject));
             return true;
         }
         FollowedRelease.Outcome outcome = watch.release.outcomeOf(released, keys.liveKeys());
@@ -106,11 +107,13 @@ public final class ReleaseFollowUps {
                 || outcome.progress() == FollowedRelease.Progress.MOVING;
         if (isSettled || !watch.wasReported) {
             boolean isOne = watch.entry.singleRequests().size() == 1;
-            notices.accept(texts.text(
-                    "after",
-                    subject,
-                    queues(outcome, isOne, Formats.seconds(ageNanos)),
-                    successors(outcome.successors(), isOne)));
+            notices.show(
+                    isSettled ? Severity.NOTICE : Severity.WARNING,
+                    texts.text(
+                            "after",
+                            subject,
+                            queues(outcome, isOne, Formats.seconds(ageNanos)),
+                            successors(outcome.successors(), isOne)));
             watch.wasReported = true;
         }
         return isSettled;

@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.overview.alarms;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.operations.analysis.alarms.AlarmFormatter;
 import io.ticketing.app.operations.analysis.alarms.ThresholdParser;
@@ -29,7 +30,7 @@ import org.controlsfx.control.SegmentedButton;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Lists each threshold as a button that removes it, next to its meaning, and has a field for another threshold. */
-final class ThresholdsEditor extends VBox {
+public final class ThresholdsEditor extends VBox {
     private static final PseudoClass PROBLEM = PseudoClass.getPseudoClass("problem");
 
     private final Texts texts = Texts.forPackageOf(ThresholdsEditor.class);
@@ -42,8 +43,9 @@ final class ThresholdsEditor extends VBox {
     private final CheckBox notifyBox = new CheckBox(texts.text("tell"));
     private final Label feedback = Labels.paragraph("");
 
-    ThresholdsEditor(ThresholdsForm form) {
+    public ThresholdsEditor(ThresholdsForm form) {
         super(12);
+        form.syncWithSettings();
         this.form = form;
         scope.set(form.scopeProperty().get());
         scope.addListener((_, _, next) -> form.scopeProperty().set(next));
@@ -71,6 +73,7 @@ final class ThresholdsEditor extends VBox {
                         Panes.row(8, field, add),
                         feedback,
                         notifyBox);
+        Retranslation.onLanguageChange(this, this::showChips);
         showChips();
     }
 
@@ -78,7 +81,7 @@ final class ThresholdsEditor extends VBox {
      * Keeps the editor in sync with the form until the subscription ends. {@code resized} runs whenever the editor may
      * need another height.
      */
-    Subscription follow(Runnable resized) {
+    public Subscription follow(Runnable resized) {
         return Subscription.combine(
                 form.thresholdTexts().subscribe(() -> {
                     showChips();
@@ -93,7 +96,7 @@ final class ThresholdsEditor extends VBox {
                 }));
     }
 
-    void focusField() {
+    public void focusField() {
         field.requestFocus();
     }
 

@@ -4,9 +4,9 @@ import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.pages.names.NamesViewModel;
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.columns.UseFormatter;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -94,7 +94,7 @@ public final class ExpectedDialog {
                 PatternText.read(typed).stream().map(KeyPattern::new).toList();
         List<KeyPattern> others = known.stream()
                 .map(PatternSummary::pattern)
-                .filter(other -> !other.equals(PatternTracker.OTHERS) && !chosen.contains(other))
+                .filter(other -> !other.equals(PatternAccounts.OTHERS) && !chosen.contains(other))
                 .filter(other -> chosen.stream().anyMatch(pattern -> pattern.matches(other.text())))
                 .toList();
         return others.isEmpty()

@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.overview.answers;
 
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -63,7 +63,7 @@ record Proposal(KeyPattern pattern, Optional<KeyUse> use, Duration longestHold) 
     }
 
     private static Optional<KeyPattern> ownPattern(Finding finding) {
-        return finding.pattern().filter(pattern -> !pattern.equals(PatternTracker.OTHERS));
+        return finding.pattern().filter(pattern -> !pattern.equals(PatternAccounts.OTHERS));
     }
 
     private static KeyPattern patternOf(Finding finding, List<PatternSummary> known) {

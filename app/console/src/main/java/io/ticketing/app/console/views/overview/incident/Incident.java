@@ -2,9 +2,12 @@ package io.ticketing.app.console.views.overview.incident;
 
 import io.ticketing.app.console.views.overview.ActivityCharts;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.recording.replay.RecordingCoverage;
 import io.ticketing.protocol.Key;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +34,13 @@ record Incident(OverviewSnapshot snapshot, List<EventLine> events, Map<ThemeColo
 
     Target server() {
         return snapshot.state().target().orElseThrow();
+    }
+
+    /** Returns the period that the findings and charts tell of. */
+    RecordingCoverage.Period period() {
+        ClockMapping now = snapshot.now();
+        DiagnosisScope scope = snapshot.diagnosis().scope();
+        return new RecordingCoverage.Period(now.wallMillisAt(scope.fromNanos()), now.wallMillisAt(scope.toNanos()));
     }
 
     Instant moment() {

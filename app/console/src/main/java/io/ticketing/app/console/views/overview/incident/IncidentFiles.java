@@ -5,6 +5,8 @@ import io.ticketing.app.console.views.timeline.TimelinePicture;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.output.drawing.Drawing;
+import io.ticketing.app.operations.recording.InvalidRecordingException;
+import io.ticketing.app.operations.recording.replay.RecordingCoverage;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
@@ -31,8 +33,8 @@ public record IncidentFiles(
         Path folder, InsightSource source, AuditFile audit, Function<Path, CompletableFuture<Void>> saveLastHour) {
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
 
-    /** The saved page and, if no recording could be saved with it, the reason. */
-    record Saved(Path page, Optional<Problem> unrecorded) {}
+    /** The saved page, and what became of its recording. */
+    record Saved(Path page, IncidentRecording recording) {}
 
     /** Saves the incident. This method blocks while it waits for the server and the disk. */
     Saved save(Incident incident) throws IOException, InterruptedException {
@@ -47,11 +49,11 @@ public record IncidentFiles(
                         incident.snapshot().lookup());
         Files.createDirectories(folder);
         String name = freeName("incident-" + STAMP.format(incident.moment().atZone(ZoneId.systemDefault())));
-        Optional<Problem> unrecorded = record(folder.resolve(name + ".rec"));
-        String html = new IncidentPage(incident).write(timeLine, audit, name + ".rec", unrecorded);
+        IncidentRecording recording = record(name + ".rec", incident);
+        String html = new IncidentPage(incident).write(timeLine, audit, recording);
         Path page = folder.resolve(name + ".html");
         WholeFile.writeDocument(page, out -> out.write(html.getBytes(StandardCharsets.UTF_8)));
-        return new Saved(page, unrecorded);
+        return new Saved(page, recording);
     }
 
     private String freeName(String wanted) {
@@ -64,12 +66,16 @@ public record IncidentFiles(
         return name;
     }
 
-    private Optional<Problem> record(Path file) throws InterruptedException {
+    private IncidentRecording record(String name, Incident incident) throws IOException, InterruptedException {
+        Path file = folder.resolve(name);
         try {
             saveLastHour.apply(file).get();
-            return Optional.empty();
+            return new IncidentRecording.Written(name, RecordingCoverage.of(file), incident.period());
         } catch (ExecutionException failed) {
-            return Optional.of(Problem.from(Objects.requireNonNullElse(failed.getCause(), failed)));
+            return new IncidentRecording.Missing(Problem.from(Objects.requireNonNullElse(failed.getCause(), failed)));
+        } catch (InvalidRecordingException empty) {
+            Files.delete(file);
+            return new IncidentRecording.Missing(empty.problem());
         }
     }
 }

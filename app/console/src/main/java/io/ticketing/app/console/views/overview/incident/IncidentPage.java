@@ -1,7 +1,8 @@
 package io.ticketing.app.console.views.overview.incident;
 
 import io.ticketing.app.console.kit.Charts;
-import io.ticketing.app.console.views.actions.audit.AuditColumns;
+import io.ticketing.app.console.views.actions.ActionColumns;
+import io.ticketing.app.console.views.actions.ActionRow;
 import io.ticketing.app.console.views.actions.audit.AuditRow;
 import io.ticketing.app.console.views.overview.ActivityCharts;
 import io.ticketing.app.console.views.overview.FindingChart;
@@ -30,7 +31,6 @@ import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
-import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.net.URI;
@@ -101,13 +101,8 @@ final class IncidentPage {
         this.html = new Html(title, incident.colours(), STYLE);
     }
 
-    /**
-     * Returns the complete page.
-     *
-     * @param recording the name of the recording file next to the page
-     * @param unrecorded the reason why the recording is missing, if it is
-     */
-    String write(Optional<Drawing> timeLine, AuditFile audit, String recording, Optional<Problem> unrecorded) {
+    /** Returns the complete page. */
+    String write(Optional<Drawing> timeLine, AuditFile audit, IncidentRecording recording) {
         html.within("p", () -> html.text("small", title));
         findings();
         charts();
@@ -118,10 +113,11 @@ final class IncidentPage {
         table(texts.text("events"), EventColumns.LIVE, events());
         audit(audit);
         html.text("h2", texts.text("recording"));
-        unrecorded.ifPresentOrElse(why -> html.text("p", texts.text("recording.none", why)), () -> {
-            html.link(URI.create(recording), recording);
-            html.text("p", texts.text("recording.open", recording));
-        });
+        recording.sentences().forEach(this::paragraphs);
+        if (recording instanceof IncidentRecording.Written written) {
+            html.link(URI.create(written.fileName()), written.fileName());
+            html.text("p", texts.text("recording.open", written.fileName()));
+        }
         return html.done();
     }
 
@@ -270,9 +266,10 @@ final class IncidentPage {
         try {
             table(
                     texts.text("audit"),
-                    new AuditColumns(),
+                    ActionColumns.complete(snapshot.lookup()),
                     AuditRow.of(file.read().lines()).stream()
                             .filter(row -> belongsToIncident(row.asked()))
+                            .map(ActionRow::of)
                             .toList());
         } catch (IOException unreadable) {
             html.text("h2", texts.text("audit"));

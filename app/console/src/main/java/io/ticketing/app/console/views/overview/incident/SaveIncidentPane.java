@@ -4,7 +4,9 @@ import io.ticketing.app.console.fx.Browser;
 import io.ticketing.app.console.fx.FxBridge;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.ThemeColours;
+import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -12,7 +14,6 @@ import io.ticketing.app.operations.recording.archive.EventLine;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
@@ -41,24 +42,21 @@ public final class SaveIncidentPane extends HBox {
     private final OverviewViewModel model;
     private final Supplier<List<EventLine>> events;
     private final IncidentFiles files;
-    private final Consumer<String> showNotice;
+    private final Notifier notifier;
 
     /**
      * Creates the button, which saves what the overview's model currently holds.
      *
      * @param events supplies a copy of all events in memory
-     * @param showNotice shows the user where the page was saved, or why saving failed
+     * @param notifier shows the user where the page was saved, or why saving failed
      */
     public SaveIncidentPane(
-            OverviewViewModel model,
-            Supplier<List<EventLine>> events,
-            IncidentFiles files,
-            Consumer<String> showNotice) {
+            OverviewViewModel model, Supplier<List<EventLine>> events, IncidentFiles files, Notifier notifier) {
         super(8);
         this.model = model;
         this.events = events;
         this.files = files;
-        this.showNotice = showNotice;
+        this.notifier = notifier;
         setAlignment(Pos.CENTER_LEFT);
         open.setId("incident-open");
         open.setMinWidth(USE_PREF_SIZE);
@@ -77,7 +75,7 @@ public final class SaveIncidentPane extends HBox {
     private void save() {
         model.update();
         if (model.situation().state().target().isEmpty()) {
-            showNotice.accept(texts.text("unconnected"));
+            notifier.warn(texts.text("unconnected"));
             return;
         }
         Incident incident = new Incident(model.situation().exported(), events.get(), colours.asText());
@@ -91,7 +89,7 @@ public final class SaveIncidentPane extends HBox {
             IncidentFiles.Saved saved = files.save(incident);
             FxBridge.later(() -> show(saved, incident.server()));
         } catch (IOException failed) {
-            FxBridge.later(() -> showNotice.accept(texts.text("failed", files.folder(), AppProblem.ofWriting(failed))));
+            FxBridge.later(() -> notifier.warn(texts.text("failed", files.folder(), AppProblem.ofWriting(failed))));
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         } finally {
@@ -108,8 +106,11 @@ public final class SaveIncidentPane extends HBox {
         savedServer.set(Optional.of(server));
         open.setTooltip(new Tooltip(saved.page().toString()));
         open.setOnAction(_ -> Browser.open(saved.page().toUri()));
-        showNotice.accept(saved.unrecorded()
-                .map(why -> texts.text("saved.alone", saved.page(), why))
-                .orElse(texts.text("saved", saved.page())));
+        notifier.show(
+                saved.recording() instanceof IncidentRecording.Missing ? Severity.WARNING : Severity.NOTICE,
+                texts.text(
+                        "saved",
+                        saved.page(),
+                        String.join(" ", saved.recording().sentences())));
     }
 }

@@ -28,10 +28,10 @@ class DrillReportTest {
         String document =
                 HeadlessBrowser.render(Files.writeString(folder.resolve("drill.html"), page), "drill-report", 920);
 
-        // The chart shows 15 s in 900 pixels, and the outage starts at 2.992 s and lasts 1.012 s.
+        // The chart shows 14 s in 900 pixels, and the outage starts 1.992 s into it and lasts 1.012 s.
         assertThat(document)
                 .contains(
-                        "<rect x=\"179.52\" y=\"20\" width=\"60.72\"",
+                        "<rect x=\"128.06\" y=\"23.66\" width=\"65.06\"",
                         DrillReportFormatter.ENGLISH.millis(1_012.0) + "</text>",
                         Formats.zonedDateTime(Instant.parse("2025-12-01T12:00:00Z")));
     }

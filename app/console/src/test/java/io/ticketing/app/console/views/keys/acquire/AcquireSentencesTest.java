@@ -128,10 +128,9 @@ class AcquireSentencesTest {
     }
 
     @Test
-    void aLockOutlivesClearingTheListButNotItsLease() {
+    void aLockIsHeldUntilItsLeaseEnds() {
         ask(113);
         reduce(new Action.RequestEnded(1, new RequestStatus.Granted(12, true), SECOND));
-        reduce(new Action.RequestsCleared());
         assertThat(standingAt(1)).isEqualTo("You hold job, and 12 are waiting.");
         assertThat(forecast("job", "10")).startsWith("You already hold");
         assertThat(standingAt(30)).isEqualTo("Your lease on job has ended.");

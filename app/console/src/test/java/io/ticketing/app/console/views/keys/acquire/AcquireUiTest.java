@@ -76,6 +76,10 @@ class AcquireUiTest extends ConsoleTestBase {
         assertThat(isOpen("#key-suggestions")).isFalse();
         await().until(() ->
                 UiRobot.isShown(robot, "Your request for order:1: timed out: the key did not become free in time"));
+        assertThat(isOpen("#own-requests .own-sentence:ended")).isFalse();
+        assertThat(robot.lookup("#own-requests .finding-warning").query().isVisible())
+                .as("a failure does not look like a lock that was released")
+                .isTrue();
     }
 
     @ParameterizedTest

@@ -31,7 +31,7 @@ class ForceReleaseModelTest {
     @Test
     void theReleaseCarriesTheTokenThatWasSeen() {
         assertThat(opened.isAllowed()).isTrue();
-        assertThat(opened.lock()).isEqualTo(new SeenLock(KEY, 5012));
+        assertThat(opened.lock()).isEqualTo(new SeenLock(KEY, KeySet.of(KEY), 5012, "10.0.3.7:1"));
     }
 
     @Test
@@ -49,7 +49,7 @@ class ForceReleaseModelTest {
         assertThat(later.compareHolder())
                 .isEqualTo(new HolderComparison.HeldByOther(Observations.holder(5013, 2, "10.0.3.8:1")));
         assertThat(later.isAllowed()).isFalse();
-        assertThat(later.lock()).isEqualTo(new SeenLock(KEY, 5012));
+        assertThat(later.lock()).isEqualTo(new SeenLock(KEY, KeySet.of(KEY), 5012, "10.0.3.7:1"));
     }
 
     @Test
@@ -60,7 +60,8 @@ class ForceReleaseModelTest {
                 .orElseThrow();
 
         assertThat(set.lock().otherKeys()).containsExactly(other);
-        assertThat(set.lock()).isEqualTo(new SeenLock(KEY, KeySet.of(KEY, other), 5012));
+        assertThat(set.lock().keys()).isEqualTo(KeySet.of(KEY, other));
+        assertThat(set.lock().fencingToken()).isEqualTo(5012);
     }
 
     @Test

@@ -34,7 +34,8 @@ class ReleaseFollowUpsTest {
     private final KeysViewModel keys =
             new KeysViewModel(WindowClocks.live(() -> now), NameTable.EMPTY, Runnable::run, Runnable::run);
     private final List<String> notices = new ArrayList<>();
-    private final ReleaseFollowUps followUps = new ReleaseFollowUps(keys, NameTable.EMPTY, notices::add);
+    private final ReleaseFollowUps followUps =
+            new ReleaseFollowUps(keys, NameTable.EMPTY, (_, text) -> notices.add(text));
 
     @BeforeEach
     void askForARelease() {

@@ -1,6 +1,5 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
-import static io.ticketing.app.console.testing.UiRobot.isShown;
 import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static io.ticketing.app.operations.testing.Observed.heldBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,7 +93,11 @@ class ReleaseManyUiTest extends ConsoleTestBase {
                         line.outcome().equals("released") && line.reason().equals("died"))
                 .hasSize(300);
         robot.clickOn("#force-cancel").clickOn("#rail-actions");
-        await().until(() -> isShown(robot, "shard:10000 and 299 more"));
+        await().until(() -> onFx(() -> robot.lookup("#actions-table")
+                        .queryTableView()
+                        .getItems()
+                        .size())
+                == 300);
     }
 
     @Test
@@ -182,7 +185,7 @@ class ReleaseManyUiTest extends ConsoleTestBase {
 
     private void typeRelease(String key, String token) {
         console.open("actions");
-        robot.clickOn("#release-key")
+        robot.clickOn("#actions-release")
                 .write(key)
                 .clickOn("#release-token")
                 .write(token)

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
+import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.operations.settings.Settings.Language;
@@ -45,13 +46,15 @@ class AlarmsUiTest extends ConsoleTestBase {
             return null;
         });
         robot.push(KeyCode.CONTROL, KeyCode.DIGIT1);
-        robot.clickOn("#overview-thresholds");
+        robot.clickOn("#rail-preferences").clickOn("#preferences-page-thresholds");
         Screenshots.take("alarms-empty-" + suffix, console.window);
+        assertThat(onFx(() -> LayoutFaults.in(robot.lookup("#preferences").query())))
+                .isEmpty();
         robot.clickOn("#threshold-field").write("waiters>1x");
         assertThat(robot.lookup("#threshold-add").queryButton().isDisabled()).isTrue();
         Screenshots.take(
                 "alarms-problem-" + suffix, robot.lookup(".dialog-pane").query());
-        robot.type(KeyCode.BACK_SPACE).type(KeyCode.ENTER).clickOn("#thresholds-close");
+        robot.type(KeyCode.BACK_SPACE).type(KeyCode.ENTER).clickOn("#preferences-close");
         crowd();
         await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
         Screenshots.take("alarms-badge-" + suffix, console.window);
@@ -64,10 +67,13 @@ class AlarmsUiTest extends ConsoleTestBase {
                 .as("an active alarm has a state and no end")
                 .contains("order:1", "Aktiv", "–"));
         Screenshots.take("alarms-" + suffix, console.window);
-        await().until(() -> robot.lookup("#finding-thresholds").query().isVisible());
+        await().until(() -> robot.lookup("#finding-open").tryQuery().isPresent());
+        robot.interact(
+                () -> robot.lookup("#finding-open").queryAs(Hyperlink.class).fire());
         robot.interact(() -> robot.lookup("#finding-thresholds").queryButton().fire());
-        robot.clickOn("#thresholds-close");
-        robot.interact(() -> robot.lookup("#finding-keys").query().requestFocus());
+        assertThat(robot.lookup(".thresholds").query().isVisible()).isTrue();
+        robot.clickOn("#preferences-close");
+        robot.interact(() -> robot.lookup("Schlüssel anzeigen").query().requestFocus());
         robot.type(KeyCode.SPACE);
         await().until(() -> Key.of("order:1")
                 .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));

@@ -102,25 +102,26 @@ class AnswersUiTest extends ConsoleTestBase {
         open(Settings.Theme.LIGHT, 1_280, 800);
         Node hanging = hangingCard();
         press(hanging, "#finding-acknowledge");
-        await().until(() -> cards().getLast().equals(hanging));
-        assertThat(shown("#overview-sentence")).contains("2 warnings, 1 acknowledged finding");
+        await().until(() -> shown("#overview-sentence").contains("2 warnings, 1 acknowledged finding"));
+        assertThat(cards().getFirst()).as("the card stays under the pointer").isSameAs(hanging);
         assertThat(shown("#alarm-badge")).contains("2 findings");
-        assertThat(onFx(() -> hanging.lookupAll(".danger-button"))).isEmpty();
+        assertThat(onFx(() -> hanging.lookup(".danger-button").isDisabled()))
+                .as("whoever is on it can still release")
+                .isFalse();
         assertThat(onFx(console.scene::getFocusOwner)).isSameAs(onFx(() -> hanging.lookup("#finding-acknowledge")));
         inspect("acknowledged-one", console.window);
 
-        cards().subList(0, 2).forEach(card -> press(card, "#finding-acknowledge"));
+        cards().subList(1, 3).forEach(card -> press(card, "#finding-acknowledge"));
         await().until(() -> shown("#overview-sentence").startsWith("3 acknowledged findings still active"));
-        assertThat(onFx(() -> console.window.lookup("#alarm-badge").isVisible()))
-                .isFalse();
+        await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("3 acknowledged"));
+        inspect("acknowledged-all", console.window);
         press(console.window, "#overview-wall");
         await().untilAsserted(() -> assertThat(shown("#wall")).contains("3 acknowledged findings", "Acknowledged at"));
         Screenshots.take("acknowledged-wall", robot.lookup("#wall").query());
         robot.type(KeyCode.ESCAPE);
 
         press(hanging, "#finding-acknowledge");
-        await().until(() -> cards().getFirst().equals(hanging));
-        assertThat(onFx(() -> hanging.lookupAll(".danger-button"))).hasSize(1);
+        await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("1 finding"));
     }
 
     @ParameterizedTest
@@ -128,6 +129,7 @@ class AnswersUiTest extends ConsoleTestBase {
     void anExpectedFindingIsDeclaredListedAndUndone(
             Settings.Theme theme, Settings.Language language, int width, int height) throws IOException {
         open(theme, width, height);
+        press(hangingCard(), "#finding-open");
         // Without the usual hold from the history, the dialog would propose another answer.
         await().untilAsserted(() -> assertThat(shown("#findings-standing")).contains("The usual hold time is"));
         switchLanguage(language);

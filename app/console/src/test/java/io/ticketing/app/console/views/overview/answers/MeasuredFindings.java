@@ -35,6 +35,8 @@ final class MeasuredFindings {
                 Optional.empty(),
                 sinceNanos,
                 OptionalLong.empty(),
+                OptionalLong.empty(),
+                List.of(),
                 0,
                 List.of(),
                 new FindingMessage("", List.of()),

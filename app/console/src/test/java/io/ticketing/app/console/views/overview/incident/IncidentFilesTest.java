@@ -12,6 +12,8 @@ import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.recording.replay.RecordingCoverage;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
@@ -56,7 +58,7 @@ class IncidentFilesTest {
     void withoutARecordingThePageIsSavedAndExplainsWhy() throws Exception {
         IncidentFiles.Saved saved = save();
 
-        assertThat(saved.unrecorded()).isPresent();
+        assertThat(saved.recording().sentences()).containsExactly("No recording was saved: nobody listens");
         assertThat(Files.readString(saved.page()))
                 .contains("The state of the locks is unknown", "No recording was saved: nobody listens")
                 .doesNotContain(".rec");
@@ -68,5 +70,48 @@ class IncidentFilesTest {
 
         assertThat(save().page().toString()).endsWith("-2.html");
         assertThat(first).hasContent("with notes");
+    }
+
+    @Test
+    void aRecordingNamesEachPartOfThePagesPeriodThatItLacks() {
+        RecordingCoverage coverage = new RecordingCoverage(
+                60_000,
+                600_000,
+                List.of(
+                        new RecordingCoverage.Period(60_000, 90_000),
+                        new RecordingCoverage.Period(200_000, 200_300),
+                        new RecordingCoverage.Period(300_000, 400_000)),
+                List.of(new RecordingCoverage.Period(350_000, 399_900)),
+                7);
+
+        assertThat(new IncidentRecording.Written("a.rec", coverage, new RecordingCoverage.Period(0, 600_000))
+                        .sentences())
+                .satisfiesExactly(
+                        covers -> assertThat(covers).isEqualTo("The recording covers " + period(60_000, 600_000) + "."),
+                        events -> assertThat(events)
+                                .startsWith("For " + period(350_000, 399_900) + " it has only the events"),
+                        lacks -> assertThat(lacks)
+                                .startsWith("It lacks " + period(0, 90_000) + ", " + period(300_000, 350_000)
+                                        + ", because"),
+                        missed -> assertThat(missed).isEqualTo("It lacks 7 skipped events."));
+    }
+
+    private static String period(long fromMillis, long toMillis) {
+        return Formats.clockTime(fromMillis) + " to " + Formats.clockTime(toMillis);
+    }
+
+    @Test
+    void thePageTellsWhoReleasedWhatAndWhy() throws Exception {
+        Files.writeString(
+                folder.resolve("audit.jsonl"),
+                """
+                {"id":"1","stage":"OUTCOME","time":"1969-12-31T23:59:00Z","operator":"ann","node":"%s",\
+                "action":"force release","key":"ledger","tokenSeen":"4711","holder":"10.0.3.7:4000",\
+                "tokenAfter":"4712","reason":"it hangs","outcome":"released"}
+                """
+                        .formatted(HostPort.DEFAULT));
+
+        assertThat(Files.readString(save().page()))
+                .contains(">ann<", ">ledger<", ">4711<", ">10.0.3.7:4000<", ">4712<", ">it hangs<", ">released<");
     }
 }

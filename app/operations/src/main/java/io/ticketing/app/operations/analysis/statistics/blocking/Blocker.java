@@ -22,10 +22,11 @@ import java.util.Optional;
  *     as one client
  * @param causedNanos the total time that these requests have waited since {@code sinceNanos}, including waits that
  *     ended without success
- * @param sinceNanos since when clients have been waiting without a pause
+ * @param sinceNanos since when clients have been waiting without a pause, or since when a slow client has been slow
  * @param isGrowing whether more requests wait now than at any time between 30 and 10 seconds ago
  * @param heldKeys the number of keys that the client holds, including those without waiters; 1 for a convoy
  * @param convoy present if the holders take turns, so that no single holder is to blame
+ * @param conduct what is known to be normal about the holds
  */
 public record Blocker(
         ClientSnapshot client,
@@ -38,7 +39,20 @@ public record Blocker(
         long sinceNanos,
         boolean isGrowing,
         int heldKeys,
-        Optional<Convoy> convoy) {
+        Optional<Convoy> convoy,
+        Conduct conduct) {
+    /** Tells a blocker that does what it is meant to do from one that may not. The most doubtful comes last. */
+    public enum Conduct {
+        /** The holder is a working leader, and its waiters are standbys. */
+        LEADER,
+        /** Nothing tells the hold from the first term of a leader. */
+        PERHAPS_LEADER,
+        /** The hold has not lasted longer than the holds of its key usually do. */
+        USUAL,
+        /** The hold is longer than usual, its holder is gone, or too little is known. */
+        UNEXPLAINED
+    }
+
     /**
      * The statistics of a lock convoy: a key whose holders take turns while its queue never empties.
      *

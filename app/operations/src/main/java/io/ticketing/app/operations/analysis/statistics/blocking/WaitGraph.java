@@ -5,12 +5,14 @@ import java.util.List;
 /**
  * The graph of which client waits for which. Instances are immutable.
  *
- * @param links a limited number of edges, longest wait first
- * @param leftOut the number of edges beyond that limit
+ * @param links the edges, longest wait first
  * @param cycles the possible deadlocks
- * @param waits the number of waiting requests whose events were seen
- * @param unseen the number of further waiters that the server counts for its keys but whose events were not seen
  */
-public record WaitGraph(List<WaitLink> links, int leftOut, List<WaitCycle> cycles, int waits, int unseen) {
-    public static final WaitGraph NONE = new WaitGraph(List.of(), 0, List.of(), 0, 0);
+public record WaitGraph(List<WaitLink> links, List<WaitCycle> cycles) {
+    public static final WaitGraph NONE = new WaitGraph(List.of(), List.of());
+
+    /** Returns whether an edge is part of one of the cycles. */
+    public boolean isOnCycle(WaitLink link) {
+        return cycles.stream().anyMatch(cycle -> cycle.links().contains(link));
+    }
 }

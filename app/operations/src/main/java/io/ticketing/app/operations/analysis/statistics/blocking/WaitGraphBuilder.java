@@ -5,13 +5,10 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.ClientSnapshots;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
-import io.ticketing.app.operations.analysis.locks.WaitQueues;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,7 +25,7 @@ import java.util.function.UnaryOperator;
  * persists is a possible deadlock, while one that disappears at once is ordinary traffic.
  */
 public final class WaitGraphBuilder {
-    private static final int MAX_LINKS = 400;
+
     private static final long MIN_CYCLE_AGE_NANOS = 200_000_000L;
 
     /**
@@ -44,19 +41,12 @@ public final class WaitGraphBuilder {
      * waits and holders could then be from different times.
      */
     public WaitGraph build(LockTracker tracker, long nowNanos) {
-        WaitQueues queues = tracker.queues();
+
         KeyMirror keys = tracker.keys();
         List<WaitLink> links = links(tracker, _ -> true, client -> client, nowNanos);
         List<WaitCycle> cycles =
                 persistentCycles(tracker.isCurrent(nowNanos) ? CycleFinder.find(links) : List.of(), keys, nowNanos);
-        List<WaitLink> shown = links.stream().limit(MAX_LINKS).toList();
-        Collection<Wait> waits = queues.all();
-        // A request for several keys is in the queue of each of them.
-        int seen = waits.stream().mapToInt(wait -> wait.queued().keys().size()).sum();
-        int places = keys.contended().values().stream()
-                .mapToInt(ReportedKey::waiters)
-                .sum();
-        return new WaitGraph(shown, links.size() - shown.size(), cycles, waits.size(), Math.max(0, places - seen));
+        return new WaitGraph(List.copyOf(links), cycles);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.statistics.contention;
 
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
@@ -7,13 +8,14 @@ import java.util.List;
  * The contention statistics of one key over one time window. Durations are in
  * nanoseconds, and percentiles are within a sixteenth of the true value. Instances are immutable.
  *
+ * @param pattern the pattern under which the key is counted
  * @param waiting the server's count of the current waiters
  * @param longestSinceNanos when the oldest waiter began to wait, from the local monotonic clock; meaningless if there
  *     are no waiters
  * @param waits the number of waits that ended, whether by a grant, a timeout or a lost connection
- * @param waitP50 the median of those waits; this and the other percentiles are 0 if there are no samples
+ * @param waitP50 the median wait of all requests, with 0 for an immediate grant and without standbys; this and the other percentiles are 0 if there are no samples
  * @param waitP99 the 99th percentile of those waits
- * @param holds the number of holds that ended
+ * @param holds the number of holds that were released
  * @param holdP50 the median of those holds
  * @param holdP99 the 99th percentile of those holds
  * @param timeouts the number of T (timeout) replies
@@ -26,6 +28,7 @@ import java.util.List;
  */
 public record ContentionStatistics(
         Key key,
+        KeyPattern pattern,
         int waiting,
         long longestSinceNanos,
         long waits,

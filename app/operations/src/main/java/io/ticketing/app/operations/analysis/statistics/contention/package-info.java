@@ -1,4 +1,4 @@
-/** Computes the statistics of contended keys and clients, and the heat map. */
+/** Asks the account for the statistics of contended keys, and for the heat map. */
 @NullMarked
 package io.ticketing.app.operations.analysis.statistics.contention;
 

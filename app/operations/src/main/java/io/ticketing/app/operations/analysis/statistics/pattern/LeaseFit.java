@@ -8,6 +8,8 @@ public enum LeaseFit {
     TOO_SHORT,
     /** The longest holds use at least 80 % of their lease. */
     TIGHT,
+    /** A running hold that others want lasts far longer than usual, so the released holds say nothing about it. */
+    OVERDUE,
     /** The lease has enough margin and is not needlessly long. */
     FITS,
     /**

@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
-import io.ticketing.app.operations.analysis.account.Balance;
+import io.ticketing.app.operations.analysis.ledger.Balance;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 
@@ -14,6 +15,7 @@ import io.ticketing.app.operations.state.keys.KeyPattern;
  * @param waitP50 the median wait of all acquires that were granted or queued; an immediate grant counts as a wait of 0
  * @param releases the number of releases by holders, whether in time or late
  * @param holdP50 the median time from the grant to the holder's release, including releases after the end of the lease
+ * @param overdueHold the age of the oldest running hold that others want and that lasts far longer than usual
  * @param shortestLease the shortest lease that was requested
  * @param expiries the number of leases that ended before a release arrived
  * @param lateReleases the number of releases that arrived after the end of their lease
@@ -34,6 +36,7 @@ public record PatternSummary(
         long holdP50,
         long holdP99,
         long longestHold,
+        long overdueHold,
         long shortestLease,
         long longestLease,
         long expiries,

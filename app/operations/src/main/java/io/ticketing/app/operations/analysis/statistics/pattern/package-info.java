@@ -1,4 +1,4 @@
-/** Groups keys into patterns by replacing their ids, and keeps statistics for each pattern. */
+/** Asks the account for the statistics of each pattern, and judges its lease. */
 @NullMarked
 package io.ticketing.app.operations.analysis.statistics.pattern;
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.statistics.timeline;
 
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
@@ -7,8 +8,9 @@ import io.ticketing.app.operations.analysis.locks.LateRelease;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +44,7 @@ public final class TimelineTracker implements LockListener {
     private final Map<Long, LateRelease> lateReleases = new BoundedMap<>(MAX_LATE_RELEASES, false);
     private final ServerClock clock = new ServerClock();
     private final LockTracker tracker;
-    private final PatternTracker patterns;
+    private final PatternAccounts patterns;
     private Map<Key, KeyPattern> shownPatterns = Map.of();
     private int regroupings;
     private @Nullable Subject focus;
@@ -51,6 +54,13 @@ public final class TimelineTracker implements LockListener {
 
     private record Entry(LockSpan span, Client client) {}
 
+    /** What the requests of one wait have in common, if its client has asked again after a failover or a restart. */
+    private record Origin(List<Key> keys, String host, long sinceNanos) {
+        static Origin of(LockSpan wait) {
+            return new Origin(wait.keys(), ClientId.hostOf(wait.address()), wait.sinceNanos());
+        }
+    }
+
     /**
      * Creates an empty timeline.
      *
@@ -58,7 +68,7 @@ public final class TimelineTracker implements LockListener {
      * @param focusLimit how many are kept for the key or client that is shown, even after they have left the common
      *     list
      */
-    public TimelineTracker(LockTracker tracker, PatternTracker patterns, int limit, int focusLimit) {
+    public TimelineTracker(LockTracker tracker, PatternAccounts patterns, int limit, int focusLimit) {
         this.tracker = tracker;
         this.patterns = patterns;
         this.limit = limit;
@@ -146,20 +156,45 @@ public final class TimelineTracker implements LockListener {
         if (focus == null) {
             return TimelineSnapshot.NONE;
         }
-        List<Entry> entries = Stream.concat(ofFocus.stream().map(this::withLateRelease), lasting(focus, nowNanos))
-                .toList();
+        List<Entry> entries =
+                withoutOverlaps(Stream.concat(ofFocus.stream().map(this::withLateRelease), lasting(focus, nowNanos))
+                        .toList());
         return new TimelineSnapshot(
                 Optional.of(focus),
                 entries.stream().map(Entry::span).toList(),
                 byClient(entries),
                 patternsOf(entries),
-                tracker.openWaits().unseen(focus, nowNanos),
+                focus instanceof Subject.OfKey(Key key) ? tracker.openWaits().unseen(key, nowNanos) : List.of(),
                 tracker.coverage().gaps(),
                 leftOut,
                 Math.max(focusKeptSinceNanos, tracker.coverage().fromNanos(nowNanos)),
                 nowNanos,
                 clock.wallAt(nowNanos),
                 clock.lastJump());
+    }
+
+    /**
+     * Ends each interrupted wait no later than its repetition begins. Its end is only a guess, the start of the next
+     * term, and a busy leader reports that start later than its first requests.
+     */
+    private static List<Entry> withoutOverlaps(List<Entry> entries) {
+        Map<Origin, List<LockSpan>> repetitions = entries.stream()
+                .map(Entry::span)
+                .filter(span -> span.sinceNanos() < span.fromNanos())
+                .collect(Collectors.groupingBy(Origin::of));
+        return entries.stream().map(entry -> endedBefore(repetitions, entry)).toList();
+    }
+
+    private static Entry endedBefore(Map<Origin, List<LockSpan>> repetitions, Entry entry) {
+        LockSpan span = entry.span();
+        if (span.kind() != LockSpan.Kind.WAIT || span.outcome() != LockSpan.SpanOutcome.NOT_SEEN) {
+            return entry;
+        }
+        long toNanos = repetitions.getOrDefault(Origin.of(span), List.of()).stream()
+                .mapToLong(LockSpan::fromNanos)
+                .filter(fromNanos -> fromNanos > span.fromNanos())
+                .reduce(span.toNanos(), Math::min);
+        return new Entry(span.endingAt(toNanos), entry.client());
     }
 
     /** Reuses the patterns of the previous snapshot, which had nearly the same keys. */
@@ -202,9 +237,16 @@ public final class TimelineTracker implements LockListener {
                 .filter(entry -> entry.span().belongsTo(subject))
                 .map(this::withReportedLease);
         Stream<Entry> waits = tracker.queues().of(subject).stream()
-                .map(wait -> new Entry(LockSpan.from(wait, nowNanos, LockSpan.SpanOutcome.LASTS, 0), wait.client()))
+                .map(wait -> new Entry(spanOf(wait, nowNanos), wait.client()))
                 .filter(entry -> entry.span().belongsTo(subject));
         return Stream.concat(unseenHolds(subject, nowNanos), Stream.concat(holds, waits));
+    }
+
+    /** While the server is not heard, a wait stays open for its outcome, but its bar stops at its deadline. */
+    private static LockSpan spanOf(Wait wait, long nowNanos) {
+        return LockTracker.isOverdue(wait, nowNanos)
+                ? LockSpan.from(wait, wait.endsNanos(), LockSpan.SpanOutcome.NOT_SEEN, 0)
+                : LockSpan.from(wait, nowNanos, LockSpan.SpanOutcome.LASTS, 0);
     }
 
     private static Entry lasting(ReportedEvent begin, Client client, long nowNanos) {

@@ -47,6 +47,11 @@ public final class Actor {
         kept.clear();
     }
 
+    /** Releases the lock that another client has taken last, as an operator does. */
+    public void releaseFor(Actor holder) {
+        program.release(holder.lastTaken(), () -> {});
+    }
+
     /** Acquires a key, works for this long, and releases it. */
     public void hold(String key, double seconds) {
         program.once(job(key, seconds, 0), () -> {});

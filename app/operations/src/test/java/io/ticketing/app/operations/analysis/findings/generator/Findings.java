@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.Assessment;
+import io.ticketing.app.operations.analysis.findings.Brief;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
@@ -80,6 +81,16 @@ public final class Findings {
     /** Returns the summary and the advice of the only finding of a kind. */
     public String text(FindingKind kind) {
         return text(only(kind));
+    }
+
+    /** Returns the summary of the only finding of a kind as a card divides it. */
+    public Brief brief(FindingKind kind) {
+        return formatter.brief(only(kind));
+    }
+
+    /** Returns what ended the only finding of a kind, or an empty string. */
+    public String ending(FindingKind kind) {
+        return formatter.ending(only(kind));
     }
 
     private String text(Finding finding) {

@@ -30,6 +30,10 @@ public record Run(
 
     /** Writes the run to a new file, as {@code ticketing record} would. */
     public void record(Path file) throws IOException {
+        record(signals, file);
+    }
+
+    static void record(List<SignalEntry> signals, Path file) throws IOException {
         AtomicLong now = new AtomicLong(signals.getFirst().atNanos());
         try (Recorder recorder = Recorder.create(file, Long.MAX_VALUE, now::get, () -> VirtualTime.wallAt(now.get()))) {
             for (SignalEntry entry : signals) {

@@ -3,6 +3,8 @@ package io.ticketing.app.operations.analysis.findings.generator;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.Assessment;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.Thresholds;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
@@ -14,17 +16,23 @@ import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.recording.SignalEntry;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Effect;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -40,8 +48,10 @@ public final class Scene {
     private final Service service;
     private final Store store;
     private Observer observer;
+    private List<SignalEntry> kept;
     private long observedNanos = time.nowNanos();
     private int hosts;
+    private UnaryOperator<ReportedEvent> reporting = UnaryOperator.identity();
 
     /** Starts a single server that keeps its locks through a restart. */
     public Scene() {
@@ -118,9 +128,25 @@ public final class Scene {
         runUnobserved(seconds);
         for (SignalEntry entry : observer.signals()) {
             observedNanos = entry.atNanos();
-            store.dispatch(new Action.Observed(observer.target(), entry.node(), entry.signal()));
+            Signal signal = entry.signal() instanceof Signal.Events batch
+                    ? new Signal.Events(batch.events().stream().map(reporting).toList(), batch.missed())
+                    : entry.signal();
+            store.dispatch(new Action.Observed(observer.target(), entry.node(), signal));
+        }
+        if (kept != null) {
+            kept.addAll(observer.signals());
         }
         observer.signals().clear();
+    }
+
+    /** Keeps what the observer sees from now on, for {@link #record}. */
+    public Scene recorded() {
+        kept = new ArrayList<>();
+        return this;
+    }
+
+    public void record(Path file) throws IOException {
+        Run.record(kept, file);
     }
 
     /** Lets time pass before the observation begins. */
@@ -129,6 +155,11 @@ public final class Scene {
         // The clock stops at its last timer.
         time.after(seconds, () -> {});
         time.runUntil(() -> endNanos);
+    }
+
+    /** Changes each event from now on, to report what the simulated service does not know. */
+    public void reportAs(UnaryOperator<ReportedEvent> change) {
+        reporting = change;
     }
 
     public void restart(double downSeconds) {
@@ -183,6 +214,17 @@ public final class Scene {
         return analysis.assess(time.nowNanos());
     }
 
+    /** Returns what the views would show. */
+    public InsightSnapshot insight() {
+        var _ = assess();
+        return analysis.insight();
+    }
+
+    public List<Alarm> alarms() {
+        var _ = assess();
+        return analysis.alarms().current();
+    }
+
     public PatternSummary pattern(String text) {
         return assess().patterns().stream()
                 .filter(summary -> summary.pattern().text().equals(text))
@@ -194,7 +236,7 @@ public final class Scene {
     public KeyProfile profileOf(String key) {
         request.query(query -> query.withSelected(Optional.of(Key.of(key))));
         analysis.refresh(time.nowNanos());
-        return analysis.insight().profile();
+        return analysis.insight().selected().profile();
     }
 
     public Findings findings() {

@@ -106,6 +106,24 @@ public final class World {
         }
     }
 
+    /** Stops the whole service for this long, in one of the ways that keep all locks. */
+    public void interrupt(double seconds) {
+        if (setup.nodes() == 1) {
+            noteNow("restart");
+            service.restart(seconds);
+            return;
+        }
+        int lost = dice.oneOf(1, setup.nodes() / 2 + 1, setup.nodes());
+        noteNow(lost == 1 ? "slow failover" : lost + " nodes stop");
+        List<Node> stopped = new ArrayList<>(service.followers().subList(0, lost - 1));
+        stopped.add(service.leader());
+        stopped.forEach(service::kill);
+        after(seconds, () -> {
+            stopped.forEach(service::start);
+            service.elect(dice.oneOf(service.nodes()));
+        });
+    }
+
     /** Runs the action after a random period of normal work. */
     void afterWarmUp(Runnable action) {
         after(dice.between(SETTLED_SECONDS, 60), action);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,37 @@ class LeaseRulesTest {
         scene.runUnobserved(120);
         work(20, 0.1, 600);
         assertThat(suggestedSeconds()).isZero();
+    }
+
+    @Test
+    void noLeaseIsCalledLongEnoughWhileAHoldIsOverdue() {
+        work(20, 0.1, 600);
+        Actor hanging = scene.client().leasing(600);
+        hanging.take("ledger:1");
+        scene.run(1);
+        scene.queue(2, "ledger:1");
+        scene.run(5);
+        assertThat(scene.pattern("ledger:*").fit()).isNotEqualTo(LeaseFit.OVERDUE);
+
+        scene.run(39);
+        PatternSummary during = scene.pattern("ledger:*");
+        assertThat(during.fit()).isEqualTo(LeaseFit.OVERDUE);
+        assertThat(Duration.ofNanos(during.overdueHold())).isBetween(Duration.ofSeconds(44), Duration.ofSeconds(47));
+        assertThat(during.suggestedLeaseSeconds()).isZero();
+
+        hanging.release();
+        scene.run(5);
+        assertThat(scene.pattern("ledger:*").fit()).isEqualTo(LeaseFit.FITS);
+    }
+
+    @Test
+    void theLongHoldOfAPossibleLeaderIsNotOverdue() {
+        scene.client().leasing(600).take("scheduler");
+        scene.run(1);
+        scene.client().waiting(600).take("scheduler");
+        scene.run(120);
+
+        assertThat(scene.pattern("scheduler").fit()).isEqualTo(LeaseFit.UNKNOWN);
     }
 
     @Test

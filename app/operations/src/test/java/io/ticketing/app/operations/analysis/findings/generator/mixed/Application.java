@@ -1,13 +1,17 @@
 package io.ticketing.app.operations.analysis.findings.generator.mixed;
 
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.generator.Dice;
 import io.ticketing.app.operations.analysis.findings.generator.Fleet;
 import io.ticketing.app.operations.analysis.findings.generator.Program;
 import io.ticketing.app.operations.analysis.findings.generator.World;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Several processes that run the same code and use their keys in one way. */
@@ -19,17 +23,23 @@ abstract class Application {
     final Dice dice;
     final ClientLog log = new ClientLog();
     final List<Instance> instances = new ArrayList<>();
+
+    /** A right cause names one of these keys. It is empty unless a disturbance strikes only some of the keys. */
+    final Set<Key> keysAtFault = new HashSet<>();
+
     private final WireVersion wire;
     private final Fleet fleet;
 
     Application(KeyUse use, World world, Dice dice) {
+        this(use, world, dice, Platform.any(use, dice));
+    }
+
+    Application(KeyUse use, World world, Dice dice, Platform platform) {
         this.use = use;
         this.world = world;
         this.dice = dice;
-        wire = dice.oneOf(List.of(WireVersion.values()));
-        boolean servesRequests = use == KeyUse.MUTEX || use == KeyUse.MARKER;
-        fleet = dice.oneOf(
-                servesRequests ? Fleet.PROCESSES : List.of(Fleet.OWN_HOSTS, Fleet.OWN_HOSTS, Fleet.ONE_HOST));
+        wire = platform.wire();
+        fleet = platform.fleet();
         for (Program program : fleet.start(world, dice, dice.count(3, 6), wire)) {
             instances.add(new Instance(instances.size(), program, world, log));
         }
@@ -48,6 +58,10 @@ abstract class Application {
 
     void shutDown(Instance instance) {
         instance.drain();
+    }
+
+    final boolean isNamedIn(Finding finding) {
+        return log.keys().stream().anyMatch(finding::concerns);
     }
 
     final void start() {

@@ -18,6 +18,17 @@ enum Disturbance {
     SLOW_CLIENT(LoadChanges::slowClient, FindingKind.SLOW_CLIENT),
     SLOWDOWN(LoadChanges::slowdown, FindingKind.SLOWDOWN),
     HOT_KEY(LoadChanges::hotKey, FindingKind.HOT_KEY),
+    SLOW_TENANT(LoadChanges::slowTenant, FindingKind.SLOWDOWN, FindingKind.HOT_KEY),
+    BUSY_TENANT(LoadChanges::busyTenant, FindingKind.HOT_KEY),
+    INNER_HANG(HolderFaults::innerHang, FindingKind.HANGING_HOLDER),
+    INNER_SLOW_CLIENT(LoadChanges::innerSlowClient, FindingKind.SLOW_CLIENT),
+    POLLED_HANG(HolderFaults::polledHang, FindingKind.HANGING_HOLDER),
+    POLLED_SLOWDOWN(LoadChanges::polledSlowdown, FindingKind.SLOWDOWN),
+    /** Until its lease ends, a forgotten slot cannot be told from one whose holder hangs. */
+    FORGOTTEN_SLOTS(HolderFaults::forgottenSlots, FindingKind.UNRELEASED_LOCKS, FindingKind.HANGING_HOLDER),
+    SLOW_SLOTS(LoadChanges::slowSlots, FindingKind.SLOWDOWN),
+    HUNG_RENEWING_LEADER(HolderFaults::hungRenewingLeader, FindingKind.HANGING_HOLDER),
+    HUNG_KEY_SET(HolderFaults::hungKeySet, FindingKind.HANGING_HOLDER),
 
     // No kind describes the following ones, so it is also right to name no cause.
     SHORTENED_WAITS(LoadChanges::shortenedWaits, FindingKind.DEGRADED),

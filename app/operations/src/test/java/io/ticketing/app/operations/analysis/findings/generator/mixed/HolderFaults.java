@@ -8,8 +8,32 @@ final class HolderFaults {
     private HolderFaults() {}
 
     static Runnable hang(Mix mix) {
-        MutexApplication victim = withLongLease(mix.narrowMutex());
-        return () -> victim.once(Fate.HUNG);
+        return hangOnce(mix.narrowMutex());
+    }
+
+    static Runnable polledHang(Mix mix) {
+        return hangOnce(mix.polledMutex());
+    }
+
+    static Runnable hungKeySet(Mix mix) {
+        return hangOnce(mix.add(KeySetApplication.among((int) mix.dice.scale(6, 40), mix.world, mix.dice)));
+    }
+
+    static Runnable innerHang(Mix mix) {
+        NestedApplication victim = mix.nested();
+        withLongLease(victim);
+        return () -> victim.fate = hold -> {
+            if (hold.holder.slot != 0) {
+                return Fate.RELEASED;
+            }
+            victim.keysAtFault.add(hold.ticket.keys().first());
+            victim.fate = _ -> Fate.RELEASED;
+            return Fate.HUNG;
+        };
+    }
+
+    static Runnable hungRenewingLeader(Mix mix) {
+        return mix.add(new RenewingLeaderApplication(mix.world, mix.dice, mix.dice.oneOf(240, 600)))::hang;
     }
 
     static Runnable crash(Mix mix) {
@@ -34,11 +58,13 @@ final class HolderFaults {
     static Runnable forgottenReleases(Mix mix) {
         MutexApplication victim = mix.narrowMutex();
         victim.leaseSeconds = victim.lease(5, 10, 15, 20);
-        return () -> {
-            double share = mix.dice.scale(0.04, 0.4);
-            mix.world.note("%.0f %% are forgotten", 100 * share);
-            victim.fate = _ -> mix.dice.chance(share) ? Fate.FORGOTTEN : Fate.RELEASED;
-        };
+        return () -> forgetSome(victim);
+    }
+
+    static Runnable forgottenSlots(Mix mix) {
+        MutexApplication victim = mix.semaphore();
+        victim.leaseSeconds = victim.lease(60, 120, 300, 900);
+        return () -> forgetSome(victim);
     }
 
     static Runnable shortDeadlocks(Mix mix) {
@@ -61,6 +87,17 @@ final class HolderFaults {
                 List.of(List.of(root), List.of(middle, root), List.of(outer, middle), List.of(outer));
         victim.keysInOrder = instance -> roles.get(Math.min(instance.slot, roles.size() - 1));
         return () -> victim.fate = hold -> hold.holder.slot == 0 ? Fate.HUNG : Fate.RELEASED;
+    }
+
+    private static Runnable hangOnce(MutexApplication victim) {
+        withLongLease(victim);
+        return () -> victim.once(Fate.HUNG);
+    }
+
+    private static void forgetSome(MutexApplication victim) {
+        double share = victim.dice.scale(0.04, 0.4);
+        victim.world.note("%.0f %% are forgotten", 100 * share);
+        victim.fate = _ -> victim.dice.chance(share) ? Fate.FORGOTTEN : Fate.RELEASED;
     }
 
     private static MutexApplication withLongLease(MutexApplication victim) {

@@ -1,8 +1,10 @@
 package io.ticketing.app.operations.analysis.findings.generator.mixed;
 
 import io.ticketing.app.operations.analysis.findings.generator.Program;
+import io.ticketing.app.operations.analysis.findings.generator.Ticket;
 import io.ticketing.app.operations.analysis.findings.generator.World;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,6 +21,8 @@ final class Instance {
     private final List<Request> waiting = new ArrayList<>();
     private final List<Hold> working = new ArrayList<>();
     private boolean takesWork = true;
+
+    private record Call(Request request, int leaseSeconds, Consumer<Hold> granted, Runnable failed) {}
 
     Instance(int slot, Program program, World world, ClientLog log) {
         this.slot = slot;
@@ -46,26 +50,61 @@ final class Instance {
     }
 
     void take(String key, int waitSeconds, int leaseSeconds, Consumer<Hold> granted, Runnable failed) {
-        Request request = new Request(world.nowSeconds());
-        log.keys().add(Key.of(key));
+        take(KeySet.of(Key.of(key)), waitSeconds, leaseSeconds, granted, failed);
+    }
+
+    void take(KeySet keys, int waitSeconds, int leaseSeconds, Consumer<Hold> granted, Runnable failed) {
+        Call call = begin(keys.keys(), leaseSeconds, granted, failed);
+        program.acquire(keys, waitSeconds, leaseSeconds, ticket -> serve(call, ticket), () -> fail(call));
+    }
+
+    /** Tries these keys in turn without waiting, and again after each pause, until it gets one or its time is up. */
+    void poll(
+            List<Key> keys,
+            DoubleSupplier pauseSeconds,
+            int waitSeconds,
+            int leaseSeconds,
+            Consumer<Hold> granted,
+            Runnable failed) {
+        tryFrom(0, begin(keys, leaseSeconds, granted, failed), pauseSeconds, world.nowSeconds() + waitSeconds);
+    }
+
+    private void tryFrom(int index, Call call, DoubleSupplier pauseSeconds, double deadline) {
+        List<Key> keys = call.request().keys;
+        if (index < keys.size()) {
+            program.acquire(
+                    KeySet.of(keys.get(index)),
+                    0,
+                    call.leaseSeconds(),
+                    ticket -> serve(call, ticket),
+                    () -> tryFrom(index + 1, call, pauseSeconds, deadline));
+        } else if (world.nowSeconds() < deadline) {
+            program.after(pauseSeconds.getAsDouble(), () -> tryFrom(0, call, pauseSeconds, deadline));
+        } else {
+            fail(call);
+        }
+    }
+
+    private Call begin(List<Key> keys, int leaseSeconds, Consumer<Hold> granted, Runnable failed) {
+        Request request = new Request(keys, world.nowSeconds());
+        log.keys().addAll(keys);
         log.requests().add(request);
         waiting.add(request);
-        program.acquire(
-                key,
-                waitSeconds,
-                leaseSeconds,
-                ticket -> {
-                    end(request);
-                    Hold hold = new Hold(this, ticket, world.nowSeconds() + leaseSeconds);
-                    log.holdsByToken().put(ticket.token(), hold);
-                    working.add(hold);
-                    granted.accept(hold);
-                },
-                () -> {
-                    end(request);
-                    request.hasFailed = true;
-                    failed.run();
-                });
+        return new Call(request, leaseSeconds, granted, failed);
+    }
+
+    private void serve(Call call, Ticket ticket) {
+        end(call.request());
+        Hold hold = new Hold(this, ticket, world.nowSeconds() + call.leaseSeconds());
+        log.holdsByToken().put(ticket.token(), hold);
+        working.add(hold);
+        call.granted().accept(hold);
+    }
+
+    private void fail(Call call) {
+        end(call.request());
+        call.request().hasFailed = true;
+        call.failed().run();
     }
 
     private void end(Request request) {

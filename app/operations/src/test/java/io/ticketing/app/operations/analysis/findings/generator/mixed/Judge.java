@@ -25,13 +25,15 @@ final class Judge {
     private static final Set<FindingKind> ABOUT_NODES =
             Set.of(FindingKind.NODE_DOWN, FindingKind.NO_LEADER, FindingKind.UNREACHABLE);
 
-    private final MixedStory story = new MixedStory();
+    private final MixedStory story;
     private final Map<Miss, String> misses = new EnumMap<>(Miss.class);
 
-    private Judge() {}
+    private Judge(long seed) {
+        story = new MixedStory(seed);
+    }
 
     static Outcome play(long seed) {
-        return new Judge().judge(seed);
+        return new Judge(seed).judge(seed);
     }
 
     private Outcome judge(long seed) {
@@ -39,67 +41,84 @@ final class Judge {
         List<FindingsAtSecond> looks = Checkup.of(run).looks();
         looks.forEach(this::checkCalm);
         looks.forEach(this::checkAdvice);
-        BitSet harm = lastingHarm();
+        story.applications.stream()
+                .filter(each -> story.troubles.stream()
+                        .noneMatch(trouble -> trouble.victims().contains(each)))
+                .forEach(bystander -> lastingHarm(bystander, story.seconds));
+        List<Outcome.Result> results =
+                story.troubles.stream().map(trouble -> judge(trouble, looks)).toList();
+        return new Outcome(seed, run.notes(), story.plan, results, misses);
+    }
+
+    private Outcome.Result judge(Trouble trouble, List<FindingsAtSecond> looks) {
+        BitSet harm = new BitSet();
+        trouble.victims().forEach(victim -> harm.or(lastingHarm(victim, trouble.onsetSeconds())));
         List<FindingsAtSecond> harmed =
                 looks.stream().filter(look -> harm.get(secondOf(look))).toList();
-        List<FindingsAtSecond> green =
-                harmed.stream().filter(look -> firstWarning(look).isEmpty()).toList();
+        List<FindingsAtSecond> green = harmed.stream()
+                .filter(look -> firstWarning(trouble, look).isEmpty())
+                .toList();
         List<FindingsAtSecond> wrong =
-                harmed.stream().filter(this::hasWrongCause).toList();
+                harmed.stream().filter(look -> hasWrongCause(trouble, look)).toList();
         boolean isRight = 2 * (green.size() + wrong.size()) < harmed.size();
+        boolean hasEvidence = !story.hasDeathWithoutEvidence(trouble);
         noteDuringHarm(
-                story.hasDeathWithoutEvidence() ? Miss.GREEN_WITHOUT_EVIDENCE : Miss.GREEN_DURING_HARM,
-                green,
-                harmed.size());
+                hasEvidence ? Miss.GREEN_DURING_HARM : Miss.GREEN_WITHOUT_EVIDENCE, trouble, green, harmed.size());
         if (!isRight) {
-            noteDuringHarm(Miss.WRONG_CAUSE, wrong, harmed.size());
+            noteDuringHarm(Miss.WRONG_CAUSE, trouble, wrong, harmed.size());
         }
-        return new Outcome(seed, run.notes(), story.disturbance, !harmed.isEmpty(), isRight, misses);
+        return new Outcome.Result(trouble.disturbance(), !harmed.isEmpty(), hasEvidence && !green.isEmpty(), isRight);
     }
 
-    private BitSet lastingHarm() {
-        BitSet all = new BitSet();
-        for (Application each : story.applications) {
-            BitSet harm = LastingHarm.of(each.use, each.log, each.patienceSeconds(), story.seconds);
-            if (harm.isEmpty() || (story.victims.contains(each) && harm.nextSetBit(0) > story.calmUntilSeconds)) {
-                all.or(harm);
-            } else {
-                misses.put(Miss.HARM_WITHOUT_DISTURBANCE, "at " + harm.nextSetBit(0) + " s: " + each.describe());
-            }
+    /** Returns the seconds of lasting harm, and notes a miss if any comes while the application should be healthy. */
+    private BitSet lastingHarm(Application application, int healthyUntil) {
+        BitSet harm = LastingHarm.of(
+                application.use, application.log, application.patienceSeconds(), story.outage, story.seconds);
+        if (harm.previousSetBit(healthyUntil) >= 0) {
+            misses.put(Miss.HARM_WITHOUT_DISTURBANCE, "at " + harm.nextSetBit(0) + " s: " + application.describe());
         }
-        return all;
+        return harm;
     }
 
-    private boolean hasWrongCause(FindingsAtSecond look) {
-        return firstWarning(look)
-                .filter(first -> !story.disturbance.orElseThrow().isExplainedBy(first))
+    private boolean hasWrongCause(Trouble trouble, FindingsAtSecond look) {
+        return firstWarning(trouble, look)
+                .filter(first -> !trouble.isExplainedBy(first))
                 .isPresent();
     }
 
-    /** Skips warnings about bystanders, so that a false alarm cannot cover for a missing one. */
-    private Optional<Finding> firstWarning(FindingsAtSecond look) {
-        return warnings(look).stream().filter(this::concernsVictims).findFirst();
+    /** Skips warnings about other applications, so that neither a false alarm nor another trouble covers for a missing one. */
+    private Optional<Finding> firstWarning(Trouble trouble, FindingsAtSecond look) {
+        return warnings(look).stream()
+                .filter(finding -> isAbout(trouble, finding))
+                .findFirst();
     }
 
-    private boolean concernsVictims(Finding finding) {
-        return (finding.keys().isEmpty() && finding.pattern().isEmpty())
-                || story.victims.stream()
-                        .anyMatch(victim -> victim.log.keys().stream().anyMatch(finding::concerns));
+    /** A finding that names no key is about every trouble, unless it explains only the other one. */
+    private boolean isAbout(Trouble trouble, Finding finding) {
+        return namesKeys(finding)
+                ? trouble.hasVictimIn(finding)
+                : trouble.isExplainedBy(finding)
+                        || story.troubles.stream().noneMatch(any -> any.isExplainedBy(finding));
     }
 
-    private void noteDuringHarm(Miss miss, List<FindingsAtSecond> looks, int harmedSeconds) {
+    private static boolean namesKeys(Finding finding) {
+        return !finding.keys().isEmpty() || finding.pattern().isPresent();
+    }
+
+    private void noteDuringHarm(Miss miss, Trouble trouble, List<FindingsAtSecond> looks, int harmedSeconds) {
         if (!looks.isEmpty()) {
             FindingsAtSecond first = looks.getFirst();
             int second = secondOf(first);
-            List<Request> recent = story.victims.stream()
+            List<Request> recent = trouble.victims().stream()
                     .flatMap(victim -> victim.log.requests().stream())
                     .filter(request -> request.began < second && request.ended > second - 60)
                     .toList();
-            misses.put(
+            misses.merge(
                     miss,
                     String.format(
                             Locale.ROOT,
-                            "for %d of %d s (in the minute before, %d of %d requests failed, mean wait %.1f s), first %s",
+                            "of %s for %d of %d s (in the minute before, %d of %d requests failed, mean wait %.1f s), first %s",
+                            trouble.disturbance(),
                             looks.size(),
                             harmedSeconds,
                             recent.stream()
@@ -111,16 +130,22 @@ final class Judge {
                                     .average()
                                     .orElse(0),
                             first.describe(first.findings().stream()
-                                    .filter(this::concernsVictims)
+                                    .filter(finding -> isAbout(trouble, finding))
                                     .limit(3)
-                                    .toList())));
+                                    .toList())),
+                    (one, other) -> one + "\n  and " + other);
         }
     }
 
     private void checkCalm(FindingsAtSecond look) {
         if (secondOf(look) < story.calmUntilSeconds) {
-            Miss miss = story.disturbance.isEmpty() ? Miss.WARNING_IN_HEALTHY_RUN : Miss.WARNING_BEFORE_DISTURBANCE;
+            Miss miss = story.plan.isHealthy() ? Miss.WARNING_IN_HEALTHY_RUN : Miss.WARNING_BEFORE_DISTURBANCE;
             warnings(look).forEach(finding -> note(miss, look, finding.subject(), finding));
+        } else if (!misses.containsKey(Miss.WARNING_ABOUT_BYSTANDER)) {
+            warnings(look).stream()
+                    .filter(finding -> namesKeys(finding)
+                            && story.troubles.stream().noneMatch(trouble -> trouble.hasVictimIn(finding)))
+                    .forEach(finding -> note(Miss.WARNING_ABOUT_BYSTANDER, look, finding.subject(), finding));
         }
     }
 

@@ -7,26 +7,45 @@ import java.util.stream.Stream;
 /** Prepares the {@linkplain Disturbance disturbances} in which every holder keeps working, but the load no longer fits. */
 final class LoadChanges {
     /** Slow work stays well within the shortest lease, so that it does not become an overrun as well. */
-    private static final double MAX_EXTRA_SECONDS = 12;
+    static final double MAX_EXTRA_SECONDS = 12;
 
     private LoadChanges() {}
 
     static Runnable slowClient(Mix mix) {
         MutexApplication victim = mix.narrowMutex();
+        return () -> slowFirstProcess(victim);
+    }
+
+    static Runnable innerSlowClient(Mix mix) {
+        NestedApplication victim = mix.nested();
         return () -> {
-            double extra = slowness(victim, victim.instances.size());
-            victim.extraSeconds = instance -> instance.slot == 0 ? extra * mix.dice.between(0.7, 1.3) : 0;
+            victim.blameInnerKeys();
+            slowFirstProcess(victim);
         };
     }
 
     static Runnable slowdown(Mix mix) {
-        List<MutexApplication> victims = Stream.generate(() -> spreadMutex(mix))
+        return slowAll(Stream.generate(() -> spreadMutex(mix))
                 .limit(mix.dice.count(1, 3))
-                .toList();
-        return () -> {
-            double extra = slowness(victims.getFirst(), 1);
-            victims.forEach(victim -> victim.extraSeconds = _ -> extra * mix.dice.between(0.7, 1.3));
-        };
+                .toList());
+    }
+
+    static Runnable polledSlowdown(Mix mix) {
+        return slowAll(List.of(mix.polledMutex()));
+    }
+
+    static Runnable slowSlots(Mix mix) {
+        return slowAll(List.of(mix.semaphore()));
+    }
+
+    static Runnable slowTenant(Mix mix) {
+        TenantApplication victim = mix.tenants();
+        return () -> victim.slowOneTenant(mix.dice.scale(0.7, 4));
+    }
+
+    static Runnable busyTenant(Mix mix) {
+        TenantApplication victim = mix.tenants();
+        return () -> victim.floodOneTenant(mix.dice.between(1, 2));
     }
 
     static Runnable drift(Mix mix) {
@@ -34,7 +53,8 @@ final class LoadChanges {
         return () -> {
             double began = mix.world.nowSeconds();
             double extra = slowness(victim, 2);
-            victim.extraSeconds = _ -> extra * (mix.world.nowSeconds() - began) / MixedStory.DISTURBED_SECONDS;
+            victim.extraSeconds =
+                    _ -> extra * Math.min(1, (mix.world.nowSeconds() - began) / MixedStory.DISTURBED_SECONDS);
         };
     }
 
@@ -93,6 +113,18 @@ final class LoadChanges {
             mix.world.note("%.1f times the load within %.0f s", factor, rampSeconds);
             mix.world.every(
                     () -> 1, () -> victim.loadFactor = Math.min(factor, victim.loadFactor + factor / rampSeconds));
+        };
+    }
+
+    private static void slowFirstProcess(MutexApplication victim) {
+        double extra = slowness(victim, victim.instances.size());
+        victim.extraSeconds = hold -> hold.holder.slot == 0 ? extra * victim.dice.between(0.7, 1.3) : 0;
+    }
+
+    private static Runnable slowAll(List<MutexApplication> victims) {
+        return () -> {
+            double extra = slowness(victims.getFirst(), 1);
+            victims.forEach(victim -> victim.extraSeconds = _ -> extra * victim.dice.between(0.7, 1.3));
         };
     }
 

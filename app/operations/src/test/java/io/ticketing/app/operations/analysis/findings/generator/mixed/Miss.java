@@ -1,6 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.generator.mixed;
 
-/** The ways in which a mixed run can go wrong. Some fail the test, and the others are only counted. */
+/** The ways in which a mixed run can go wrong. Some fail the test at once, and the others are counted. */
 enum Miss {
     GREEN_DURING_HARM(true),
     REMOVES_MARKER(true),
@@ -14,7 +14,9 @@ enum Miss {
     GREEN_WITHOUT_EVIDENCE(false),
     WRONG_CAUSE(false),
     WARNING_IN_HEALTHY_RUN(false),
-    WARNING_BEFORE_DISTURBANCE(false);
+    WARNING_BEFORE_DISTURBANCE(false),
+    /** During a disturbance or an outage, a warning named only applications that nothing had struck. */
+    WARNING_ABOUT_BYSTANDER(false);
 
     final boolean isForbidden;
 

@@ -35,6 +35,22 @@ final class Mix {
         return mutex(dice.oneOf(1, 1, 1, 2, 4, 8), dice.scale(0.4, 8));
     }
 
+    TenantApplication tenants() {
+        return add(TenantApplication.of(world, dice));
+    }
+
+    NestedApplication nested() {
+        return add(NestedApplication.of(world, dice));
+    }
+
+    PollingApplication polledMutex() {
+        return add(PollingApplication.mutex(world, dice));
+    }
+
+    PollingApplication semaphore() {
+        return add(PollingApplication.semaphore(world, dice));
+    }
+
     void addBystanders() {
         for (int i = dice.count(1, 2); i > 0; i--) {
             mutex((int) dice.scale(1, 50_000), dice.chance(0.06) ? dice.between(10, 30) : dice.scale(0.03, 3));
@@ -55,6 +71,24 @@ final class Mix {
             MutexApplication writers = mutex(1, dice.scale(0.02, 0.1), dice.scale(0.3, 2));
             writers.threads = 1;
             writers.compactRegularly();
+        }
+        if (dice.chance(0.15)) {
+            tenants();
+        }
+        if (dice.chance(0.15)) {
+            nested();
+        }
+        if (dice.chance(0.25)) {
+            polledMutex();
+        }
+        if (dice.chance(0.25)) {
+            semaphore();
+        }
+        if (dice.chance(0.2)) {
+            add(KeySetApplication.among((int) dice.scale(6, 10_000), world, dice));
+        }
+        if (dice.chance(0.3)) {
+            add(new RenewingLeaderApplication(world, dice, dice.oneOf(10, 15, 30, 60, 240)));
         }
     }
 }

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,24 +29,46 @@ class MixedRunsTest {
     /** The history is coarser, so it may miss or add a warning that stands for less than this. */
     private static final int BRIEF_SECONDS = 10;
 
+    /** Nothing may be tuned on the seeds from here on. */
+    private static final long FIRST_HELD_OUT_SEED = 9_000;
+
+    /** Half of them are healthy, and the others play each disturbance at least once. */
+    private static final int RUNS = 80;
+
     @TempDir
     Path folder;
 
     @Test
-    void lastingHarmIsNeverGreenAndAdviceIsSafe() {
-        Tally tally = new Tally(Seeds.first(40).parallel().mapToObj(Judge::play).toList());
+    void lastingHarmIsNeverGreenCausesAreRightAndFalseWarningsAreRare() {
+        Tally tally = new Tally(
+                LongStream.of(seeds()).parallel().mapToObj(Judge::play).toList());
         System.out.println(tally.report());
 
-        assertThat(tally.forbiddenMisses()).isEmpty();
+        assertThat(tally.failures()).isEmpty();
+    }
+
+    /** Whoever chooses runs by their label is tuning, and so does not begin at the held-out seeds. */
+    private static long[] seeds() {
+        Long one = Long.getLong("ticketing.seed");
+        if (one != null) {
+            return new long[] {one};
+        }
+        String label = System.getProperty("ticketing.only");
+        Predicate<Plan> isWanted = label == null ? _ -> true : Plan.labelled(label);
+        long first = Long.getLong("ticketing.firstSeed", label == null ? FIRST_HELD_OUT_SEED : 0);
+        return LongStream.iterate(first, seed -> seed + 1)
+                .filter(seed -> isWanted.test(Plan.of(seed)))
+                .limit(Long.getLong("ticketing.seeds", RUNS))
+                .toArray();
     }
 
     @Test
     void sourcesAgreeLiveFromARecordingAndFromTheHistory() throws IOException {
         List<Long> disagreeing = new ArrayList<>();
         for (long seed : Seeds.first(6).toArray()) {
-            Run run = World.play(new MixedStory(), seed, Sampling.LIVE);
+            Run run = World.play(new MixedStory(seed), seed, Sampling.LIVE);
             Checkup live = Checkup.of(run);
-            Checkup history = Checkup.of(World.play(new MixedStory(), seed, Sampling.HISTORY));
+            Checkup history = Checkup.of(World.play(new MixedStory(seed), seed, Sampling.HISTORY));
             List<String> differences = Stream.of(
                             differenceOfRecording(run, live),
                             onlyIn("live", live, history),

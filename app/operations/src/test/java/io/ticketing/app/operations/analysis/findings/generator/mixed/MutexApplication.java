@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.findings.generator.World;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** Takes a key, works and releases it. A disturbance changes the fields that are not final. */
-final class MutexApplication extends Application {
+class MutexApplication extends Application {
     final IntFunction<String> names;
     final int keyCount;
     final double holdSeconds;
@@ -25,7 +26,7 @@ final class MutexApplication extends Application {
     int threads;
 
     double loadFactor = 1;
-    ToDoubleFunction<Instance> extraSeconds = _ -> 0;
+    ToDoubleFunction<Hold> extraSeconds = _ -> 0;
     Function<Instance, List<String>> keysInOrder = _ -> List.of(keys.get());
     Function<Hold, Fate> fate = _ -> Fate.RELEASED;
 
@@ -42,7 +43,11 @@ final class MutexApplication extends Application {
     }
 
     MutexApplication(World world, Dice dice, int keyCount, double holdSeconds, double perSecond) {
-        super(KeyUse.MUTEX, world, dice);
+        this(world, dice, Platform.any(KeyUse.MUTEX, dice), keyCount, holdSeconds, perSecond);
+    }
+
+    MutexApplication(World world, Dice dice, Platform platform, int keyCount, double holdSeconds, double perSecond) {
+        super(KeyUse.MUTEX, world, dice, platform);
         this.keyCount = keyCount;
         this.holdSeconds = holdSeconds;
         this.perSecond = perSecond;
@@ -104,18 +109,21 @@ final class MutexApplication extends Application {
     }
 
     private void lock(Instance instance, List<String> wanted, Runnable done) {
-        instance.take(
+        acquire(
+                instance,
                 wanted.getFirst(),
-                waitSeconds,
-                leaseSeconds,
                 hold -> {
                     Runnable finish = () -> finish(hold, done);
                     List<String> rest = wanted.subList(1, wanted.size());
                     instance.program.after(
-                            work.getAsDouble() + extraSeconds.applyAsDouble(instance),
+                            work.getAsDouble() + extraSeconds.applyAsDouble(hold),
                             rest.isEmpty() ? finish : () -> lock(instance, rest, finish));
                 },
                 done);
+    }
+
+    void acquire(Instance instance, String key, Consumer<Hold> granted, Runnable failed) {
+        instance.take(key, waitSeconds, leaseSeconds, granted, failed);
     }
 
     private void finish(Hold hold, Runnable done) {

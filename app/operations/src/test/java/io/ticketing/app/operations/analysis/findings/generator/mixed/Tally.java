@@ -9,11 +9,31 @@ import java.util.stream.Stream;
 
 /** The figures of many mixed runs. */
 record Tally(List<Outcome> outcomes) {
-    /** Returns a line for each miss that fails the test and has occurred. */
-    List<String> forbiddenMisses() {
-        return Stream.of(Miss.values())
-                .filter(miss -> miss.isForbidden && !seedsWith(miss).isEmpty())
-                .map(this::line)
+    /** At most one healthy run of so many may get a warning. Fewer runs cannot show that. */
+    private static final int HEALTHY_RUNS_PER_WARNING = 20;
+
+    /** At most one cause of so many may be wrong or missing. Fewer cases of harm cannot show that. */
+    private static final int CAUSES_PER_WRONG_ONE = 10;
+
+    private record Rate(String what, long missed, long all, int oneIn) {
+        boolean isTooHigh() {
+            return all >= oneIn && missed * oneIn > all;
+        }
+
+        String line() {
+            return missed + " of " + all + " " + what + ". "
+                    + (all >= oneIn ? "The bound is" : "These are too few for the bound of") + " 1 of " + oneIn + ".";
+        }
+    }
+
+    /** Returns a line for each forbidden miss that has occurred, and for each rate that is beyond its bound. */
+    List<String> failures() {
+        return Stream.concat(
+                        Stream.of(Miss.values())
+                                .filter(miss ->
+                                        miss.isForbidden && !seedsWith(miss).isEmpty())
+                                .map(this::line),
+                        rates().filter(Rate::isTooHigh).map(Rate::line))
                 .toList();
     }
 
@@ -22,31 +42,49 @@ record Tally(List<Outcome> outcomes) {
         outcomes.stream()
                 .filter(outcome -> !outcome.misses().isEmpty())
                 .forEach(outcome -> text.append(outcome.describe()));
-        text.append("\ndisturbance           runs  harmed   green  right cause\n");
-        outcomes.stream()
-                .collect(Collectors.groupingBy(Outcome::title, TreeMap::new, Collectors.toList()))
-                .forEach((title, group) -> text.append(new Tally(group).row(title)));
-        text.append(row("all"));
+        text.append("\ndisturbance          cases  harmed   green  right cause\n");
+        results(_ -> true).stream()
+                .collect(Collectors.groupingBy(Outcome.Result::disturbance, TreeMap::new, Collectors.toList()))
+                .forEach((disturbance, group) -> text.append(row(disturbance.name(), group)));
+        text.append(row("all", results(_ -> true)));
+        for (String label : List.of(Plan.TWO_AT_ONCE, Plan.OUTAGE)) {
+            text.append(row("with " + label, results(Plan.labelled(label))));
+        }
         Stream.of(Miss.values()).forEach(miss -> text.append(line(miss)).append('\n'));
-        return text
-                + String.format(
-                        Locale.ROOT,
-                        "The cause was right in %d of %d runs with lasting harm. %d of %d healthy runs got a warning.",
-                        count(Outcome::hasRightCause),
-                        count(Outcome::hasLastingHarm),
-                        seedsWith(Miss.WARNING_IN_HEALTHY_RUN).size(),
-                        count(outcome -> outcome.disturbance().isEmpty()));
+        return text + rates().map(Rate::line).collect(Collectors.joining("\n"));
     }
 
-    private String row(String title) {
+    private Stream<Rate> rates() {
+        List<Outcome.Result> all = results(_ -> true);
+        return Stream.of(
+                new Rate(
+                        "healthy runs got a warning",
+                        seedsWith(Miss.WARNING_IN_HEALTHY_RUN).size(),
+                        count(outcomes, outcome -> outcome.plan().isHealthy()),
+                        HEALTHY_RUNS_PER_WARNING),
+                new Rate(
+                        "cases of lasting harm lacked the right cause",
+                        count(all, result -> result.hasLastingHarm() && !result.hasRightCause()),
+                        count(all, Outcome.Result::hasLastingHarm),
+                        CAUSES_PER_WRONG_ONE));
+    }
+
+    private List<Outcome.Result> results(Predicate<Plan> which) {
+        return outcomes.stream()
+                .filter(outcome -> which.test(outcome.plan()))
+                .flatMap(outcome -> outcome.results().stream())
+                .toList();
+    }
+
+    private static String row(String title, List<Outcome.Result> results) {
         return String.format(
                 Locale.ROOT,
                 "%-20s %5d %7d %7d %12d%n",
                 title,
-                outcomes.size(),
-                count(Outcome::hasLastingHarm),
-                seedsWith(Miss.GREEN_DURING_HARM).size(),
-                count(Outcome::hasRightCause));
+                results.size(),
+                count(results, Outcome.Result::hasLastingHarm),
+                count(results, Outcome.Result::wasGreen),
+                count(results, Outcome.Result::hasRightCause));
     }
 
     private String line(Miss miss) {
@@ -60,7 +98,7 @@ record Tally(List<Outcome> outcomes) {
                 .toList();
     }
 
-    private long count(Predicate<Outcome> which) {
-        return outcomes.stream().filter(which).count();
+    private static <T> long count(List<T> values, Predicate<T> which) {
+        return values.stream().filter(which).count();
     }
 }

@@ -1,0 +1,85 @@
+import io.ticketing.lock.HeldLock;
+import io.ticketing.lock.Locks;
+import io.ticketing.shedlock.TicketingLockProvider;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockingTaskExecutor;
+
+/**
+ * Three instances of a healthy application, with markers, a leader, ShedLock's jobs and a mutex. The arguments are the
+ * server's address, the mutex's key, and a file. The mutex's holder hangs for as long as that file exists.
+ */
+final class Shop {
+    private Shop() {}
+
+    private interface Step {
+        void run() throws Throwable;
+    }
+
+    public static void main(String[] arguments) {
+        for (int instance = 0; instance < 3; instance++) {
+            Locks locks = Locks.connect(arguments[0]);
+            LockingTaskExecutor jobs = new DefaultLockingTaskExecutor(new TicketingLockProvider(locks, "jobs:"));
+            repeat(() -> leaveMarker(locks));
+            repeat(() -> lead(locks));
+            repeat(() -> runJob(jobs, "cleanup", Duration.ofMinutes(10), Duration.ZERO));
+            repeat(() -> runJob(jobs, "report", Duration.ofMinutes(10), Duration.ofSeconds(3)));
+            // This job's lease always expires.
+            repeat(() -> runJob(jobs, "digest", Duration.ofSeconds(3), Duration.ofSeconds(3)));
+            // On one connection, a standby that hangs would look like a deadlock with a leader that waits for the mutex.
+            Locks refunds = Locks.connect(arguments[0]);
+            repeat(() -> work(refunds, arguments[1], Path.of(arguments[2])));
+        }
+    }
+
+    /** Ends the program at the first failure, so that a silent application cannot pass for a healthy one. */
+    private static void repeat(Step step) {
+        Thread.ofPlatform().start(() -> {
+            try {
+                while (true) {
+                    step.run();
+                }
+            } catch (Throwable failure) {
+                failure.printStackTrace();
+                Runtime.getRuntime().halt(1);
+            }
+        });
+    }
+
+    private static void leaveMarker(Locks locks) throws InterruptedException {
+        String key = "seen:" + UUID.randomUUID();
+        locks.tryAcquire(key, Duration.ofSeconds(10)).orElseThrow();
+        if (locks.tryAcquire(key, Duration.ofSeconds(10)).isPresent()) {
+            throw new IllegalStateException("The marker " + key + " did not stop a duplicate.");
+        }
+        Thread.sleep(500);
+    }
+
+    private static void lead(Locks locks) throws InterruptedException {
+        try (HeldLock term = locks.acquire("scheduler", Duration.ofHours(1), Duration.ofSeconds(60))) {
+            Thread.sleep(term.remainingLease().minusSeconds(8));
+        }
+    }
+
+    /** Like a cron expression, starts the job on all instances at once, every five seconds. */
+    private static void runJob(LockingTaskExecutor jobs, String name, Duration atMost, Duration atLeast)
+            throws Throwable {
+        Thread.sleep(5_000 - System.currentTimeMillis() % 5_000);
+        LockingTaskExecutor.Task task = () -> Thread.sleep(200);
+        jobs.executeWithLock(task, new LockConfiguration(Instant.now(), name, atMost, atLeast));
+    }
+
+    private static void work(Locks locks, String key, Path hang) throws InterruptedException {
+        try (HeldLock _ = locks.acquire(key, Duration.ofMinutes(10), Duration.ofMinutes(10))) {
+            do {
+                Thread.sleep(50);
+            } while (Files.exists(hang));
+        }
+        Thread.sleep(500);
+    }
+}

@@ -1,0 +1,39 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.CommandPart;
+import io.ticketing.app.cli.base.connection.SavedNames;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.names.FollowedNames;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.NamesFile;
+import io.ticketing.problem.InvalidValue;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option that names a table of names, as a picocli mixin. */
+public final class NamesOption extends CommandPart {
+    static final String NAME = "--names";
+
+    @Option(
+            names = NAME,
+            paramLabel = "FILE",
+            description = "A table of names in YAML or CSV, with the teams and what is normal for their keys (default:"
+                    + " the table that the console has saved for the server). See docs/names.md.")
+    private @Nullable Path file;
+
+    /** Reads the file, if the option was given. Throws a usage error if that fails. */
+    public Optional<FollowedNames> read() {
+        try {
+            return Optional.ofNullable(file).map(path -> new FollowedNames(new NamesFile(path), this::warn));
+        } catch (InvalidValue wrong) {
+            throw usageError(NAME + " " + file + ": " + wrong.getMessage());
+        }
+    }
+
+    /** Returns the table of the file, or else the saved one of this server. */
+    NameLookup orSavedOf(Target target) {
+        return read().<NameLookup>map(FollowedNames::table).orElseGet(() -> SavedNames.of(target, this::warn));
+    }
+}

@@ -1,0 +1,26 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * What the monitor knows at one moment. Instances are immutable.
+ *
+ * @param isObserving whether the history has been read, and the server's keys and events are arriving
+ * @param events the events since the history was read
+ * @param missedEvents those of that time which the server could not send
+ * @param areNamesValid whether {@code names} is the table that its file has now
+ */
+record MonitorReport(
+        ClockMapping at,
+        boolean isObserving,
+        Diagnosis diagnosis,
+        List<ReportedFinding> findings,
+        Collection<PatternCounters.Pattern> patterns,
+        long events,
+        long missedEvents,
+        NameLookup names,
+        boolean areNamesValid) {}

@@ -1,0 +1,203 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.testing.RunningCommand;
+import io.ticketing.app.cli.testing.TicketingProcess;
+import io.ticketing.app.operations.testing.Servers;
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.Listener;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.testing.FaultyProxy;
+import io.ticketing.testing.TestPorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the monitor against real servers. Leases must expire and refusals be retried, so these tests wait in real time. */
+@Tag("slow")
+class MonitorCommandTest {
+    private final HostPort clients = TestPorts.next();
+    private final HostPort observers = TestPorts.next();
+    private final HostPort metrics = TestPorts.next();
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private TicketingServer serve(String observerToken) {
+        ServerConfig plain = ServerConfig.sandbox();
+        return Servers.start(new ServerConfig(
+                List.of(new Listener(WireVersion.V0_3, clients)),
+                Optional.of(observers),
+                plain.limits(),
+                plain.clientToken(),
+                ObserverToken.of(observerToken),
+                plain.log(),
+                plain.tls(),
+                plain.metrics(),
+                plain.settings()));
+    }
+
+    private String[] monitor(String... options) {
+        return Stream.concat(
+                        Stream.of("monitor", "-s", "" + clients, "-o", "" + observers, "--metrics", "" + metrics),
+                        Stream.of(options))
+                .toArray(String[]::new);
+    }
+
+    private String page(String path) throws IOException {
+        try (InputStream body = URI.create("http://" + metrics + path)
+                .toURL()
+                .openConnection(Proxy.NO_PROXY)
+                .getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Returns the first page of metrics that has this line. */
+    private String awaitMetric(String line) {
+        return await().ignoreException(ConnectException.class)
+                .until(() -> page("/metrics"), text -> text.contains(line));
+    }
+
+    private void overrunALease() {
+        String token = new RunningCommand("acquire", "job:1", "--lease", "1", "-s", "" + clients)
+                .assertExitCode(0)
+                .out()
+                .strip();
+        new RunningCommand("acquire", "job:1", "--wait", "60", "-s", "" + clients).assertExitCode(0);
+        new RunningCommand("release", "job:1", token, "-s", "" + clients).assertExitCode(ExitCode.NOT_CURRENT.number());
+    }
+
+    private Path names() throws IOException {
+        return Files.writeString(folder.resolve("names.yaml"), "- {service: batch, prefix: 'job:', team: Night}");
+    }
+
+    @Test
+    void theFirstReportThatClaimsToSeeTheServerHasTheFindingsOfItsHistory() throws IOException {
+        try (TicketingServer _ = serve("")) {
+            overrunALease();
+
+            try (RunningCommand command = new RunningCommand(monitor("--names", "" + names(), "--link", "prod eu"))) {
+                assertThat(awaitMetric("ticketing_monitor_observing 1"))
+                        .containsPattern(
+                                "ticketing_finding\\{kind=\"lease-overrun\",severity=\"critical\",.*team=\"Night\"")
+                        .contains("link=\"ticketing://prod%20eu?key=job:1&at=");
+                assertThat(page("/findings")).startsWith("CRITICAL  Lease overrun");
+                assertThat(command.out()).hasLineCount(1).contains("CRITICAL began lease-overrun");
+            }
+        }
+    }
+
+    /** Returns what the monitor has logged once it observes. The proxy passes its connections to these ports in turn. */
+    private String errorsBehindProxy(HostPort... ports) throws IOException {
+        try (TicketingServer _ = serve("");
+                FaultyProxy proxy = FaultyProxy.onPort(TestPorts.next().port(), List.of(ports));
+                RunningCommand command = new RunningCommand(
+                        "monitor", "-s", "" + clients, "-o", "" + proxy.address(), "--metrics", "" + metrics)) {
+            awaitMetric("ticketing_monitor_observing 1");
+            return command.err();
+        }
+    }
+
+    @Test
+    void aHistoryThatBreaksOffIsReadAgain() throws IOException {
+        assertThat(errorsBehindProxy(observers, TestPorts.next(), observers, observers))
+                .containsOnlyOnce("history could not be read. Trying again.")
+                .doesNotContain("warning");
+    }
+
+    @Test
+    void aHistoryThatNeverArrivesDoesNotKeepTheMonitorBlind() throws IOException {
+        assertThat(errorsBehindProxy(observers, TestPorts.next()))
+                .contains("Trying again.", "warning: The server's history could not be read");
+    }
+
+    @Test
+    void diagnoseTakesTheSameNamesAndGivesTheLink() throws IOException {
+        try (TicketingServer _ = serve("")) {
+            overrunALease();
+
+            assertThat(new RunningCommand("diagnose", "-s", "" + clients, "-o", "" + observers, "--names", "" + names())
+                            .assertExitCode(ExitCode.ALARM.number())
+                            .out())
+                    .contains(
+                            "Whom to call: batch",
+                            "ticketing console 'ticketing://" + clients + "?observer=",
+                            "&key=job:1&at=");
+        }
+    }
+
+    @Test
+    void itOutlastsAWrongTokenARestartAndAChangedToken() throws IOException {
+        Path token = Files.writeString(folder.resolve("token"), "wrong");
+        try (RunningCommand command = new RunningCommand(monitor("--observer-token-file", "" + token))) {
+            try (TicketingServer _ = serve("first")) {
+                await().until(() -> command.err().contains("The observer token is wrong"));
+                assertThat(awaitMetric("kind=\"unreachable\"")).contains("ticketing_monitor_observing 0");
+                Files.writeString(token, "first");
+                awaitMetric("ticketing_monitor_observing 1");
+                assertThat(command.err()).doesNotContain("history");
+            }
+            awaitMetric("ticketing_monitor_observing 0");
+
+            Files.writeString(token, "second");
+            try (TicketingServer _ = serve("second")) {
+                awaitMetric("ticketing_monitor_observing 1");
+            }
+        }
+    }
+
+    @Test
+    void itNeedsNoHomeFolderAndEndsWithCode0AtSigterm() throws Exception {
+        ProcessBuilder builder = TicketingProcess.of(monitor())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile());
+        List.of("HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME").forEach(name -> builder.environment()
+                .put(name, folder.resolve("missing").toString()));
+        try (TicketingServer _ = serve("")) {
+            Process process = builder.start();
+            try {
+                awaitMetric("ticketing_monitor_observing 1");
+                process.toHandle().destroy();
+                assertThat(process.onExit()).succeedsWithin(RunningCommand.TIMEOUT);
+                assertThat(process.exitValue()).isZero();
+            } finally {
+                process.destroyForcibly();
+            }
+        }
+        assertThat(folder.resolve("missing")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--names, missing.yaml, missing.yaml",
+        "--link, ticketing://db7:5225?key=a, Remove key=",
+        "--link, ticketing://me@db7, --link:",
+        "--metrics, db7, has no port"
+    })
+    void aBadOptionIsRefusedAtTheStart(String option, String value, String message) {
+        assertThat(new RunningCommand("monitor", "-s", "" + clients, option, value)
+                        .assertExitCode(2)
+                        .err())
+                .contains(message);
+    }
+}

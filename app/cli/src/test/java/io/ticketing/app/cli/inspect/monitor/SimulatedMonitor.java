@@ -1,0 +1,98 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.cli.inspect.ConsoleLinks;
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.alarms.SavedThresholds;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.AlarmSettings;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A monitor of a single server in virtual time, to which a test gives the server's signals. */
+final class SimulatedMonitor {
+    private static final Target SERVER = Target.at(HostPort.DEFAULT);
+    private static final long WALL_MILLIS = 1_764_590_400_000L;
+
+    final StringWriter log = new StringWriter();
+    final MonitorPages pages;
+    NameLookup names = NameTable.EMPTY;
+    long nowNanos;
+
+    private final Store store = Store.onCallingThread(() -> nowNanos);
+    private final AnalysisRequest request =
+            new AnalysisRequest(InsightQuery.DEFAULT, SavedThresholds.of(SERVER, AlarmSettings.DEFAULT));
+    private final Analysis analysis = Analysis.withoutTimelines(request, SimulatedMonitor::wallMillisAt);
+    private final Reporter reporter;
+
+    SimulatedMonitor(long startNanos, boolean json) {
+        nowNanos = startNanos;
+        reporter = new Reporter(ConsoleLinks.of(SERVER), new FindingLog(new Printer(new PrintWriter(log), json)));
+        var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
+        store.dispatch(new Action.TargetChosen(SERVER, false));
+        pages = new MonitorPages(nextReport(Reporter.Sight.BLIND), ConsoleLinks.of(SERVER), () -> nowNanos);
+        receive(new Signal.Snapshot(List.of(), 0, nowNanos));
+    }
+
+    static long wallMillisAt(long nanos) {
+        return WALL_MILLIS + TimeUnit.NANOSECONDS.toMillis(nanos);
+    }
+
+    /** Gives the analysis a table of names, whose prefixes then group the keys. */
+    void declare(NameLookup table) {
+        request.query(query -> query.withDeclared(table.declared()));
+    }
+
+    void receive(Signal signal) {
+        store.dispatch(new Action.Observed(SERVER, signal));
+    }
+
+    /** Receives the new events of a script, and the keys that they have changed. */
+    void receive(EventScript script, List<ReportedKey> changed, List<Key> gone) {
+        nowNanos = script.now;
+        receive(new Signal.Events(script.take(), 0));
+        receive(new Signal.Delta(changed, gone, changed.size(), 0, nowNanos));
+    }
+
+    void report(Reporter.Sight sight) {
+        pages.show(nextReport(sight));
+    }
+
+    private MonitorReport nextReport(Reporter.Sight sight) {
+        ClockMapping now = new ClockMapping(nowNanos, wallMillisAt(nowNanos));
+        return reporter.report(analysis, analysis.diagnosisWithAlarms(nowNanos), sight, names, true, now);
+    }
+
+    /** Returns the samples of the metrics whose names begin with this text, as Prometheus gets them. */
+    List<String> samples(String start) {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        try {
+            OpenMetricsTextFormatWriter.builder().build().write(text, pages.metrics());
+        } catch (IOException inMemory) {
+            throw new UncheckedIOException(inMemory);
+        }
+        return text.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith(start))
+                .toList();
+    }
+}

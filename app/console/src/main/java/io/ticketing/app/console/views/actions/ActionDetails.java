@@ -1,0 +1,115 @@
+package io.ticketing.app.console.views.actions;
+
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.TypingGuard;
+import io.ticketing.app.console.kit.WrappingRow;
+import io.ticketing.app.console.views.actions.requests.FrameLine;
+import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.RequestEntry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+
+/**
+ * Shows everything about one request, because the table hides some columns and cuts others. A request of this window also
+ * has its bytes, and a button while it can be cancelled or released.
+ */
+final class ActionDetails extends BorderPane {
+    private final Texts texts = Texts.forPackageOf(ActionDetails.class);
+    private final ActionColumns columns;
+    private final RequestStatusFormatter formatter;
+    private final Label status = Labels.note("request-status", "strip-title");
+    private final Label clock = Labels.paragraph("", "hint");
+    private final WrappingRow facts = new WrappingRow("event-facts");
+    private final VBox bytes = Panes.column("request-bytes", 0);
+    private final Button cancel;
+    private final Button release;
+    private Optional<RequestEntry> request = Optional.empty();
+
+    ActionDetails(NameLookup names, Consumer<Intent> intents, Runnable close) {
+        this.columns = ActionColumns.complete(names);
+        this.formatter = new RequestStatusFormatter(names);
+        this.cancel = button(
+                "request-cancel", texts.text("cancel"), entry -> intents.accept(new Intent.CancelAcquire(entry.id())));
+        this.release = button(
+                "request-release",
+                texts.text("release"),
+                entry -> intents.accept(new Intent.Release(entry.key(), entry.fencingToken())));
+        setId("action-details");
+        getStyleClass().add("action-details");
+
+        Button hide = Buttons.icon("request-close", texts.text("close"), MaterialDesignC.CLOSE, close);
+        // The buttons come first, where a sentence that changes its length cannot move them.
+        HBox head = Panes.row(8, cancel, release, status, Panes.spacer(), hide);
+        head.getStyleClass().add("action-head");
+        setTop(head);
+        setCenter(Panes.scrolling(Panes.column("action-body", 4, clock, facts, bytes)));
+    }
+
+    private Button button(String id, String text, Consumer<RequestEntry> action) {
+        Button button = TypingGuard.protect(Buttons.of(id, text, () -> request.ifPresent(action)));
+        button.managedProperty().bind(button.visibleProperty());
+        return button;
+    }
+
+    void show(ActionRow row) {
+        request = row.request();
+        cancel.setVisible(request.filter(RequestEntry::isWaiting).isPresent());
+        release.setVisible(request.filter(RequestEntry::isHeld).isPresent());
+        status.setText(request.map(entry -> formatter.of(entry.status()))
+                .orElseGet(() -> columns.get("outcome").text(row, 0)));
+        facts.getChildren().clear();
+        columns.onScreen().stream()
+                .filter(column -> !column.id().equals("outcome"))
+                .forEach(column -> addFact(columns.title(column.id()), column.text(row, 0)));
+
+        request.filter(RequestEntry::isAcquire).ifPresent(this::addFacts);
+        bytes.getChildren().clear();
+        request.ifPresent(entry ->
+                entry.frames().forEach(frame -> bytes.getChildren().add(new FrameLine(frame, widthProperty()))));
+    }
+
+    private void addFacts(RequestEntry acquire) {
+        addFact(texts.text("fact.wait"), Formats.duration(Duration.ofSeconds(acquire.waitSeconds())));
+        addFact(texts.text("fact.lease"), Formats.duration(Duration.ofSeconds(acquire.leaseSeconds())));
+        addFact(texts.text("fact.owner"), Formats.unsigned(acquire.owner()));
+    }
+
+    private void addFact(String name, String value) {
+        if (!value.isEmpty()) {
+            facts.getChildren().add(new HBox(4, Labels.uncut(name, "fact-name"), Labels.paragraph(value)));
+        }
+    }
+
+    /** Updates the elapsed time and the remaining lease. */
+    void tick(long nowNanos) {
+        clock.setText(request.map(entry -> timeOf(entry, nowNanos)).orElse(""));
+    }
+
+    /** The lease is counted from the reply, so it ends later than the server's lease, which the key table shows. */
+    private String timeOf(RequestEntry entry, long nowNanos) {
+        if (entry.isRunning()) {
+            return texts.text("time.running", Formats.seconds(nowNanos - entry.startedNanos()));
+        }
+        if (entry.isHeld()) {
+            long leftNanos = entry.estimatedLeaseEndNanos() - nowNanos;
+            return leftNanos > 0 ? texts.text("time.left", Formats.seconds(leftNanos)) : texts.text("time.over");
+        }
+        // A request that the console has abandoned has no end.
+        return entry.endedNanos() == 0
+                ? ""
+                : texts.text("time.took", Formats.duration(entry.endedNanos() - entry.startedNanos()));
+    }
+}

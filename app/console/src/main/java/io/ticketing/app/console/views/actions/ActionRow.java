@@ -1,0 +1,100 @@
+package io.ticketing.app.console.views.actions;
+
+import io.ticketing.app.console.views.actions.audit.AuditRow;
+import io.ticketing.app.operations.action.audit.AuditLine;
+import io.ticketing.app.operations.action.audit.AuditOutcome;
+import io.ticketing.app.operations.action.audit.AuditTrail;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * One request, as this window and the audit file know it. At least one of them does. This record is immutable.
+ *
+ * @param id the request's id in the audit file, which it has even if it was never written there
+ * @param wallMillis when it was made, or 0 if the file has no valid time for it
+ * @param request the window's own entry, which is more current than the file and has the bytes
+ */
+public record ActionRow(String id, long wallMillis, Optional<RequestEntry> request, Optional<AuditRow> audit) {
+    /** The open requests come first, because they are the ones that can be cancelled or released. */
+    private static final Comparator<ActionRow> ORDER = Comparator.comparing(ActionRow::isOpen)
+            .thenComparingLong(ActionRow::wallMillis)
+            .reversed();
+
+    /** Returns one row for each request, with the open ones first and otherwise the newest first. */
+    static List<ActionRow> merge(
+            List<RequestEntry> requests, List<AuditRow> audit, Function<RequestEntry, String> ids, ClockMapping now) {
+        Map<String, RequestEntry> own = new LinkedHashMap<>();
+        requests.forEach(entry -> entry.singleRequests().forEach(one -> own.put(ids.apply(one), one)));
+        List<ActionRow> rows = new ArrayList<>();
+        for (AuditRow row : audit) {
+            String id = row.asked().id();
+            rows.add(new ActionRow(
+                    id, row.wallMillis().orElse(0), Optional.ofNullable(own.remove(id)), Optional.of(row)));
+        }
+        own.forEach((id, entry) -> rows.add(
+                new ActionRow(id, now.wallMillisAt(entry.startedNanos()), Optional.of(entry), Optional.empty())));
+        rows.sort(ORDER);
+        return rows;
+    }
+
+    /** Returns the row of a request that only the file knows. */
+    public static ActionRow of(AuditRow row) {
+        return new ActionRow(row.asked().id(), row.wallMillis().orElse(0), Optional.empty(), Optional.of(row));
+    }
+
+    boolean isOpen() {
+        return request.filter(RequestEntry::isOpen).isPresent();
+    }
+
+    /** Returns a field that only the audit file has, or an empty string if the request is not in the file. */
+    String written(Function<AuditLine, String> field) {
+        return audit.map(AuditRow::asked).map(field).orElse("");
+    }
+
+    String action() {
+        return request.map(AuditTrail::actionOf).orElseGet(() -> written(AuditLine::action));
+    }
+
+    String key() {
+        return request.map(entry -> entry.key().text()).orElseGet(() -> written(AuditLine::key));
+    }
+
+    /** Returns the key, or empty if the file has an invalid one. */
+    Optional<Key> validKey() {
+        return Optional.of(key()).filter(text -> Key.problemOf(text).isEmpty()).map(Key::of);
+    }
+
+    Stream<String> otherKeys() {
+        return audit.stream().flatMap(row -> row.asked().otherKeys().stream());
+    }
+
+    String reason() {
+        return request.map(RequestEntry::reason).orElseGet(() -> written(AuditLine::reason));
+    }
+
+    /** Returns the token that an acquire got or that a release carried, or an empty string if there is none. */
+    String token() {
+        return request.map(entry -> entry.fencingToken() == 0 ? "" : Formats.unsigned(entry.fencingToken()))
+                .or(() -> audit.map(row -> row.asked().tokenSeen().isEmpty()
+                        ? row.last().tokenAfter()
+                        : row.asked().tokenSeen()))
+                .orElse("");
+    }
+
+    /** Returns the outcome in the words that the audit file stores. */
+    String outcome() {
+        return request.map(entry -> AuditOutcome.of(entry.status()).label())
+                .or(() -> audit.map(AuditRow::outcome))
+                .orElse("");
+    }
+}

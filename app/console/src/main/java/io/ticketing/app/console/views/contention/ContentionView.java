@@ -1,0 +1,136 @@
+package io.ticketing.app.console.views.contention;
+
+import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.console.kit.Inputs;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Segments;
+import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.views.contention.accounts.AccountsViewModel;
+import io.ticketing.app.console.views.contention.accounts.ClientsTab;
+import io.ticketing.app.console.views.contention.accounts.PatternsTab;
+import io.ticketing.app.console.views.contention.blockers.BlockersTab;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+
+/** Shows who waits for whom and what has changed, in a tab each for blockers, patterns and clients. */
+public final class ContentionView extends BorderPane implements View {
+    private final Texts texts = Texts.forPackageOf(ContentionView.class);
+    private final ObjectProperty<Tab> tab = new SimpleObjectProperty<>(Tab.BLOCKERS);
+    private final Map<Tab, View> views = new EnumMap<>(Tab.class);
+    private final StackPane tabs = new StackPane();
+    private final Label leftOut = Labels.note("contention-left-out", "hint", "left-out");
+    private final InsightSource source;
+
+    private enum Tab {
+        BLOCKERS,
+        PATTERNS,
+        CLIENTS
+    }
+
+    /** Creates the view. The model holds the filter, the period and the chosen rows. */
+    public ContentionView(
+            AccountsViewModel model,
+            InsightSource source,
+            BlockersTab blockers,
+            PatternsTab patterns,
+            ClientsTab clients) {
+        this.source = source;
+        add(Tab.BLOCKERS, blockers);
+        add(Tab.PATTERNS, patterns);
+        add(Tab.CLIENTS, clients);
+        TextField filter = Inputs.filter("contention-filter", texts.text("filter"));
+        filter.textProperty().bindBidirectional(model.filterProperty());
+        // The hidden filter keeps its space, so that the choice of period stays in its place.
+        filter.visibleProperty().bind(tab.isNotEqualTo(Tab.BLOCKERS));
+        getStyleClass().add("contention-view");
+        tabs.setMinSize(0, 0);
+        setMinSize(0, 0);
+        setTop(new Toolbar(
+                Labels.of(texts.text("title"), "view-title"),
+                Segments.of("contention", one -> texts.text("tab." + one), tab),
+                filter,
+                Labels.uncut(texts.text("window.label"), "muted"),
+                Segments.of(
+                        "contention",
+                        window -> Formats.duration(Duration.ofSeconds(window.seconds())),
+                        model.windowProperty())));
+        setCenter(tabs);
+        setBottom(leftOut);
+    }
+
+    private <V extends Region & View> void add(Tab which, V content) {
+        views.put(which, content);
+        content.setMinSize(0, 0);
+        content.visibleProperty().bind(tab.isEqualTo(which));
+        content.managedProperty().bind(content.visibleProperty());
+        tabs.getChildren().add(content);
+    }
+
+    @Override
+    public void showPart(String formerId) {
+        tab.set(
+                switch (formerId) {
+                    case "patterns", "statistics" -> Tab.PATTERNS;
+                    case "clients" -> Tab.CLIENTS;
+                    default -> Tab.BLOCKERS;
+                });
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        views.values().forEach(view -> view.accept(frame));
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        shown().tick(nowNanos);
+        leftOut.setText(leftOutOf(source.newest()));
+    }
+
+    private View shown() {
+        return Objects.requireNonNull(views.get(tab.get()));
+    }
+
+    /** Returns a note on what is missing from the statistics, or an empty string if they are complete. */
+    private String leftOutOf(InsightSnapshot snapshot) {
+        InsightSnapshot.LeftOut left = snapshot.leftOut();
+        return Stream.of(
+                        Map.entry("missed", snapshot.missed()),
+                        Map.entry("leftout", left.subjects()),
+                        Map.entry("leftout.waits", left.waits()),
+                        Map.entry("leftout.holds", left.holds()))
+                .filter(part -> part.getValue() > 0)
+                .map(part -> texts.text(part.getKey(), Formats.count(part.getValue())))
+                .reduce((before, next) -> texts.text("both", before, next))
+                .orElse("");
+    }
+
+    /** Hidden tabs are not kept up to date, so each is refreshed just before it is exported. */
+    @Override
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
+        return Stream.concat(Stream.of(shown()), views.values().stream())
+                .distinct()
+                .flatMap(view -> view.exports(now).stream()
+                        .map(one -> one.after(() -> view.tick(now.get().nowNanos()))))
+                .toList();
+    }
+}

@@ -1,0 +1,133 @@
+package io.ticketing.app.console.views.contention.accounts;
+
+import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.account.ClientBalance;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.columns.AccountColumns;
+import io.ticketing.app.operations.columns.SearchTexts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+
+/**
+ * Holds the rows of patterns, clients and contended keys, with their period and their filter. Use this class only on the
+ * JavaFX thread.
+ */
+public final class AccountsViewModel {
+    final SortedRows<PatternSummary> patterns = new SortedRows<>(
+            AccountColumns.BY_PATTERN,
+            row -> new Subject.OfPattern(row.pattern()),
+            AccountColumns.BY_PATTERN.worstFirst());
+    final SortedRows<ClientBalance> clients = new SortedRows<>(
+            AccountColumns.BY_CLIENT, row -> new Subject.OfAddress(row.host()), AccountColumns.BY_CLIENT.worstFirst());
+
+    /** The contended keys of the pattern whose details are shown. */
+    final SortedRows<ContentionStatistics> keys;
+
+    private final InsightSource source;
+    private final Supplier<Diagnosis> diagnosis;
+    private final NameLookup lookup;
+    private final StringProperty filter = new SimpleStringProperty("");
+    private final ObjectProperty<TimeWindow> window = new SimpleObjectProperty<>(InsightQuery.DEFAULT.window());
+
+    /**
+     * Creates the model.
+     *
+     * @param diagnosis supplies the findings by which rows are marked
+     */
+    public AccountsViewModel(InsightSource source, Supplier<Diagnosis> diagnosis, NameLookup lookup) {
+        this.source = source;
+        this.diagnosis = diagnosis;
+        this.lookup = lookup;
+        this.keys = new SortedRows<>(
+                new ContentionColumns(lookup, window::get),
+                row -> new Subject.OfKey(row.key()),
+                ContentionColumns.WORST_FIRST);
+        window.addListener((_, _, next) -> source.query(query -> query.withWindow(next)));
+        filter.addListener((_, _, typed) -> applyFilter(typed.strip()));
+    }
+
+    /** Returns the text that the rows of patterns and clients must match. */
+    public StringProperty filterProperty() {
+        return filter;
+    }
+
+    /** Returns the period that all statistics of the view cover. */
+    public ObjectProperty<TimeWindow> windowProperty() {
+        return window;
+    }
+
+    NameLookup lookup() {
+        return lookup;
+    }
+
+    private void applyFilter(String typed) {
+        String wanted = typed.toLowerCase(Locale.ROOT);
+        Predicate<String> isFound = text -> KeyPattern.finds(wanted, text.toLowerCase(Locale.ROOT));
+        patterns.filter(row -> row.pattern().matches(typed)
+                || SearchTexts.ofPattern(row, lookup).anyMatch(isFound));
+        clients.filter(row -> SearchTexts.ofClient(row, lookup).anyMatch(isFound));
+    }
+
+    /** Chooses a pattern, whatever the filter was. */
+    public void reveal(Subject.OfPattern pattern) {
+        filter.set("");
+        patterns.reveal(pattern);
+    }
+
+    /** Chooses a client, whatever the filter was. */
+    public void reveal(Subject.OfAddress host) {
+        filter.set("");
+        clients.reveal(host);
+    }
+
+    /** Clears the filter and the chosen rows. */
+    public void clear() {
+        filter.set("");
+        patterns.choose(Optional.empty());
+        clients.choose(Optional.empty());
+    }
+
+    void updatePatterns(long paceNanos) {
+        answer().ifPresent(snapshot -> {
+            patterns.take(snapshot.patterns(), diagnosis.get(), paceNanos);
+            Optional<Subject> detailed = patterns.detailed();
+            keys.take(
+                    snapshot.rows().stream()
+                            .filter(row -> detailed.equals(Optional.of(new Subject.OfPattern(row.pattern()))))
+                            .toList(),
+                    diagnosis.get(),
+                    paceNanos);
+        });
+    }
+
+    void updateClients(long paceNanos) {
+        answer().ifPresent(snapshot -> clients.take(snapshot.clients(), diagnosis.get(), paceNanos));
+    }
+
+    /** Returns the contended keys of all patterns, for an export. */
+    List<ContentionStatistics> allKeys() {
+        return source.newest().rows().stream()
+                .sorted(ContentionColumns.WORST_FIRST)
+                .toList();
+    }
+
+    /** Returns the newest statistics if they cover the chosen period. */
+    private Optional<InsightSnapshot> answer() {
+        return Optional.of(source.newest()).filter(next -> next.query().window() == window.get());
+    }
+}

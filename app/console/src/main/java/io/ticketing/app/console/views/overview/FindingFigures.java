@@ -1,0 +1,130 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.kit.Figure;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Chooses and formats the figures of a card from the evidence of its finding. Any thread may use this class. */
+final class FindingFigures {
+    private static final int MAX_FIGURES = 6;
+
+    /** A figure differs from its usual value from this factor on, in either direction. */
+    private static final double UNUSUAL = 1.5;
+
+    private static final Texts texts = Texts.forPackageOf(FindingFigures.class);
+
+    private enum Unit {
+        COUNT,
+        TIME,
+        SHARE,
+        RATE;
+
+        String format(double value) {
+            return switch (this) {
+                case COUNT -> Formats.count(Math.round(value));
+                case TIME -> Formats.duration(Math.round(value * TimeUnit.SECONDS.toNanos(1)));
+                case SHARE -> Formats.share(value);
+                case RATE -> Formats.rate(value);
+            };
+        }
+    }
+
+    private enum When {
+        ALWAYS,
+        /** The evidence of other findings is that of their worst moment, at which a countdown means nothing any more. */
+        PRESENT,
+        /** A notice says that the waiting may be intended, as that of standbys is. Its time-outs are then no failures. */
+        HARMFUL;
+
+        boolean appliesTo(Finding finding) {
+            return switch (this) {
+                case ALWAYS -> true;
+                case PRESENT -> finding.isActive() && !finding.isPaused();
+                case HARMFUL -> finding.severity() != Severity.NOTICE;
+            };
+        }
+    }
+
+    /**
+     * A name in the evidence that becomes a figure, as a rule only if its value is above 0.
+     *
+     * @param comparisons the names of the values to compare it with
+     */
+    private record Row(String name, Unit unit, When when, List<String> comparisons) {}
+
+    /** What is wrong comes first, then what it costs, and then how it will go on. */
+    private static final List<Row> ROWS = List.of(
+            row("heldSeconds", Unit.TIME, When.ALWAYS, "usualHoldSeconds"),
+            row("holdSeconds", Unit.TIME, When.ALWAYS, "usualHoldSeconds", "othersHoldSeconds"),
+            row("waitSeconds", Unit.TIME, When.ALWAYS),
+            row("share", Unit.SHARE, When.ALWAYS),
+            row("failureShare", Unit.SHARE, When.ALWAYS),
+            row("requestsPerSecond", Unit.RATE, When.ALWAYS, "usualRequestsPerSecond"),
+            row("deadlocks", Unit.COUNT, When.ALWAYS),
+            row("lastedSeconds", Unit.TIME, When.ALWAYS),
+            row("withoutLeaderSeconds", Unit.TIME, When.ALWAYS),
+            row("awaySeconds", Unit.TIME, When.ALWAYS),
+            row("unseenSeconds", Unit.TIME, When.ALWAYS),
+            row("held", Unit.COUNT, When.ALWAYS),
+            row("levelsOffAt", Unit.COUNT, When.PRESENT),
+            row("secondsToLimit", Unit.TIME, When.PRESENT),
+            row("lateReleases", Unit.COUNT, When.ALWAYS),
+            row("overlaps", Unit.COUNT, When.ALWAYS),
+            row("longestHoldSeconds", Unit.TIME, When.ALWAYS),
+            row("expiries", Unit.COUNT, When.ALWAYS),
+            row("leaseSeconds", Unit.TIME, When.ALWAYS),
+            row("tries", Unit.COUNT, When.ALWAYS),
+            row("grantsToOthers", Unit.COUNT, When.ALWAYS),
+            row("used", Unit.COUNT, When.ALWAYS),
+            row("limit", Unit.COUNT, When.ALWAYS),
+            row("refused", Unit.COUNT, When.ALWAYS),
+            row("forgottenLocks", Unit.COUNT, When.ALWAYS),
+            row("grantedAgain", Unit.COUNT, When.ALWAYS),
+            row("unknownTokens", Unit.COUNT, When.ALWAYS),
+            row("waiting", Unit.COUNT, When.PRESENT),
+            row("latestWaitedSeconds", Unit.TIME, When.HARMFUL),
+            row("latestFailures", Unit.COUNT, When.HARMFUL),
+            row("leaseLeftSeconds", Unit.TIME, When.PRESENT),
+            row("latestRefusedTries", Unit.COUNT, When.HARMFUL),
+            row("occurrences", Unit.COUNT, When.ALWAYS));
+
+    private FindingFigures() {}
+
+    private static Row row(String name, Unit unit, When when, String... comparisons) {
+        return new Row(name, unit, when, List.of(comparisons));
+    }
+
+    static List<Figure> of(Finding finding) {
+        return ROWS.stream()
+                .filter(row -> row.when().appliesTo(finding) && isWorthShowing(finding, row))
+                .limit(MAX_FIGURES)
+                .map(row -> new Figure(
+                        texts.text("figure." + row.name()),
+                        row.unit().format(value(finding, row.name())),
+                        comparison(finding, row)))
+                .toList();
+    }
+
+    /** A queue whose requests time out is empty between their attempts, and the other figures must not jump then. */
+    private static boolean isWorthShowing(Finding finding, Row row) {
+        return value(finding, row.name()) > 0 || (row.name().equals("waiting") && value(finding, "latestFailures") > 0);
+    }
+
+    private static String comparison(Finding finding, Row row) {
+        double own = value(finding, row.name());
+        return row.comparisons().stream()
+                .filter(name -> value(finding, name) > 0)
+                .filter(name -> own >= UNUSUAL * value(finding, name) || value(finding, name) >= UNUSUAL * own)
+                .map(name -> texts.text("compared." + name, row.unit().format(value(finding, name))))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static double value(Finding finding, String name) {
+        return finding.evidence().getOrDefault(name, 0).doubleValue();
+    }
+}

@@ -1,0 +1,84 @@
+package io.ticketing.app.console.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.console.views.keys.ColumnPreferences;
+import io.ticketing.app.operations.settings.Layout.Column;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.SettingsFile;
+import io.ticketing.app.operations.settings.SettingsStore;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests which of the seldom needed columns are shown with the settings of an earlier release. */
+class SavedColumnsTest {
+    private static final List<String> SELDOM = List.of("OWNER", "CONNECTION", "LEASE", "CHANGED");
+
+    @TempDir
+    Path folder;
+
+    private SettingsStore settings;
+    private ServerLayouts layouts;
+    private SavedColumns columns;
+
+    @BeforeEach
+    void saveAllColumnsAsEarlierReleasesDid() {
+        settings = new SettingsStore(new SettingsFile(folder.resolve("s.json")), Settings.DEFAULT, _ -> {});
+        layouts = new ServerLayouts(settings);
+        columns = new SavedColumns(layouts);
+        layouts.change(layout -> layout.withColumn("KEY", new Column(true, 190))
+                .withColumn("OWNER", new Column(true, 76))
+                .withColumn("CONNECTION", new Column(true, 56.000000000000014))
+                .withColumn("LEASE", new Column(true, 60))
+                .withColumn("CHANGED", new Column(true, 92)));
+    }
+
+    @AfterEach
+    void close() {
+        settings.close();
+    }
+
+    @Test
+    void whoeverNeverChoseGetsTheDefaultAndKeepsItWhenDraggingAnotherColumn() {
+        assertThat(shown()).isEmpty();
+
+        columns.setWidth("KEY", 300);
+
+        assertThat(shown()).isEmpty();
+        assertThat(columns.of("KEY")).isEqualTo(new Column(true, 300));
+    }
+
+    @Test
+    void whoeverHidAColumnKeepsTheOthers() {
+        layouts.change(layout -> layout.withColumn("CONNECTION", new Column(false, 56)));
+
+        assertThat(shown()).containsExactly("OWNER", "LEASE", "CHANGED");
+    }
+
+    @Test
+    void aColumnThatWasDraggedStaysAlsoWhenItsWidthIsReset() {
+        layouts.change(layout -> layout.withColumn("OWNER", new Column(true, 160)));
+        assertThat(shown()).containsExactly("OWNER");
+
+        columns.setWidth("OWNER", ColumnPreferences.AUTOMATIC);
+
+        assertThat(shown()).containsExactly("OWNER");
+    }
+
+    @Test
+    void theColumnsCanBeChosenOneByOneUntilAllAreShown() {
+        for (int index = 0; index < SELDOM.size(); index++) {
+            columns.setVisible(SELDOM.get(index), true);
+
+            assertThat(shown()).isEqualTo(SELDOM.subList(0, index + 1));
+        }
+    }
+
+    private List<String> shown() {
+        return SELDOM.stream().filter(id -> columns.of(id).visible()).toList();
+    }
+}

@@ -1,0 +1,230 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.ledger.Meter;
+import io.ticketing.app.operations.analysis.ledger.Tally;
+import io.ticketing.app.operations.analysis.locks.InsightLimits;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals;
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The one place that counts and blames. It books what each request experienced, and charges each second of waiting and
+ * each failure to the hold that stood in the way. It can be cut by server, host, pattern and key.
+ *
+ * <p>Times are from the local monotonic clock. Use this class only on the thread that feeds the tracker.
+ */
+public final class Account {
+    private final LockTracker tracker;
+    private final Books books;
+    private final Obstacles obstacles;
+    private final Blame blame;
+    private final Bookkeeper bookkeeper;
+    private final ConnectionRefusals refusalCounters = new ConnectionRefusals();
+
+    /** Refusals can be reported long afterwards, which would distort the calm time of the server's ledger. */
+    private final Ledger refusals;
+
+    private List<ConnectionRefusals.Increment> newRefusals = List.of();
+    private List<Cut> harmed = List.of();
+    private int regroupings;
+
+    /** Opens an empty account, and subscribes it to the tracker's waits and holds. */
+    public Account(LockTracker tracker, InsightLimits limits) {
+        this.tracker = tracker;
+        this.books = new Books(tracker, limits);
+        this.obstacles = new Obstacles(tracker, books.patterns, limits);
+        this.blame = new Blame(tracker, books, obstacles);
+        this.refusals = new Ledger(tracker.coverage());
+        tracker.listen(books.patterns);
+        tracker.listen(obstacles);
+        this.bookkeeper = tracker.listen(new Bookkeeper(tracker, books, obstacles, blame));
+    }
+
+    /** Books the waits that are still running, as far as the server has been observed. */
+    public void bookUntil(long nowNanos) {
+        books.patterns.update(nowNanos);
+        if (regroupings != books.patterns.regroupings()) {
+            regroupings = books.patterns.regroupings();
+            obstacles.all().forEach(ChargedHold::reclassify);
+            books.keys.reclassify();
+        }
+        bookkeeper.bookRunningWaits(nowNanos);
+    }
+
+    /** Books the connections that the nodes have refused since the last call. */
+    public void bookRefusedConnections(Nodes nodes) {
+        newRefusals = refusalCounters.read(nodes);
+        for (ConnectionRefusals.Increment more : newRefusals) {
+            books.hosts.of(more.host()).add(Item.REFUSED_CONNECTIONS, more.count(), more.toNanos());
+            refusals.add(Item.REFUSED_CONNECTIONS, more.count(), more.toNanos());
+        }
+    }
+
+    /** Decides who is being harmed. Call this about once a second, while the keys and the events are up to date. */
+    public void judge(long nowNanos) {
+        obstacles.forgetEnded(nowNanos);
+        Map<Cut, List<HoldRecord>> running = new HashMap<>();
+        for (ChargedHold hold : obstacles.all()) {
+            hold.informUsage(obstacles.isStuck(hold, nowNanos), nowNanos);
+            hold.forEachVictim(LockSpan.SpanOutcome.LASTS, nowNanos, (victim, record) -> running.computeIfAbsent(
+                            victim, _ -> new ArrayList<>())
+                    .add(record));
+        }
+        keepOutOfTheUsual(nowNanos);
+        Stream.concat(patterns().all().stream(), keys().all().stream())
+                .forEach(cut -> cut.setRunning(running.getOrDefault(cut, List.of())));
+        Map<PatternAccount, List<KeyAccount>> suspects =
+                books.keys.chooseJudged(nowNanos).stream().collect(Collectors.groupingBy(KeyAccount::patternAccount));
+        List<Cut> found = new ArrayList<>();
+        for (PatternAccount pattern : patterns().all()) {
+            List<KeyAccount> keys = suspects.getOrDefault(pattern, List.of());
+            pattern.judge(nowNanos);
+            keys.forEach(key -> key.judge(nowNanos));
+            found.addAll(narrowest(pattern, keys, nowNanos));
+            pattern.trafficChange().ifPresent(change -> books.markIncident(pattern, change.sinceNanos(), nowNanos));
+        }
+        harmed = List.copyOf(found);
+        harmed.forEach(cut -> cut.harm().filter(Harm::isIncident).ifPresent(harm -> {
+            books.markIncident(cut, harm.sinceNanos(), nowNanos);
+            books.markIncident(cut.sourceOf(cut.chargesSince(harm.sinceNanos())), harm.sinceNanos(), nowNanos);
+        }));
+    }
+
+    /** An overdue hold that may be a leader's says nothing about the other work of the same hosts. */
+    private void keepOutOfTheUsual(long nowNanos) {
+        Map<PatternAccount, Long> unusualSince = new HashMap<>();
+        for (ChargedHold hold : obstacles.all()) {
+            if (hold.demand().lastNanos() <= nowNanos - Ledger.SLOT_NANOS || !hold.isOverdueAt(nowNanos)) {
+                continue;
+            }
+            if (hold.profile().isHoldKnown() && !hold.isUsualAt(nowNanos)) {
+                unusualSince.merge(hold.pattern(), hold.demand().firstNanos(), Math::min);
+            } else if (!hold.isHarmless()) {
+                hold.pattern().ledger().markIncident(hold.demand().firstNanos(), nowNanos);
+            }
+        }
+        unusualSince.forEach((pattern, sinceNanos) -> books.markIncident(pattern, sinceNanos, nowNanos));
+    }
+
+    /** Harm belongs to a key if that key has most of it, or if it vanishes among the pattern's other keys. */
+    private static List<Cut> narrowest(PatternAccount pattern, List<KeyAccount> judged, long nowNanos) {
+        List<Cut> keys = judged.stream()
+                .filter(key -> key.harm().isPresent())
+                .map(Cut.class::cast)
+                .toList();
+        Optional<Harm> ofPattern = pattern.harm();
+        if (ofPattern.isEmpty()) {
+            return keys;
+        }
+        long sinceNanos = pattern.periodsOf(ofPattern.get()).getFirst();
+        double mostNanos =
+                Charges.MOST * pattern.ledger().since(sinceNanos, nowNanos).lostNanos();
+        return keys.stream()
+                .filter(key ->
+                        key.harm().orElseThrow().isLarge() || !ofPattern.get().isLarge())
+                .filter(key -> key.ledger().since(sinceNanos, nowNanos).lostNanos() >= mostNanos)
+                .findFirst()
+                .map(List::of)
+                .orElseGet(() -> ofPattern.get().isLarge()
+                        ? List.of(pattern)
+                        : Stream.concat(Stream.of(pattern), keys.stream()).toList());
+    }
+
+    /** Returns the patterns and keys that were being harmed when they were last judged. A pattern precedes its keys. */
+    public List<Cut> harmed() {
+        return harmed;
+    }
+
+    public Ledger server() {
+        return books.server;
+    }
+
+    /** Returns how many keys had a holder in the last hour. */
+    public Series heldKeys(long nowNanos) {
+        return books.patterns.heldInAll(nowNanos);
+    }
+
+    /** Returns a meter of the whole server. A new one counts only what happens from {@code sinceNanos} on. */
+    public Meter meter(long windowNanos, long sinceNanos) {
+        return books.meter(windowNanos, sinceNanos);
+    }
+
+    public HostAccounts hosts() {
+        return books.hosts;
+    }
+
+    public PatternAccounts patterns() {
+        return books.patterns;
+    }
+
+    public KeyAccounts keys() {
+        return books.keys;
+    }
+
+    /** Returns the ledger of the refused connections. */
+    public Ledger refusals() {
+        return refusals;
+    }
+
+    /** Returns the refused connections that were booked last. */
+    public List<ConnectionRefusals.Increment> newRefusals() {
+        return newRefusals;
+    }
+
+    /** Returns the running holds that have stood in the way of a request in the last ten minutes. */
+    public List<ChargedHold> chargedHolds() {
+        return obstacles.all();
+    }
+
+    /** Returns the narrowest cut that is kept for a key: its own account, or else that of its pattern. */
+    public Cut cutOf(Key key) {
+        return keys().of(key).<Cut>map(own -> own).orElseGet(() -> patterns().of(key));
+    }
+
+    public Optional<ChargedHold> chargedHoldOf(Key key) {
+        return obstacles.knownAt(key);
+    }
+
+    /** Returns whether waiting for a key, even in vain, is normal for its use. */
+    public boolean isWaitingNormal(Key key) {
+        return obstacles.isWaitingNormal(key);
+    }
+
+    /** Returns who waits for whom at this moment, or did when the server last answered. */
+    public WaitTree waitTree(long nowNanos) {
+        return new WaitTree(tracker, obstacles, tracker.coverage().toNanos(nowNanos));
+    }
+
+    public ServiceLevel serviceLevel(long nowNanos) {
+        long fromNanos = TimeWindow.FIVE_MINUTES.beginNanos(nowNanos);
+        Tally all = server().since(fromNanos, nowNanos);
+        return new ServiceLevel(
+                all.get(Item.OBSERVED_NANOS),
+                all.get(Item.GRANTS),
+                all.failures(),
+                all.get(Item.REFUSED_TRIES),
+                all.get(Item.STANDBY_GRANTS),
+                server().waits().in(TimeWindow.FIVE_MINUTES, nowNanos).p99Nanos(),
+                refusals.since(fromNanos, nowNanos).get(Item.REFUSED_CONNECTIONS),
+                bookkeeper.blockedRequests());
+    }
+
+    /** Returns the longest wait, in seconds, for each slot of the last hour. Waits that are normal do not count. */
+    public Series longestWaits(long nowNanos) {
+        return bookkeeper.longestWaits(nowNanos);
+    }
+}

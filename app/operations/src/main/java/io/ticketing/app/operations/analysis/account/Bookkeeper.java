@@ -1,0 +1,335 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.HarmDetector;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.Hold;
+import io.ticketing.app.operations.analysis.locks.LateRelease;
+import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.locks.WaiterGroup;
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.usage.PatternUsage;
+import io.ticketing.app.operations.analysis.usage.Usage;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Books each request, wait and hold. A running wait is booked up to the present. If the event that ended it was already
+ * on its way, the excess is taken back. Times are from the local monotonic clock. This class is not thread-safe.
+ */
+final class Bookkeeper implements LockListener {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** A hold that uses at least this share of its lease is too close to expiring. */
+    private static final double TIGHT_SHARE = 0.8;
+
+    /** At the end of a hold, this many of its waiters are booked one by one. The others are booked each second. */
+    private static final int MAX_SETTLED_WAITS = 32;
+
+    private static final int MAX_SHORTENED = 10_000;
+
+    private final LockTracker tracker;
+    private final Books books;
+    private final Obstacles obstacles;
+    private final Blame blame;
+
+    /** The instant up to which each running wait has been booked, by the sequence number of its event. */
+    private final Map<Long, Long> bookedNanos = new HashMap<>();
+
+    private long firstBookedNanos = Long.MAX_VALUE;
+    private long unseenBookedNanos = Long.MIN_VALUE;
+    private long blockedRequests;
+
+    /** The instant up to which the ages of the running waits have been booked. */
+    private long agedNanos = Long.MIN_VALUE;
+
+    private boolean owesAges;
+
+    /** The request to which the holder of the last release has handed its own key. */
+    private @Nullable Wait renewal;
+
+    private long renewedLeaseNanos;
+
+    /** A holder that trades its lease for a shorter one means to keep the key until then, so that lease is never tight. */
+    private final Set<Long> shortened = Collections.newSetFromMap(new BoundedMap<>(MAX_SHORTENED, false));
+
+    Bookkeeper(LockTracker tracker, Books books, Obstacles obstacles, Blame blame) {
+        this.tracker = tracker;
+        this.books = books;
+        this.obstacles = obstacles;
+        this.blame = blame;
+    }
+
+    @Override
+    public void queued(Wait wait) {
+        ReportedEvent request = wait.queued();
+        blame.waitBegan(wait);
+        noteQueues(request.keys(), request.atNanos());
+    }
+
+    private void noteQueues(List<Key> keys, long atNanos) {
+        keys.forEach(
+                key -> books.keys.open(key).noteQueue(obstacles.queueOf(key).size(), atNanos));
+    }
+
+    @Override
+    public void refused(ReportedEvent event, Client client) {
+        turnAway(event, client, event.kind() == ObservedEvent.Kind.BUSY ? Item.BUSY : Item.REFUSED_TRIES);
+    }
+
+    private void turnAway(ReportedEvent answer, Client client, Item outcome) {
+        long atNanos = answer.atNanos();
+        Books.Entry entry = books.ofContended(answer.keys(), client);
+        books.hosts.noteRequest(answer.address(), client, atNanos);
+        answer.keys().forEach(key -> books.keys.open(key).contenders().failed(client, answer));
+        entry.count(blame.turnedAway(answer, client, outcome, entry), atNanos);
+    }
+
+    @Override
+    public void waitEnded(EndedSpan wait) {
+        LockSpan span = wait.span();
+        long atNanos = span.toNanos();
+        Long booked = span.beginSeen() ? bookedNanos.remove(span.sequence()) : null;
+        // A wait without a known start has been booked from its key's count, or under an end that was only guessed.
+        boolean wasBookedOtherwise = !span.beginSeen() && atNanos > firstBookedNanos;
+        long fromNanos = booked != null
+                ? booked
+                : wasBookedOtherwise
+                        ? Math.clamp(unseenFromNanos(atNanos), span.fromNanos(), atNanos)
+                        : span.fromNanos();
+        Books.Entry entry = books.ofContended(span.keys(), wait.client());
+        boolean isNormal = obstacles.isWaitingNormal(obstacles.keyInTheWayOf(span.keys()));
+        bookWaiting(entry, isNormal, 1, fromNanos, atNanos);
+        blame.chargeSingly(span.keys(), entry, fromNanos, atNanos);
+        blame.waitEnded(wait);
+        noteQueues(span.keys(), atNanos);
+        if (!isNormal) {
+            books.server.spreadAge(atNanos - wait.lastedNanos(), span.fromNanos(), atNanos);
+            if (atNanos - span.fromNanos() >= HarmDetector.DELAY_NANOS) {
+                entry.count(Item.DELAYS, atNanos);
+            }
+        }
+        if (wait.end() != null) {
+            bookOutcome(wait, wait.end(), entry, isNormal);
+        }
+    }
+
+    private void bookOutcome(EndedSpan wait, ReportedEvent end, Books.Entry entry, boolean isNormal) {
+        entry.count(Item.WAITS, end.atNanos());
+        if (!isNormal) {
+            entry.sample(Ledger::waits, wait.lastedNanos(), end.atNanos());
+        }
+        if (wait.span().outcome() == LockSpan.SpanOutcome.TIMED_OUT) {
+            turnAway(end, wait.client(), Item.TIMEOUTS);
+        } else if (wait.span().outcome() == LockSpan.SpanOutcome.GRANTED) {
+            entry.count(Item.HANDOVERS, end.atNanos());
+            entry.add(Item.STANDBY_GRANTS, isNormal ? 1 : 0, end.atNanos());
+        }
+    }
+
+    private void bookWaiting(Books.Entry entry, boolean isNormal, int requests, long fromNanos, long toNanos) {
+        double blamed = isNormal ? 0 : requests * tracker.coverage().servedShare(fromNanos, toNanos);
+        entry.spread(Item.WAITED_NANOS, blamed, fromNanos, toNanos);
+        entry.spread(Item.EXCUSED_NANOS, requests - blamed, fromNanos, toNanos);
+        entry.weigh(Math.round(blamed * (toNanos - fromNanos)));
+    }
+
+    /** Books all running waits, up to this instant or to the last contact with the server. */
+    void bookRunningWaits(long nowNanos) {
+        long untilNanos = tracker.coverage().toNanos(nowNanos);
+        // The age of a wait cannot be taken back, so it is booked only while the wait is known to go on.
+        boolean isCurrent = tracker.isCurrent(nowNanos);
+        blockedRequests = 0;
+        obstacles.indexWaits();
+        for (Wait wait : tracker.queues().all()) {
+            books.hosts.noteRequest(wait.address(), wait.client(), untilNanos);
+            long fromNanos = Math.max(wait.queuedNanos(), Math.min(agedNanos, bookRunning(wait, untilNanos)));
+            if (isCurrent) {
+                noteAge(obstacles.keyInTheWayOf(wait.queued().keys()), 1, wait.sinceNanos(), fromNanos, untilNanos);
+            }
+        }
+        agedNanos = isCurrent ? untilNanos : agedNanos;
+        owesAges = !isCurrent
+                && agedNanos != Long.MIN_VALUE
+                && !tracker.queues().all().isEmpty();
+        tracker.keys().contended().values().forEach(state -> bookUnseenWaits(state, untilNanos));
+        books.keys.all().forEach(key -> key.noteQueue(obstacles.waitersFor(key.key()), untilNanos));
+        unseenBookedNanos = untilNanos;
+        firstBookedNanos = tracker.keys().isRead() ? Math.min(firstBookedNanos, untilNanos) : firstBookedNanos;
+        obstacles.all().forEach(hold -> blame.settle(hold, untilNanos));
+        books.hosts.countConnections(untilNanos);
+    }
+
+    /** Returns the instant from which it has booked. */
+    private long bookRunning(Wait wait, long untilNanos) {
+        List<Key> keys = wait.queued().keys();
+        long fromNanos = bookedNanos.getOrDefault(wait.sequence(), wait.queuedNanos());
+        long toNanos = Math.max(untilNanos, wait.queuedNanos());
+        bookedNanos.put(wait.sequence(), toNanos);
+        Books.Entry entry = books.ofWaiting(keys, wait.client());
+        bookWaiting(entry, obstacles.isWaitingNormal(obstacles.keyInTheWayOf(keys)), 1, fromNanos, toNanos);
+        blame.chargeSingly(keys, entry, fromNanos, toNanos);
+        return fromNanos;
+    }
+
+    private void noteAge(Key key, int requests, long sinceNanos, long fromNanos, long untilNanos) {
+        if (!obstacles.isWaitingNormal(key)) {
+            books.server.spreadAge(sinceNanos, fromNanos, untilNanos);
+            blockedRequests += untilNanos - sinceNanos >= SECOND ? requests : 0;
+        }
+    }
+
+    /** Some requests were queued before the observation began, while events were missed, or beyond the size limit. */
+    private void bookUnseenWaits(ReportedKey state, long untilNanos) {
+        Key key = state.key();
+        long blindUntilNanos = tracker.coverage().unbrokenSinceNanos(untilNanos);
+        blame.noteWanted(state, untilNanos);
+        for (WaiterGroup group : tracker.openWaits().unseen(key, untilNanos)) {
+            // The events of a newer group are on their way, or the key's state still has a wait that has ended.
+            if (group.sinceNanos() <= blindUntilNanos || tracker.queues().isFull()) {
+                long fromNanos = Math.min(unseenFromNanos(untilNanos), untilNanos);
+                Books.Entry entry = books.ofWaiting(List.of(key), null);
+                bookWaiting(entry, obstacles.isWaitingNormal(key), group.count(), fromNanos, untilNanos);
+                blame.chargeUnseen(group, entry, fromNanos, untilNanos);
+                noteAge(key, group.count(), group.sinceNanos(), fromNanos, untilNanos);
+            }
+        }
+    }
+
+    /** The waits from before the last gap have been booked up to it, or their events are still to arrive. */
+    private long unseenFromNanos(long nowNanos) {
+        return Math.max(unseenBookedNanos, tracker.coverage().unbrokenSinceNanos(nowNanos));
+    }
+
+    /** Returns the longest wait in each slot of the last hour. It is unknown while late events may still end a wait. */
+    Series longestWaits(long nowNanos) {
+        Series booked = books.server.longest(Item.LONGEST_WAIT_NANOS, TimeWindow.HOUR, nowNanos);
+        return booked.map((slot, seconds) -> owesAges && booked.nanosAt(slot) >= agedNanos ? Double.NaN : seconds);
+    }
+
+    /** Returns the requests that had waited for at least a second at the last booking, without standbys. */
+    long blockedRequests() {
+        return blockedRequests;
+    }
+
+    @Override
+    public void granted(Hold hold) {
+        ReportedEvent grant = hold.grant();
+        long atNanos = grant.atNanos();
+        boolean isRenewal = renewal != null && renewal.owner() == grant.owner() && grant.cause() == MatrixRow.R1;
+        if (isRenewal && grant.leaseSeconds() * SECOND < renewedLeaseNanos) {
+            shortened.add(grant.fencingToken());
+        }
+        renewal = null;
+        Books.Entry entry = books.of(grant.keys(), hold.client());
+        books.hosts.noteRequest(grant.address(), hold.client(), atNanos);
+        entry.count(Item.GRANTS, atNanos);
+        bookLease(entry, grant.leaseSeconds() * SECOND, atNanos);
+        if (grant.row() != MatrixRow.A4) {
+            entry.sample(Ledger::waits, 0, atNanos);
+        }
+        for (Key key : grant.keys()) {
+            if (!isRenewal) {
+                books.patterns
+                        .of(key)
+                        .usage()
+                        .withLease(grant.leaseSeconds() * SECOND)
+                        .granted(key, !hold.wasTried(), atNanos);
+            }
+            books.keys.of(key).ifPresent(account -> account.contenders().granted(hold, isRenewal));
+            blame.granted(key, atNanos);
+        }
+    }
+
+    private static void bookLease(Books.Entry entry, long leaseNanos, long atNanos) {
+        entry.add(Item.SHORTEST_LEASE_NANOS, leaseNanos, atNanos);
+        entry.add(Item.LONGEST_LEASE_NANOS, leaseNanos, atNanos);
+    }
+
+    @Override
+    public void holdEnded(EndedSpan hold) {
+        LockSpan span = hold.span();
+        long atNanos = span.toNanos();
+        boolean showsWork = tracker.showsWork(hold);
+        boolean wasShortened = shortened.remove(span.fencingToken());
+        if (showsWork) {
+            bookRelease(span.keys(), hold.client(), hold.lastedNanos(), hold.leaseNanos(), atNanos);
+            if (!wasShortened && hold.leaseNanos() > 0 && hold.lastedNanos() >= TIGHT_SHARE * hold.leaseNanos()) {
+                books.of(span.keys(), hold.client()).count(Item.TIGHT_RELEASES, atNanos);
+                books.patterns.of(span.keys().getFirst()).noteTightHold(atNanos);
+            }
+        } else if (span.outcome() == LockSpan.SpanOutcome.EXPIRED) {
+            bookExpiry(hold);
+        }
+        renewal = obstacles.renewalOf(hold).orElse(null);
+        renewedLeaseNanos = hold.leaseNanos();
+        // The length of a hold that an outage, a lost connection or another key has prolonged says nothing about its
+        // holder.
+        boolean isTelling = span.outcome() == LockSpan.SpanOutcome.RELEASED
+                ? showsWork && !obstacles.wasSpentWaiting(hold)
+                : !tracker.coverage().hasOutage(span.fromNanos(), atNanos);
+        for (Key key : span.keys()) {
+            if (obstacles.isWantedInASet(key)) {
+                obstacles.queueOf(key).stream().limit(MAX_SETTLED_WAITS).forEach(wait -> bookRunning(wait, atNanos));
+            }
+            blame.holdEnded(key, hold, isTelling ? span.outcome() : LockSpan.SpanOutcome.NOT_SEEN, renewal);
+        }
+    }
+
+    private void bookRelease(List<Key> keys, Client client, long heldNanos, long leaseNanos, long atNanos) {
+        Books.Entry entry = books.of(keys, client);
+        entry.count(Item.RELEASES, atNanos);
+        entry.add(Item.HELD_NANOS, heldNanos, atNanos);
+        entry.add(Item.LONGEST_HOLD_NANOS, heldNanos, atNanos);
+        entry.sample(Ledger::holds, heldNanos, atNanos);
+        bookLease(entry, leaseNanos, atNanos);
+    }
+
+    private void bookExpiry(EndedSpan hold) {
+        List<Key> keys = hold.span().keys();
+        long atNanos = hold.span().toNanos();
+        PatternUsage usage = books.patterns.of(keys.getFirst()).usage();
+        // An expiry does not name its lease, and the server may report it some seconds late.
+        Usage ofLease =
+                hold.leaseNanos() > 0 ? usage.withLease(hold.leaseNanos()) : usage.withLeaseUpTo(hold.lastedNanos());
+        boolean isIntended = ofLease.isMeantToExpire(books.patterns.declared().of(keys.getFirst()));
+        Books.Entry entry = isIntended ? books.of(keys, hold.client()) : books.ofContended(keys, hold.client());
+        entry.count(Item.EXPIRIES, atNanos);
+        entry.add(Item.INTENDED_EXPIRIES, isIntended ? 1 : 0, atNanos);
+        bookLease(entry, hold.leaseNanos(), atNanos);
+    }
+
+    @Override
+    public void releasedLate(LateRelease release) {
+        List<Key> keys = List.of(release.key());
+        long atNanos = release.releasedNanos();
+        Books.Entry entry = books.of(keys, release.client());
+        entry.count(Item.LATE_RELEASES, atNanos);
+        entry.add(Item.OVERLAPS, release.wasTakenOver() ? 1 : 0, atNanos);
+        entry.add(Item.LONGEST_OVERRUN_NANOS, release.workedNanos() - release.leaseNanos(), atNanos);
+        if (release.wasRefused()) {
+
+            bookRelease(keys, release.client(), release.workedNanos(), release.leaseNanos(), atNanos);
+            books.patterns
+                    .of(release.key())
+                    .usage()
+                    .released(release.key(), release.leaseNanos(), release.workedNanos(), false, atNanos);
+        }
+    }
+}

@@ -1,0 +1,322 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.Gap;
+import io.ticketing.app.operations.analysis.usage.HoldTimes;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.app.operations.analysis.usage.Usage;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/**
+ * A running hold of one key that has stood in the way of another request. Times are from the local monotonic clock.
+ * This class is not thread-safe.
+ */
+public final class ChargedHold {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long MIN_LEADER_LEASE_NANOS = 15 * SECOND;
+    private static final long ALWAYS_A_TERM_NANOS = TimeUnit.MINUTES.toNanos(15);
+
+    /** A hold is overdue once it has lasted this long, and this many times as long as nine of ten holds do. */
+    private static final long MIN_HANG_NANOS = 10 * SECOND;
+
+    private static final int HANG_FACTOR = 3;
+
+    /** The time that a client and the network add to even the shortest work. */
+    private static final long JITTER_NANOS = SECOND / 10;
+
+    private static final int MAX_VICTIMS = 64;
+
+    private final Key key;
+    private final Grant grant;
+    private final PatternAccounts patterns;
+    private final Coverage coverage;
+    private final Collection<Gap> breaks;
+    private final long earlierGrantsOfHolder;
+    private final HoldTimes ownTimes;
+    private final Demand demand;
+    private final Map<Cut, Long> chargesByVictim = new BoundedMap<>(MAX_VICTIMS, true);
+    private PatternAccount pattern;
+    private Expectation declared;
+    private long usualEndNanos;
+    private long settledNanos;
+    private long queueChangedNanos;
+    private int waiters;
+    private long causedNanos;
+    private long causedFailures;
+    private boolean hasStandbys;
+    private boolean isTerm;
+    private boolean wasStuck;
+    private HoldCost costInOffice = HoldCost.NONE;
+
+    /** The grant that began a hold. If its event was not seen, it is known from the key's state. */
+    record Grant(long fencingToken, Client client, long atNanos, long leaseNanos, boolean wasSeen, boolean wasTried) {}
+
+    ChargedHold(Key key, Grant grant, PatternAccounts patterns, Coverage coverage, Collection<Gap> breaks) {
+        this.key = key;
+        this.grant = grant;
+        this.patterns = patterns;
+        this.coverage = coverage;
+        this.breaks = breaks;
+        earlierGrantsOfHolder = client().grants();
+        demand = new Demand(grant.wasSeen());
+        settledNanos = grant.atNanos();
+        queueChangedNanos = grant.atNanos();
+        pattern = patterns.of(key);
+        declared = patterns.declared().of(key);
+        ownTimes = pattern.usage().timesOf(key);
+        usualEndNanos = profile()
+                .typicalHold()
+                .map(usual -> grant.atNanos() + usual.longestOrdinaryNanos() + JITTER_NANOS)
+                .orElse(Long.MIN_VALUE);
+    }
+
+    /** Follows a regrouping of the keys or a change in the table of names. */
+    void reclassify() {
+        pattern = patterns.of(key);
+        declared = patterns.declared().of(key);
+    }
+
+    void noteTurnedAway(Client client, ReportedEvent answer, Item outcome) {
+        demand.turnedAway(client, answer, outcome);
+        if (outcome == Item.REFUSED_TRIES && client().equals(client)) {
+            usage().noteRefusedHolder();
+        }
+    }
+
+    /**
+     * Tells the key's usage what this hold has shown so far. A hold that makes requests fail may be a hang.
+     *
+     * @param isStuck whether the holder waits itself, so that its hold is no term however long it lasts
+     */
+    void informUsage(boolean isStuck, long nowNanos) {
+        wasStuck = isStuck;
+        if (demand.hasQueued()) {
+            usage().noteQueue(waiters);
+        }
+        if (!hasStandbys && demand.isFromStandbys()) {
+            hasStandbys = true;
+            usage().noteStandbys();
+        }
+        if (!client().isDisconnected() && (profile().is(KeyUse.LEADER) || mayBeFirstTerm())) {
+            costInOffice = totalCost();
+        }
+        if (!isTerm
+                && isHarmless()
+                && looksLikeTerm(Math.min(ALWAYS_A_TERM_NANOS, grant.leaseNanos() * 4 / 5), nowNanos)) {
+            isTerm = true;
+            usage().noteTerm();
+        }
+    }
+
+    /** A job may use much of its lease too, but nobody queues for a job. */
+    void informUsageOfEnd(long atNanos) {
+        informUsage(wasStuck, atNanos);
+        if (isTerm) {
+            return;
+        }
+        if (demand.hasQueued() && looksLikeTerm(grant.leaseNanos() / 2, atNanos)) {
+            usage().noteTerm();
+        } else {
+            usage().noteShortHold(client());
+        }
+    }
+
+    private boolean looksLikeTerm(long minNanos, long nowNanos) {
+        return !wasStuck
+                && demand.isFromStandbys()
+                && grant.leaseNanos() >= MIN_LEADER_LEASE_NANOS
+                && nowNanos - grant.atNanos() >= minNanos
+                && !client().isDisconnected();
+    }
+
+    /** Returns whether nothing tells this hold from a leader's, and those who want its key have never been served. */
+    public boolean mayBeFirstTerm() {
+        return declared.isEmpty() && usage().mayBeLeader() && demand.couldBeStandbys() && !wasStuck;
+    }
+
+    /** Returns whether no request has failed because of this hold, and only a few have waited. */
+    public boolean isHarmless() {
+        return causedFailures == 0 && demand.isHarmless();
+    }
+
+    /** Returns for how long the holder has been able to work and release, which it cannot during an outage. */
+    public long workedNanos(long nowNanos) {
+        return Math.round((nowNanos - grant.atNanos()) * coverage.servedShare(grant.atNanos(), nowNanos));
+    }
+
+    /** Returns whether the holder may simply be at work. */
+    public boolean isUsualAt(long nowNanos) {
+        return profile().isUsual(workedNanos(nowNanos), isHarmless());
+    }
+
+    /** Returns whether this hold is far longer than usual or, without a usual time, is long and not meant to be. */
+    public boolean isOverdueAt(long nowNanos) {
+        if (nowNanos - grant.atNanos() < MIN_HANG_NANOS) {
+            return false;
+        }
+        long workedNanos = workedNanos(nowNanos);
+        KeyProfile profile = profile();
+        // A leader that renews its key does so regularly, so its holds have a usual length too.
+        if (workedNanos < MIN_HANG_NANOS || (profile.isMeantToStay() && !usage().isRenewed())) {
+            return false;
+        }
+        if (declared.longestHold().isPresent()) {
+            return !isUsualAt(nowNanos);
+        }
+        boolean mayBeLeftOnPurpose = declared.isEmpty() && usage().pilesUp() && !demand.isStuck();
+        // Without a usual time, a full queue is the better explanation of busy replies.
+        return !usage().isLeftToExpire()
+                && !mayBeLeftOnPurpose
+                && profile.typicalHold()
+                        .map(usual -> usual.isExceeded(HANG_FACTOR, workedNanos))
+                        .orElse(demand.failures() == demand.timeouts());
+    }
+
+    /**
+     * Returns whether the hold was still young when a failover or a restart began. Its grant or its release may then have
+     * been lost, so that nobody works under it.
+     */
+    public boolean isStranded() {
+        long youngUntilNanos = Math.max(usualEndNanos, grant.atNanos() + SECOND);
+        return !breaks.isEmpty()
+                && breaks.stream()
+                        .anyMatch(gap -> gap.fromNanos() <= youngUntilNanos && gap.toNanos() > grant.atNanos());
+    }
+
+    /** Returns when an ordinary hold would have ended, or {@link Long#MIN_VALUE} if that is unknown. */
+    long usualEndNanos() {
+        return usualEndNanos;
+    }
+
+    /** Returns the instant up to which the queue of this key has been charged. */
+    long settledNanos() {
+        return settledNanos;
+    }
+
+    /** Returns since when {@link #waiters} requests have waited for this key alone. */
+    long queueChangedNanos() {
+        return queueChangedNanos;
+    }
+
+    int waiters() {
+        return waiters;
+    }
+
+    void settled(int nowWaiting, long atNanos) {
+        queueChangedNanos = nowWaiting == waiters ? queueChangedNanos : atNanos;
+        waiters = nowWaiting;
+        settledNanos = atNanos;
+    }
+
+    /** Adds waiting and failures of which this hold is the root, even if they are normal for the key's use. */
+    void caused(long waitedNanos, long failures) {
+        causedNanos += waitedNanos;
+        causedFailures += failures;
+    }
+
+    /** Charges harm of some patterns and keys to this hold. */
+    void charge(List<Cut> victims, long nanos) {
+        victims.forEach(victim -> chargesByVictim.merge(victim, nanos, Long::sum));
+    }
+
+    void forEachVictim(LockSpan.SpanOutcome outcome, long atNanos, BiConsumer<Cut, HoldRecord> reader) {
+        OptionalLong disconnectedNanos = client().disconnectedNanos() >= grant.atNanos()
+                ? OptionalLong.of(client().disconnectedNanos())
+                : OptionalLong.empty();
+        chargesByVictim.forEach((victim, nanos) -> reader.accept(
+                victim,
+                new HoldRecord(
+                        key,
+                        pattern,
+                        client(),
+                        grant.atNanos(),
+                        atNanos,
+                        workedNanos(atNanos),
+                        grant.leaseNanos(),
+                        outcome,
+                        disconnectedNanos,
+                        nanos)));
+    }
+
+    /** A key that is only tried, among keys that are waited for, belongs to other code and is judged by its own holds. */
+    public KeyProfile profile() {
+        if (grant.wasTried() && !usage().isTried() && !demand.hasQueued() && pattern.hasOtherKeys()) {
+            return new KeyProfile(usage().use(), declared, ownTimes.typical());
+        }
+        return pattern.usage().profile(usage(), ownTimes, declared);
+    }
+
+    public Usage usage() {
+        return pattern.usage().withLease(grant.leaseNanos());
+    }
+
+    Expectation declared() {
+        return declared;
+    }
+
+    public PatternAccount pattern() {
+        return pattern;
+    }
+
+    public Demand demand() {
+        return demand;
+    }
+
+    /** Returns whether the holder has gone on to get other locks. */
+    public boolean isHolderBusy() {
+        return client().grants() > earlierGrantsOfHolder + 1;
+    }
+
+    public Key key() {
+        return key;
+    }
+
+    public long fencingToken() {
+        return grant.fencingToken();
+    }
+
+    /** Returns whether the key's state shows this hold. */
+    public boolean isOf(ReportedKey state) {
+        return state.holder() != null && state.holder().fencingToken() == fencingToken();
+    }
+
+    public Client client() {
+        return grant.client().current();
+    }
+
+    public long grantedNanos() {
+        return grant.atNanos();
+    }
+
+    /** Returns what this hold has cost others, directly or through chains. A leader's time in office does not count. */
+    HoldCost cost() {
+        return hasLeftOffice() ? totalCost().minus(costInOffice) : totalCost();
+    }
+
+    private HoldCost totalCost() {
+        return new HoldCost(causedNanos, demand.polledNanos(), causedFailures, demand.refusedTries());
+    }
+
+    /** Returns the instant from which {@link #cost} counts. */
+    long costlySinceNanos() {
+        return hasLeftOffice() ? Math.max(grant.atNanos(), client().disconnectedNanos()) : grant.atNanos();
+    }
+
+    private boolean hasLeftOffice() {
+        return client().isDisconnected() && !costInOffice.equals(HoldCost.NONE);
+    }
+}

@@ -1,0 +1,55 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The holds to which the harm of a period was charged. The checks ask what these holds have in common. */
+public record Charges(List<HoldRecord> holds) {
+    /** This share of the harm or of the charges is most of it, and makes its key or its client the culprit. */
+    public static final double MOST = 0.6;
+
+    /** Something that holds have in common, and their share of all charges, from 0 to 1. */
+    public record Share<T>(T of, double share) {}
+
+    public long totalNanos() {
+        return holds.stream().mapToLong(HoldRecord::chargeNanos).sum();
+    }
+
+    public Charges where(Predicate<HoldRecord> test) {
+        return new Charges(holds.stream().filter(test).toList());
+    }
+
+    /** Returns the share of the charges that these holds bear, from 0 to 1. */
+    public double shareOf(Predicate<HoldRecord> test) {
+        return where(test).totalNanos() / (double) Math.max(1, totalNanos());
+    }
+
+    /** Groups the holds, and returns the groups with the largest share first. */
+    public <T> List<Share<T>> by(Function<HoldRecord, T> group) {
+        double total = (double) Math.max(1, totalNanos());
+        return holds.stream()
+                .collect(Collectors.groupingBy(
+                        group, LinkedHashMap::new, Collectors.summingLong(HoldRecord::chargeNanos)))
+                .entrySet()
+                .stream()
+                .map(each -> new Share<>(each.getKey(), each.getValue() / total))
+                .sorted(Comparator.comparingDouble(each -> -each.share()))
+                .toList();
+    }
+
+    /** Returns the keys, the most charged first. */
+    public List<Key> keys() {
+        return by(HoldRecord::key).stream().map(Share::of).toList();
+    }
+
+    /** Returns the holders, the most charged first. */
+    public List<Client> clients() {
+        return by(HoldRecord::client).stream().map(Share::of).toList();
+    }
+}

@@ -1,0 +1,157 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.ledger.Tally;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The part of the account that belongs to one pattern or one key: its ledger, its harm, and a sample of the holds that
+ * may explain the harm. Times are from the local monotonic clock. This class is not thread-safe.
+ */
+public abstract sealed class Cut permits PatternAccount, KeyAccount {
+    /** Holds with larger charges are sampled apart, so that a flood of ordinary ones cannot displace them. */
+    private static final long HEAVY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Harm that returns within this time belongs to the same incident. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final int MIN_USUAL_HOLDS = 5;
+
+    private final Ledger ledger;
+    private final int sampleSize;
+    private final ArrayDeque<HoldRecord> released = new ArrayDeque<>(1);
+    private final ArrayDeque<HoldRecord> light = new ArrayDeque<>(1);
+    private final ArrayDeque<HoldRecord> heavy = new ArrayDeque<>(1);
+    private List<HoldRecord> running = List.of();
+    private Optional<Harm> harm = Optional.empty();
+    private long lastExpiryNanos = Long.MIN_VALUE;
+    private long judgedNanos = Long.MIN_VALUE;
+    private long incidentSinceNanos;
+    private long incidentNanos = Long.MIN_VALUE;
+
+    Cut(Coverage coverage, int sampleSize) {
+        this.ledger = new Ledger(coverage);
+        this.sampleSize = sampleSize;
+    }
+
+    /** Returns the key or the pattern that a message names. */
+    public abstract Object subject();
+
+    /** Returns the account of the pattern that this cut is, or is part of. */
+    public abstract PatternAccount patternAccount();
+
+    /** Returns the longest hold that was declared to be normal, or 0. */
+    public abstract long declaredHoldNanos();
+
+    /** Returns the harm that has lasted since this instant at the earliest. */
+    public abstract Optional<Harm> harmSince(long nanos, long nowNanos);
+
+    /** Returns the mean length of the holds in the calm time before this instant, if there were enough of them. */
+    public Optional<Long> usualHoldBefore(long nanos) {
+        return ledger.usualBefore(nanos)
+                .filter(usual -> usual.get(Item.RELEASES) >= MIN_USUAL_HOLDS)
+                .map(Tally::meanHoldNanos);
+    }
+
+    /** Notes time that was lost at this cut, or because of it. */
+    void weigh(long lostNanos) {}
+
+    void addReleased(HoldRecord hold) {
+        keep(released, hold);
+    }
+
+    void addCharged(HoldRecord hold) {
+        lastExpiryNanos = hold.outcome() == LockSpan.SpanOutcome.EXPIRED ? hold.untilNanos() : lastExpiryNanos;
+        keep(hold.chargeNanos() >= HEAVY_NANOS ? heavy : light, hold);
+    }
+
+    private void keep(ArrayDeque<HoldRecord> sample, HoldRecord hold) {
+        sample.addLast(hold);
+        if (sample.size() > sampleSize) {
+            sample.removeFirst();
+        }
+    }
+
+    void setRunning(List<HoldRecord> holds) {
+        running = holds;
+    }
+
+    void judge(long nowNanos) {
+        judgedNanos = nowNanos;
+        harm = harmSince(Long.MIN_VALUE, nowNanos);
+        if (harm.filter(Harm::isIncident).isPresent()) {
+            incidentSinceNanos = nowNanos <= incidentNanos + PAUSE_NANOS
+                    ? Math.max(incidentSinceNanos, nowNanos - TimeWindow.FIVE_MINUTES.nanos())
+                    : harm.get().sinceNanos();
+            incidentNanos = nowNanos;
+        }
+    }
+
+    long judgedNanos() {
+        return judgedNanos;
+    }
+
+    void forgetHarm() {
+        harm = Optional.empty();
+    }
+
+    boolean isInIncident(long atNanos) {
+        return atNanos <= incidentNanos + Ledger.SLOT_NANOS;
+    }
+
+    public Ledger ledger() {
+        return ledger;
+    }
+
+    /** Returns the harm that was found when this cut was last judged. */
+    public Optional<Harm> harm() {
+        return harm;
+    }
+
+    /** Returns the holds to which this cut's harm was charged, and that still run or have ended since this instant. */
+    public Charges chargesSince(long nanos) {
+        return new Charges(Stream.of(heavy, light, running)
+                .flatMap(Collection::stream)
+                .filter(hold -> hold.untilNanos() >= nanos && hold.chargeNanos() > 0)
+                .toList());
+    }
+
+    /** Returns where the cause lies: in the other pattern whose holds bear more than half of the charges, or else here. */
+    public Cut sourceOf(Charges charges) {
+        return charges.by(HoldRecord::pattern).stream()
+                .findFirst()
+                .filter(most -> most.share() > 0.5 && !most.of().equals(patternAccount()))
+                .<Cut>map(Charges.Share::of)
+                .orElse(this);
+    }
+
+    /** Returns the newest holds that were released since this instant, whether or not anybody waited for them. */
+    public List<HoldRecord> releasedSince(long nanos) {
+        return released.stream().filter(hold -> hold.untilNanos() >= nanos).toList();
+    }
+
+    /** Returns when a charged hold last ended by its lease, or {@link Long#MIN_VALUE} if none has. */
+    public long lastExpiryNanos() {
+        return lastExpiryNanos;
+    }
+
+    /**
+     * Returns the starts of the periods in which to look for the cause of this harm: the whole incident, up to five
+     * minutes, because long holds are few, and then its recent part, because the cause may have changed.
+     */
+    public List<Long> periodsOf(Harm found) {
+        return found.isIncident() && incidentSinceNanos < found.sinceNanos()
+                ? List.of(incidentSinceNanos, found.sinceNanos())
+                : List.of(found.sinceNanos());
+    }
+}

@@ -1,0 +1,66 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.platform.BoundedMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The ledgers of the {@value #MAX_HOSTS} hosts that were active last. This class is not thread-safe. */
+public final class HostAccounts {
+    private static final int MAX_HOSTS = 1_000;
+    private static final int MAX_CONNECTIONS = 30_000;
+
+    /** The server reports no idle connections, so one counts as in use for this long after its last request. */
+    private static final long IN_USE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final Coverage coverage;
+    private final Map<String, Ledger> byHost = new BoundedMap<>(MAX_HOSTS, true);
+    private final Map<String, LastRequest> byConnection = new BoundedMap<>(MAX_CONNECTIONS, true);
+    private long countedNanos = Long.MAX_VALUE;
+
+    private record LastRequest(Ledger ledger, long atNanos) {}
+
+    HostAccounts(Coverage coverage) {
+        this.coverage = coverage;
+    }
+
+    public Ledger of(String host) {
+        return byHost.computeIfAbsent(host, _ -> new Ledger(coverage));
+    }
+
+    void noteRequest(String address, Client client, long atNanos) {
+        byConnection.put(address, new LastRequest(of(client.host()), atNanos));
+    }
+
+    void countConnections(long nowNanos) {
+        byConnection.values().removeIf(last -> nowNanos - last.atNanos() > IN_USE_NANOS);
+        long fromNanos = Math.min(countedNanos, nowNanos);
+        byConnection.values().forEach(last -> last.ledger().spread(Item.CONNECTION_NANOS, 1, fromNanos, nowNanos));
+        countedNanos = nowNanos;
+    }
+
+    /** Returns a copy of the ledgers by host, without that of the holders whose address is unknown. */
+    public Map<String, Ledger> all() {
+        Map<String, Ledger> all = new LinkedHashMap<>(byHost);
+        all.remove("");
+        return all;
+    }
+
+    /** Returns the accounts of the hosts that were active in this window, in no particular order. */
+    public List<ClientBalance> balances(TimeWindow window, long nowNanos) {
+        return byHost.entrySet().stream()
+                .map(each -> new ClientBalance(
+                        each.getKey(), each.getValue().balance(window.beginNanos(nowNanos), nowNanos)))
+                .filter(client -> Stream.of(Item.values())
+                        .anyMatch(item -> item != Item.OBSERVED_NANOS
+                                && client.balance().recent().get(item) > 0))
+                .toList();
+    }
+}

@@ -1,0 +1,323 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.Hold;
+import io.ticketing.app.operations.analysis.locks.InsightLimits;
+import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.series.Gap;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Knows which hold stands in the way of each contended key, and which hold is at the root of a chain of waits. It
+ * follows the events, so it sees holds that are too short to appear in the keys' states. This class is not thread-safe.
+ */
+final class Obstacles implements LockListener {
+    private static final int MAX_CHAIN = 16;
+
+    /** A job that tries every few minutes is still blocked between its attempts. */
+    private static final long UNWANTED_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /** A shorter wait may be that of a leader that renews its key, or that does other work meanwhile. */
+    private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int MAX_BREAKS = 16;
+
+    private final LockTracker tracker;
+    private final PatternAccounts patterns;
+    private final Nesting nesting;
+    private final Map<Key, Hold> granted;
+    private final Map<Key, ChargedHold> charged;
+
+    /** How many of the requests in each queue want other keys too. */
+    private final Map<Key, Integer> setWaits = new HashMap<>();
+
+    /** The keys' states may still show a holder whose end the events have reported. */
+    private final Set<Long> endedTokens;
+
+    /** The latest failovers and restarts, in which replies and releases may have been lost. */
+    private final Deque<Gap> breaks = new ArrayDeque<>();
+
+    Obstacles(LockTracker tracker, PatternAccounts patterns, InsightLimits limits) {
+        this.tracker = tracker;
+        this.patterns = patterns;
+        nesting = new Nesting(patterns, limits.waits());
+        granted = new BoundedMap<>(limits.holds(), false);
+        charged = new BoundedMap<>(limits.waits(), true);
+        endedTokens = Collections.newSetFromMap(new BoundedMap<>(limits.waits(), false));
+    }
+
+    @Override
+    public void granted(Hold hold) {
+        for (Key key : hold.grant().keys()) {
+            granted.put(key, hold);
+            knownAt(key)
+                    .filter(known -> known.fencingToken() != hold.grant().fencingToken())
+                    .ifPresent(this::forget);
+        }
+    }
+
+    @Override
+    public void newLeader(String node, long sinceNanos, boolean isFirst) {
+        if (!isFirst) {
+            noteBreak(tracker.coverage().gaps().getLast().fromNanos(), sinceNanos);
+        }
+    }
+
+    @Override
+    public void restarted(Collection<ReportedKey> forgotten, boolean keepsLocks, long atNanos) {
+        // Older servers start their tokens at 1 again.
+        endedTokens.clear();
+        if (keepsLocks) {
+            noteBreak(tracker.coverage().lastContactNanos(atNanos), atNanos);
+        }
+    }
+
+    private void noteBreak(long fromNanos, long toNanos) {
+        breaks.addLast(new Gap(fromNanos, toNanos, 0));
+        if (breaks.size() > MAX_BREAKS) {
+            breaks.removeFirst();
+        }
+    }
+
+    /** Ends a hold, and returns it if it has stood in anybody's way. */
+    Optional<ChargedHold> ended(Key key, EndedSpan span) {
+        long fencingToken = span.span().fencingToken();
+        granted.computeIfPresent(key, (_, hold) -> hold.grant().fencingToken() == fencingToken ? null : hold);
+        // Without an event the end is a guess, and the keys' states may prove it wrong.
+        Optional<ChargedHold> ended = knownAt(key)
+                .filter(hold -> hold.fencingToken() == fencingToken)
+                .filter(_ -> span.end() != null || tracker.keys().token(key) != fencingToken);
+        ended.ifPresent(hold -> {
+            if (span.end() != null) {
+                endedTokens.add(fencingToken);
+                nesting.learnFrom(hold, span.span().toNanos());
+            }
+            forget(hold);
+        });
+        return ended;
+    }
+
+    /** Forgets the holds whose end was not seen, and those that nobody has wanted for long. */
+    void forgetEnded(long nowNanos) {
+        for (ChargedHold hold : all()) {
+            boolean isHeld = tracker.holds().get(hold.fencingToken()) != null
+                    || tracker.keys().token(hold.key()) == hold.fencingToken();
+            long wantedNanos = Math.max(hold.grantedNanos(), hold.demand().lastNanos());
+            if (!isHeld || tracker.coverage().observedNanos(wantedNanos, nowNanos) > UNWANTED_NANOS) {
+                forget(hold);
+            }
+        }
+    }
+
+    private void forget(ChargedHold hold) {
+        charged.remove(hold.key());
+        nesting.forget(hold);
+    }
+
+    Optional<ChargedHold> knownAt(Key key) {
+        return Optional.ofNullable(charged.get(key));
+    }
+
+    /** Returns the hold of a key that somebody wants at this instant, or empty if no holder is known. */
+    Optional<ChargedHold> at(Key key, long atNanos) {
+        return Optional.ofNullable(charged.computeIfAbsent(key, _ -> grantOf(key, atNanos)
+                .map(grant -> nesting.add(new ChargedHold(key, grant, patterns, tracker.coverage(), breaks)))
+                .orElse(null)));
+    }
+
+    private Optional<ChargedHold.Grant> grantOf(Key key, long atNanos) {
+        Hold hold = granted.get(key);
+        if (hold != null) {
+            ReportedEvent grant = hold.grant();
+            return Optional.of(new ChargedHold.Grant(
+                    grant.fencingToken(),
+                    hold.client(),
+                    grant.atNanos(),
+                    TimeUnit.SECONDS.toNanos(grant.leaseSeconds()),
+                    true,
+                    hold.wasTried()));
+        }
+        return Optional.ofNullable(tracker.keys().holder(key))
+                .filter(holder -> holder.grantedNanos() <= atNanos && !endedTokens.contains(holder.fencingToken()))
+                .map(holder -> new ChargedHold.Grant(
+                        holder.fencingToken(),
+                        tracker.holds().clientOf(holder),
+                        holder.grantedNanos(),
+                        TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()),
+                        false,
+                        false));
+    }
+
+    List<ChargedHold> all() {
+        return List.copyOf(charged.values());
+    }
+
+    Collection<Wait> queueOf(Key key) {
+        return tracker.queues().of(new Subject.OfKey(key));
+    }
+
+    /** Returns the length of a key's queue, with the requests whose events were not seen. */
+    int waitersFor(Key key) {
+        ReportedKey state = tracker.keys().contended().get(key);
+        return Math.max(queueOf(key).size(), state == null ? 0 : state.waiters());
+    }
+
+    /** Returns how many of the seen requests want only this key. */
+    int singleWaitsFor(Key key) {
+        return Math.max(0, queueOf(key).size() - setWaits.getOrDefault(key, 0));
+    }
+
+    boolean isWantedInASet(Key key) {
+        return setWaits.containsKey(key);
+    }
+
+    /** A crowd casts doubt on an inferred leader, but not on a declared use. */
+    boolean isWaitingNormal(Key key) {
+        ChargedHold hold = charged.get(key);
+        Expectation declared =
+                hold != null ? hold.declared() : patterns.declared().of(key);
+        return declared.use()
+                .map(use -> use != KeyUse.MUTEX)
+                .orElseGet(() -> (hold != null ? hold.usage() : patterns.usageOf(key)).isLeader()
+                        && waitersFor(key) <= Demand.FEW);
+    }
+
+    void waitBegan(Wait wait) {
+        nesting.add(wait);
+        countSet(wait.queued().keys(), 1);
+    }
+
+    /** Ends a wait, which may have held up these holds of its client. */
+    void waitEnded(EndedSpan wait, List<ChargedHold> heldUp) {
+        nesting.waitEnded(wait, heldUp);
+        if (wait.span().beginSeen()) {
+            countSet(wait.span().keys(), -1);
+        }
+    }
+
+    private void countSet(List<Key> keys, int change) {
+        if (keys.size() > 1) {
+            keys.forEach(key -> setWaits.compute(key, (_, count) -> {
+                int next = (count == null ? 0 : count) + change;
+                return next > 0 ? next : null;
+            }));
+        }
+    }
+
+    /** Starts afresh from the tracker's waits, whose clients and ages may have been corrected since they began. */
+    void indexWaits() {
+        nesting.clearWaits();
+        setWaits.clear();
+        tracker.queues().all().forEach(this::waitBegan);
+    }
+
+    /** Returns the holds whose root may change when a client begins or ends a wait that counts from this instant. */
+    List<ChargedHold> holdsOf(Client client, long waitSinceNanos) {
+        return nesting.holdsOf(client, waitSinceNanos);
+    }
+
+    boolean wasSpentWaiting(EndedSpan hold) {
+        return nesting.wasSpentWaiting(hold);
+    }
+
+    /**
+     * Returns the request to which a holder hands its own key. It is alone in the queue, and came late in the hold.
+     * Wire 0.4 does not show which connections belong to one program, so there the same host must do.
+     */
+    Optional<Wait> renewalOf(EndedSpan hold) {
+        LockSpan span = hold.span();
+        Collection<Wait> queue = queueOf(span.keys().getFirst());
+        return span.outcome() != LockSpan.SpanOutcome.RELEASED || queue.size() != 1
+                ? Optional.empty()
+                : Optional.of(queue.iterator().next())
+                        .filter(wait -> 2 * (span.toNanos() - wait.queuedNanos()) < hold.lastedNanos())
+                        .filter(wait -> wait.client().equals(hold.client().current())
+                                || (wait.queued().wire() == WireVersion.V0_4
+                                        && wait.client()
+                                                .host()
+                                                .equals(hold.client().host())));
+    }
+
+    /** Returns the key that stands in the way of a request: the one that has been held longest, or else a reserved one. */
+    Key keyInTheWayOf(List<Key> wanted) {
+        return wanted.size() == 1
+                ? wanted.getFirst()
+                : wanted.stream()
+                        .flatMap(key -> knownAt(key).stream())
+                        .min(Comparator.comparingLong(ChargedHold::grantedNanos))
+                        .map(ChargedHold::key)
+                        .or(() -> wanted.stream()
+                                .filter(key -> reserverOf(key)
+                                        .filter(first -> !first.queued().keys().equals(wanted))
+                                        .isPresent())
+                                .findFirst())
+                        .orElse(wanted.getFirst());
+    }
+
+    /** A request for a set reserves each of its free keys for which it is first in the queue. */
+    private Optional<Wait> reserverOf(Key key) {
+        return queueOf(key).stream()
+                .findFirst()
+                .filter(first -> first.queued().keys().size() > 1);
+    }
+
+    /** Returns the wait that keeps a key from moving: one of its holder's, or the one that has reserved it. */
+    Optional<Wait> waitBehind(Key key, long atNanos) {
+        ChargedHold hold = charged.get(key);
+        return (hold == null ? reserverOf(key) : nesting.waitThatHoldsUp(hold, atNanos))
+                .filter(wait -> !isWaitingNormal(keyInTheWayOf(wait.queued().keys())) && !isWaitingNormal(key));
+    }
+
+    /** Returns the hold at the end of the chain that begins at a key. In a cycle, each hold answers for its own key. */
+    Optional<ChargedHold> rootOf(Key first, long atNanos) {
+        Optional<Wait> wait = waitBehind(first, atNanos);
+        if (wait.isEmpty()) {
+            return knownAt(first);
+        }
+        List<Key> chain = new ArrayList<>(List.of(first));
+        for (; wait.isPresent(); wait = waitBehind(chain.getLast(), atNanos)) {
+            Key next = keyInTheWayOf(wait.get().queued().keys());
+            if (chain.contains(next) || chain.size() > MAX_CHAIN) {
+                return firstHoldOf(chain.subList(Math.max(0, chain.indexOf(next)), chain.size()));
+            }
+            chain.add(next);
+        }
+        return firstHoldOf(chain.reversed());
+    }
+
+    private Optional<ChargedHold> firstHoldOf(List<Key> keys) {
+        return keys.stream().flatMap(key -> knownAt(key).stream()).findFirst();
+    }
+
+    /** Returns whether a hold cannot end because its client has long been waiting, for another key or for this one. */
+    boolean isStuck(ChargedHold hold, long atNanos) {
+        Stream<Wait> forItself = queueOf(hold.key()).stream().limit(Demand.FEW).filter(wait -> wait.client()
+                .equals(hold.client()));
+        return Stream.concat(waitBehind(hold.key(), atNanos).stream(), forItself)
+                .anyMatch(wait -> atNanos - wait.sinceNanos() >= STUCK_NANOS);
+    }
+}

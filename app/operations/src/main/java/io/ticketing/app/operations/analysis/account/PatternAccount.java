@@ -1,0 +1,250 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.HarmDetector;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.ledger.RefusedTries;
+import io.ticketing.app.operations.analysis.ledger.TrafficChange;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.usage.PatternUsage;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The account of the keys that match one pattern, such as {@code user:*}, with their use and their clients. Times are
+ * from the local monotonic clock. This class is not thread-safe.
+ */
+public final class PatternAccount extends Cut {
+    private static final int SAMPLE = 300;
+    private static final int MAX_CLIENTS = 1_000;
+
+    /** A slow leak shows in five steps of a minute, and the newest minute is incomplete. */
+    private static final long HELD_NANOS = TimeUnit.MINUTES.toNanos(6);
+
+    /** After this time, traffic that has changed counts as normal. */
+    private static final long CHANGE_NANOS = TimeUnit.MINUTES.toNanos(15);
+
+    private final KeyPattern pattern;
+    private final Key example;
+    private final HeldKeys held;
+    private final Map<Client, ClientCounts> byClient = new BoundedMap<>(MAX_CLIENTS, true);
+    private final PatternUsage usage;
+    private Expectation declared = Expectation.NONE;
+    private long longestDeclaredNanos;
+    private long longestEndedNanos;
+    private long oldestGrantNanos = Long.MAX_VALUE;
+    private boolean hasOtherKeys;
+    private long lastUsedNanos = Long.MIN_VALUE;
+    private long lastGrantNanos = Long.MIN_VALUE;
+    private long lastTightNanos = Long.MIN_VALUE;
+    private boolean doRefusalsHurt;
+    private Optional<TrafficChange> trafficChange = Optional.empty();
+    private long trafficSearchedNanos = Long.MIN_VALUE;
+
+    private static final class ClientCounts {
+        long lastNanos;
+        long unreleased;
+    }
+
+    PatternAccount(KeyPattern pattern, Key example, Coverage coverage) {
+        super(coverage, SAMPLE);
+        this.pattern = pattern;
+        this.example = example;
+        this.held = new HeldKeys(HELD_NANOS, coverage);
+        this.usage = new PatternUsage(!pattern.equals(PatternAccounts.OTHERS));
+    }
+
+    /**
+     * Records a client's use of a key.
+     *
+     * @param change +1 for a grant, -1 for the end of a hold, and 0 for any other request
+     */
+    void used(Key key, Client client, int change, long atNanos) {
+        noteKey(key);
+        lastUsedNanos = Math.max(lastUsedNanos, atNanos);
+        lastGrantNanos = change > 0 ? Math.max(lastGrantNanos, atNanos) : lastGrantNanos;
+        held.grow(change, atNanos);
+        ClientCounts counts =
+                change < 0 ? byClient.get(client) : byClient.computeIfAbsent(client, _ -> new ClientCounts());
+        if (counts != null) {
+            counts.lastNanos = change < 0 ? counts.lastNanos : atNanos;
+            counts.unreleased += change;
+        }
+    }
+
+    void noteKey(Key key) {
+        hasOtherKeys = hasOtherKeys || !key.equals(example);
+    }
+
+    /** Adds the account of another pattern that has turned out to be a special case of this one. */
+    void merge(PatternAccount other, long nowNanos) {
+        other.byClient.forEach((client, theirs) -> {
+            ClientCounts counts = byClient.computeIfAbsent(client, _ -> new ClientCounts());
+            counts.lastNanos = Math.max(counts.lastNanos, theirs.lastNanos);
+            counts.unreleased += theirs.unreleased;
+        });
+        held.merge(other.held, nowNanos);
+        ledger().merge(other.ledger(), nowNanos);
+        usage.merge(other.usage);
+        noteEnded(other.longestEndedNanos);
+        noteTightHold(other.lastTightNanos);
+        hasOtherKeys = hasOtherKeys || other.hasOtherKeys || !other.example.equals(example);
+        lastUsedNanos = Math.max(lastUsedNanos, other.lastUsedNanos);
+        lastGrantNanos = Math.max(lastGrantNanos, other.lastGrantNanos);
+    }
+
+    @Override
+    void judge(long nowNanos) {
+        doRefusalsHurt =
+                usage.commonest().isTried() && declared.mayBeMutex() && RefusedTries.canHurt(ledger(), nowNanos);
+        super.judge(nowNanos);
+        trafficChange = trafficChange.filter(
+                change -> nowNanos - change.sinceNanos() <= CHANGE_NANOS && change.lasts(ledger(), nowNanos));
+        if (trafficChange.isEmpty() && nowNanos >= trafficSearchedNanos + Ledger.SLOT_NANOS / 2) {
+            trafficSearchedNanos = nowNanos;
+            trafficChange = TrafficChange.find(ledger(), nowNanos);
+        }
+    }
+
+    @Override
+    public Optional<Harm> harmSince(long nanos, long nowNanos) {
+        Optional<Harm> refusals = doRefusalsHurt ? RefusedTries.find(ledger(), nanos, nowNanos) : Optional.empty();
+        return Stream.concat(
+                        HarmDetector.find(ledger(), nanos, declaredHoldNanos(), nowNanos).stream(), refusals.stream())
+                .min(Comparator.comparing(Harm::level));
+    }
+
+    /** Returns whether these keys are taken without waiting by clients that count on getting them. */
+    boolean doRefusalsHurt() {
+        return doRefusalsHurt;
+    }
+
+    /** Returns the change of steady traffic that still lasts. */
+    public Optional<TrafficChange> trafficChange() {
+        return trafficChange;
+    }
+
+    Key example() {
+        return example;
+    }
+
+    /** Returns whether more than one key was seen. Otherwise this account is also that of its only key. */
+    boolean hasOtherKeys() {
+        return hasOtherKeys;
+    }
+
+    long lastUsedNanos() {
+        return lastUsedNanos;
+    }
+
+    /** Returns when one of the keys was last granted, if that was seen. */
+    public OptionalLong lastGrantNanos() {
+        return lastGrantNanos == Long.MIN_VALUE ? OptionalLong.empty() : OptionalLong.of(lastGrantNanos);
+    }
+
+    public KeyPattern pattern() {
+        return pattern;
+    }
+
+    @Override
+    public PatternAccount patternAccount() {
+        return this;
+    }
+
+    /** Returns the key if the pattern has had only one, and otherwise the pattern. */
+    @Override
+    public Object subject() {
+        return hasOtherKeys ? pattern : example;
+    }
+
+    public HeldKeys held() {
+        return held;
+    }
+
+    void noteTightHold(long atNanos) {
+        lastTightNanos = Math.max(lastTightNanos, atNanos);
+    }
+
+    /** Returns when a hold that used most of its lease last ended, or {@link Long#MIN_VALUE} if there was none. */
+    public long lastTightNanos() {
+        return lastTightNanos;
+    }
+
+    /**
+     * Returns the clients that were granted more keys than they gave back, starting with the client that has kept the
+     * most. Clients that have kept at most a tenth as many as that one are omitted.
+     */
+    public List<Client> clientsKeepingKeys() {
+        long max = byClient.values().stream()
+                .mapToLong(counts -> counts.unreleased)
+                .max()
+                .orElse(0);
+        return byClient.entrySet().stream()
+                .filter(counts -> counts.getValue().unreleased > max / 10)
+                .sorted(Comparator.comparingLong(counts -> -counts.getValue().unreleased))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the clients that have asked for a key since this instant. */
+    public Stream<Client> clientsSince(long nanos) {
+        return byClient.entrySet().stream()
+                .filter(each -> each.getValue().lastNanos >= nanos)
+                .map(each -> each.getKey().current())
+                .distinct();
+    }
+
+    public PatternUsage usage() {
+        return usage;
+    }
+
+    /** Returns what the table of names declares for the pattern as a whole. */
+    public Expectation declared() {
+        return declared;
+    }
+
+    void declare(DeclaredKeys keys) {
+        // A star is a legal character, so the pattern's text stands for a key that no narrower row matches.
+        declared = Key.problemOf(pattern.text()).isEmpty() ? keys.of(Key.of(pattern.text())) : Expectation.NONE;
+        longestDeclaredNanos = Stream.concat(Stream.of(declared), keys.within(pattern))
+                .mapToLong(Expectation::longestHoldNanos)
+                .max()
+                .orElse(0);
+    }
+
+    @Override
+    public long declaredHoldNanos() {
+        return declared.longestHoldNanos();
+    }
+
+    /** Returns the longest hold that is declared to be normal for any of the keys, or 0. */
+    public long longestDeclaredNanos() {
+        return longestDeclaredNanos;
+    }
+
+    /** Records the length of a hold, however it ended. */
+    void noteEnded(long heldNanos) {
+        longestEndedNanos = Math.max(longestEndedNanos, heldNanos);
+    }
+
+    /** Sets when the oldest running hold began, or {@link Long#MAX_VALUE} if none has run for long. */
+    void setOldestGrant(long nanos) {
+        oldestGrantNanos = nanos;
+    }
+
+    /** Returns the longest hold that was seen or is running, however it ended. */
+    public long longestKnownNanos(long nowNanos) {
+        return Math.max(longestEndedNanos, nowNanos - Math.min(oldestGrantNanos, nowNanos));
+    }
+}

@@ -1,0 +1,252 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.grouping.PatternDetector;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.Hold;
+import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.app.operations.analysis.usage.PatternUsage;
+import io.ticketing.app.operations.analysis.usage.Usage;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps the account of each key pattern, such as {@code user:*}, regardless of the number of keys. Beyond
+ * {@value #MAX_PATTERNS} patterns, new patterns are counted together as {@link #OTHERS} until idle patterns have been
+ * evicted. This class is not thread-safe.
+ */
+public final class PatternAccounts implements LockListener {
+    /** The overflow pattern, which collects the keys of all patterns beyond the limit. */
+    public static final KeyPattern OTHERS = new KeyPattern("*…");
+
+    private static final int MAX_PATTERNS = 500;
+    /** No shorter lease than twice this time is suggested, so a younger hold cannot outlast a suggestion. */
+    private static final long OLD_GRANT_NANOS = TimeUnit.SECONDS.toNanos(7);
+
+    private static final long QUIET_NANOS = TimeWindow.FIVE_MINUTES.nanos();
+
+    private final LockTracker tracker;
+    private final PatternDetector detector = new PatternDetector();
+    private Map<KeyPattern, PatternAccount> accounts = new LinkedHashMap<>();
+    private final HeldKeys heldInAll;
+    private int groupedVersion;
+    private int regroupings;
+    private DeclaredKeys declared = DeclaredKeys.NONE;
+    private Set<Long> ownTokens = Set.of();
+    private long scannedNanos = Long.MIN_VALUE;
+    private long groupedNanos = Long.MIN_VALUE;
+
+    PatternAccounts(LockTracker tracker) {
+        this.tracker = tracker;
+        this.heldInAll = new HeldKeys(TimeWindow.HOUR.nanos(), tracker.coverage());
+    }
+
+    /** Sets what the table of names says about keys. */
+    public void declare(DeclaredKeys next) {
+        if (next.equals(declared)) {
+            return;
+        }
+
+        detector.usePrefixes(next.prefixes());
+        declared = next;
+        accounts.values().forEach(account -> account.declare(next));
+        regroupings++;
+    }
+
+    public DeclaredKeys declared() {
+        return declared;
+    }
+
+    /** Sets the tokens of the console's own locks. An operator's lease says nothing about the use of a key. */
+    public void setOwnTokens(Set<Long> tokens) {
+        ownTokens = tokens;
+    }
+
+    /** Returns how the keys are used that have this key's pattern and about its lease. */
+    public Usage usageOf(Key key) {
+        ObservedHolder holder = tracker.keys().holder(key);
+        PatternUsage usage = of(key).usage();
+        return holder == null || ownTokens.contains(holder.fencingToken())
+                ? usage.commonest()
+                : usage.withLease(TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()));
+    }
+
+    /** Returns what is normal for a key. */
+    public KeyProfile profileOf(Key key) {
+        PatternUsage usage = of(key).usage();
+        return usage.profile(usageOf(key), usage.knownTimesOf(key), declared.of(key));
+    }
+
+    public KeyPattern patternOf(Key key) {
+        return detector.of(key);
+    }
+
+    /** Returns the group under which all views list a key: its pattern, or {@link #OTHERS} if there is no room for that. */
+    public KeyPattern groupOf(Key key) {
+        KeyPattern pattern = detector.of(key);
+        return accounts.size() < MAX_PATTERNS || accounts.containsKey(pattern) ? pattern : OTHERS;
+    }
+
+    /** Returns how often the keys were regrouped. A stored result of {@link #groupOf} is stale once this number changes. */
+    public int regroupings() {
+        return regroupings;
+    }
+
+    /** Returns the account of a key's pattern, and opens it if necessary. */
+    public PatternAccount of(Key key) {
+        KeyPattern group = groupOf(key);
+        PatternAccount known = accounts.get(group);
+        if (known == null) {
+            known = new PatternAccount(group, key, tracker.coverage());
+            known.declare(declared);
+            accounts.put(group, known);
+        }
+        return known;
+    }
+
+    /** Returns a view of the accounts of all patterns, in no particular order. */
+    public Collection<PatternAccount> all() {
+        return Collections.unmodifiableCollection(accounts.values());
+    }
+
+    @Override
+    public void queued(Wait wait) {
+        refused(wait.queued(), wait.client());
+    }
+
+    @Override
+    public void refused(ReportedEvent event, Client client) {
+        event.keys().forEach(key -> of(key).used(key, client, 0, event.atNanos()));
+    }
+
+    @Override
+    public void granted(Hold hold) {
+        ReportedEvent grant = hold.grant();
+        heldInAll.grow(grant.keys().size(), grant.atNanos());
+        for (Key key : grant.keys()) {
+            detector.granted(key, !hold.wasTried(), grant.atNanos());
+            of(key).used(key, hold.client(), 1, grant.atNanos());
+        }
+    }
+
+    @Override
+    public void holdEnded(EndedSpan hold) {
+        long atNanos = hold.span().toNanos();
+        heldInAll.grow(-hold.span().keys().size(), atNanos);
+        for (Key key : hold.span().keys()) {
+            PatternAccount account = of(key);
+            account.used(key, hold.client(), -1, atNanos);
+            account.noteEnded(hold.lastedNanos());
+        }
+    }
+
+    @Override
+    public void heldChanged(Key key, int change) {
+        HeldKeys held = of(key).held();
+        held.set(held.count() + change);
+    }
+
+    @Override
+    public void keysReplaced() {
+        accounts.values().forEach(account -> account.held().set(0));
+        for (ReportedKey state : tracker.keys().all().values()) {
+            if (state.holder() != null) {
+                heldChanged(state.key(), 1);
+            }
+        }
+    }
+
+    /**
+     * Merges patterns that have turned out to be the same, and samples the number of held keys. This method is called
+     * about once a second.
+     */
+    void update(long nowNanos) {
+        boolean isFull = accounts.size() >= MAX_PATTERNS && nowNanos > groupedNanos + QUIET_NANOS;
+        if (detector.version() != groupedVersion || isFull) {
+            regroup(nowNanos);
+        }
+        heldInAll.set(tracker.keysLeftOut()
+                + accounts.values().stream()
+                        .mapToInt(account -> account.held().count())
+                        .sum());
+        if (tracker.keys().isRead()) {
+            heldInAll.sample(nowNanos);
+            if (tracker.keysLeftOut() == 0) {
+                accounts.values().forEach(account -> account.held().sample(nowNanos));
+            }
+        }
+    }
+
+    Series heldInAll(long nowNanos) {
+        return heldInAll.series(nowNanos);
+    }
+
+    private void regroup(long nowNanos) {
+        groupedVersion = detector.version();
+        groupedNanos = nowNanos;
+        regroupings++;
+        Map<KeyPattern, PatternAccount> before = accounts;
+        accounts = new LinkedHashMap<>();
+        if (before.size() >= MAX_PATTERNS) {
+            before.values()
+                    .removeIf(
+                            account -> account.held().count() == 0 && account.lastUsedNanos() < nowNanos - QUIET_NANOS);
+        }
+        List<PatternAccount> merged = new ArrayList<>();
+        before.forEach((pattern, history) -> {
+            if (pattern.equals(OTHERS) || detector.isCurrent(pattern, history.example())) {
+                accounts.put(pattern, history);
+            } else {
+                merged.add(history);
+            }
+        });
+        merged.forEach(history -> of(history.example()).merge(history, nowNanos));
+        keysReplaced();
+    }
+
+    /**
+     * Returns the patterns that have held keys or were used within this window, in no particular
+     * order.
+     */
+    public List<PatternAccount> usedWithin(TimeWindow window, long nowNanos) {
+        findOldestGrants(nowNanos);
+        return accounts.values().stream()
+                .filter(account -> account.held().count() > 0 || account.lastUsedNanos() >= nowNanos - window.nanos())
+                .toList();
+    }
+
+    /** Visits all keys, and so runs only as often as needed to notice a hold before it outlasts a suggested lease. */
+    private void findOldestGrants(long nowNanos) {
+
+        if (nowNanos < scannedNanos + OLD_GRANT_NANOS) {
+            return;
+        }
+        scannedNanos = nowNanos;
+        Map<PatternAccount, Long> oldest = new HashMap<>();
+        for (ReportedKey state : tracker.keys().all().values()) {
+            ObservedHolder holder = state.holder();
+            if (holder != null && nowNanos - holder.grantedNanos() >= OLD_GRANT_NANOS) {
+                oldest.merge(of(state.key()), holder.grantedNanos(), Math::min);
+            }
+        }
+        accounts.values().forEach(account -> account.setOldestGrant(oldest.getOrDefault(account, Long.MAX_VALUE)));
+    }
+}

@@ -1,0 +1,57 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.protocol.Key;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Which finding explains which harm. Each harm is explained once: a finding claims the keys and the cuts of the account
+ * whose harm it explains, and the checks that come after it look only at the rest. This class is not thread-safe.
+ */
+final class Claims {
+    private static final int MAX_REMEMBERED = 20_000;
+
+    private final Map<Key, Symptom> byKey = new HashMap<>();
+    private final Map<Cut, Symptom> byCut = new HashMap<>();
+    private final Map<Key, Long> lastClaimedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
+    private long nowNanos;
+
+    /** Begins a new round, in which nothing is claimed yet. */
+    void clear(long nanos) {
+        nowNanos = nanos;
+        byKey.clear();
+        byCut.clear();
+    }
+
+    void claim(Key key, Symptom cause) {
+        if (byKey.putIfAbsent(key, cause) == null && cause.kind() != FindingKind.HOT_KEY) {
+            lastClaimedNanos.put(key, nowNanos);
+        }
+    }
+
+    void claim(Cut cut, Symptom cause) {
+        byCut.putIfAbsent(cut, cause);
+    }
+
+    /** Returns the finding that explains why the present holder of this key is in the way. */
+    Optional<Symptom> ofKey(Key key) {
+        return Optional.ofNullable(byKey.get(key));
+    }
+
+    /** Returns the finding that explains the harm of this cut, or of the pattern that it is part of. */
+    Optional<Symptom> ofCut(Cut cut) {
+        return Optional.ofNullable(byCut.get(cut)).or(() -> Optional.ofNullable(byCut.get(cut.patternAccount())));
+    }
+
+    /** Returns when a holder of this key was last found to be at fault, or {@link Long#MIN_VALUE}. */
+    long lastClaimedNanos(Key key) {
+        return lastClaimedNanos.getOrDefault(key, Long.MIN_VALUE);
+    }
+
+    int claimedKeys() {
+        return byKey.size();
+    }
+}

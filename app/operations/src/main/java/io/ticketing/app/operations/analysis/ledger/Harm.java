@@ -1,0 +1,36 @@
+package io.ticketing.app.operations.analysis.ledger;
+
+import java.util.Optional;
+
+/**
+ * Failures or delays that have lasted for a while and still go on. Instances are immutable.
+ *
+ * @param sinceNanos when the harm began, as far as the examined period reaches back; from the local monotonic clock
+ * @param recent the sums since then
+ * @param usual the sums of the calm time before then, if there was enough of it
+ */
+public record Harm(Level level, long sinceNanos, Tally recent, Optional<Tally> usual) {
+    /** How bad the harm is. The worst level comes first. */
+    public enum Level {
+        /** A large share of the requests fails. */
+        FAILURES,
+        /** Tries that used to be granted are refused, so that less work gets done. */
+        REFUSALS,
+        /** Many requests wait long. */
+        LONG_WAITS,
+        /** Requests wait longer than usual, which chance alone could cause. */
+        LONGER_WAITS,
+        /** There is always a queue, and there may always have been one. */
+        STANDING_QUEUE
+    }
+
+    /** Returns whether this harm deserves a warning even if no cause is known. */
+    public boolean isLarge() {
+        return level == Level.FAILURES || level == Level.REFUSALS || level == Level.LONG_WAITS;
+    }
+
+    /** Returns whether the time of this harm must be kept out of what is usual. */
+    public boolean isIncident() {
+        return isLarge() || level == Level.LONGER_WAITS;
+    }
+}

@@ -1,0 +1,201 @@
+package io.ticketing.app.operations.analysis.ledger;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Decides from a ledger whether clients are being harmed at one instant. It knows nothing about causes. */
+public final class HarmDetector {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** A wait of at least this length counts as a {@linkplain Item#DELAYS delay}. */
+    public static final long DELAY_NANOS = SECOND / 5;
+
+    /** Busy keys show harm within the shortest period, and rarely used keys need the longer ones. */
+    private static final List<Long> PERIODS = List.of(30 * SECOND, 60 * SECOND, 120 * SECOND, 300 * SECOND);
+
+    private static final int MIN_REQUESTS = 5;
+    private static final int MIN_SLOTS = 4;
+    private static final double ALWAYS_HARMFUL_SHARE = 0.05;
+    private static final double NEVER_HARMFUL_SHARE = 0.01;
+
+    /** Between those two shares, failures count only if there are this many, at ten times their usual share. */
+    private static final int MANY_FAILURES = 30;
+
+    private static final int WAIT_FACTOR = 5;
+    private static final long LONG_WAIT_NANOS = SECOND / 2;
+    private static final int STANDING_WAITERS = 2;
+    private static final int CROWD = 10;
+    private static final int MANY_DELAYS = 50;
+    private static final int FEW_HOLDS = 3;
+    private static final int MANY_HOLDS = 8;
+
+    /** A slot is hurt if this many requests wait on average, and {@link #UNUSUAL_FACTOR} times as many as usual. */
+    private static final double MIN_WAITERS_OF_A_SLOT = 0.2;
+
+    private static final int UNUSUAL_FACTOR = 3;
+
+    /** With fewer waiters on average over the whole period, even longer waits cost too little to report. */
+    private static final double MIN_WAITERS = 0.3;
+
+    private static final long SHORT_PAUSE_NANOS = 20 * SECOND;
+
+    private final Ledger ledger;
+    private final Ledger wider;
+    private final long normalHoldNanos;
+    private final long nowNanos;
+    private final Optional<Tally> calm;
+
+    private HarmDetector(Ledger ledger, Ledger wider, long normalHoldNanos, long nowNanos) {
+        this.wider = wider;
+        this.ledger = ledger;
+        this.normalHoldNanos = normalHoldNanos;
+        this.nowNanos = nowNanos;
+        this.calm = ledger.usualBefore(nowNanos - Ledger.UNJUDGED_NANOS);
+    }
+
+    /**
+     * Returns the worst harm that the ledger shows. Times are from the local monotonic clock.
+     *
+     * @param notBeforeNanos what happened before this instant is no harm, for example because it has been explained
+     * @param normalHoldNanos the longest hold that was declared to be normal, or 0
+     */
+    public static Optional<Harm> find(Ledger ledger, long notBeforeNanos, long normalHoldNanos, long nowNanos) {
+        return find(ledger, ledger, notBeforeNanos, normalHoldNanos, nowNanos);
+    }
+
+    /** Does the same for a part of a wider ledger, whose usual waits and holds stand in until it has its own. */
+    public static Optional<Harm> find(
+            Ledger ledger, Ledger wider, long notBeforeNanos, long normalHoldNanos, long nowNanos) {
+        if (ledger.lastHurtNanos() < Math.max(notBeforeNanos, nowNanos - PERIODS.getLast())) {
+            return Optional.empty();
+        }
+        HarmDetector detector = new HarmDetector(ledger, wider, normalHoldNanos, nowNanos);
+        List<Long> starts = PERIODS.stream()
+                .map(period -> Math.max(notBeforeNanos, nowNanos - period))
+                .distinct()
+                .toList();
+        return Stream.of(
+                        starts.stream().map(detector::failures),
+                        starts.stream().map(detector::delays),
+                        Stream.of(detector.standingQueue(starts.getFirst())))
+                .flatMap(found -> found.flatMap(Optional::stream))
+                .min(Comparator.comparing(Harm::level));
+    }
+
+    private Optional<Harm> failures(long fromNanos) {
+        double unusualShare = ledger.usualBefore(Math.min(fromNanos, nowNanos - Ledger.UNJUDGED_NANOS))
+                .map(usual -> Math.clamp(10 * usual.failureShare(), NEVER_HARMFUL_SHARE, ALWAYS_HARMFUL_SHARE))
+                .orElse(ALWAYS_HARMFUL_SHARE);
+        List<Long> hurt = slotsWith(slot -> slot.failureShare() >= unusualShare / 2, fromNanos);
+        if (!lasts(hurt) || ledger.observedNanos(hurt.getFirst(), hurt.getLast()) < MIN_SLOTS * Ledger.SLOT_NANOS) {
+            return Optional.empty();
+        }
+        Tally recent = ledger.since(hurt.getFirst(), nowNanos);
+        double limit = recent.harmfulFailures() >= MANY_FAILURES ? unusualShare : ALWAYS_HARMFUL_SHARE;
+        return recent.harmfulFailures() >= MIN_REQUESTS
+                        && recent.failureShare() >= limit
+                        && !hasSubsided(Tally::failureShare, recent.failureShare(), hurt)
+                ? harm(Harm.Level.FAILURES, hurt, recent)
+                : Optional.empty();
+    }
+
+    private Optional<Harm> delays(long fromNanos) {
+        double unusualWaiters = Math.max(
+                MIN_WAITERS_OF_A_SLOT,
+                calm.map(usual -> UNUSUAL_FACTOR * usual.onAverage(Item.WAITED_NANOS))
+                        .orElse(0.0));
+        List<Long> hurt = slotsWith(slot -> waiters(slot) >= unusualWaiters, fromNanos);
+        Optional<Tally> usual = lasts(hurt) ? usualBefore(hurt.getFirst()) : Optional.empty();
+        if (usual.isEmpty() || usual.get().get(Item.RELEASES) < MIN_REQUESTS) {
+            return Optional.empty();
+        }
+        Tally recent = ledger.since(hurt.getFirst(), nowNanos);
+        if (recent.get(Item.DELAYS) < MIN_REQUESTS
+                || recent.onAverage(Item.WAITED_NANOS) < MIN_WAITERS
+                || hasSubsided(HarmDetector::waiters, recent.onAverage(Item.WAITED_NANOS), hurt)
+                || recent.meanWaitNanos() < WAIT_FACTOR * usual.get().meanWaitNanos()) {
+            return Optional.empty();
+        }
+        boolean isLarge = areManyDelayed(recent, MIN_REQUESTS + 1)
+                && isSustained(hurt, recent)
+                && recent.meanWaitNanos()
+                        >= holdsOfALongWait(recent)
+                                * Math.max(normalHoldNanos, usual.get().meanHoldNanos());
+        return harm(isLarge ? Harm.Level.LONG_WAITS : Harm.Level.LONGER_WAITS, hurt, recent);
+    }
+
+    /** By chance, a few requests for a busy key wait for several holds. Many requests do so only for a reason. */
+    private static int holdsOfALongWait(Tally recent) {
+        return recent.get(Item.DELAYS) >= MANY_DELAYS ? FEW_HOLDS : MANY_HOLDS;
+    }
+
+    /** Needs no comparison, so it finds harm that began before the observation did, or that has crept in. */
+    private Optional<Harm> standingQueue(long fromNanos) {
+        List<Long> hurt = slotsWith(slot -> waiters(slot) >= STANDING_WAITERS, fromNanos);
+        if (!lasts(hurt)) {
+            return Optional.empty();
+        }
+        Tally recent = ledger.since(hurt.getFirst(), nowNanos);
+        boolean isLarge = hurt.size() * Ledger.SLOT_NANOS >= PERIODS.getFirst()
+                && recent.onAverage(Item.WAITED_NANOS) >= CROWD
+                // A crowd that is served once, as after a migration, is no standing queue.
+                && recent.get(Item.DELAYS) >= Math.min(10 * CROWD, 2 * recent.onAverage(Item.WAITED_NANOS))
+                && recent.meanWaitNanos()
+                        >= 2 * Math.max(LONG_WAIT_NANOS, Math.max(normalHoldNanos, recent.meanHoldNanos()));
+        return areManyDelayed(recent, 2 * MIN_REQUESTS)
+                ? harm(isLarge ? Harm.Level.LONG_WAITS : Harm.Level.STANDING_QUEUE, hurt, recent)
+                : Optional.empty();
+    }
+
+    private static boolean areManyDelayed(Tally recent, int atLeast) {
+        return recent.get(Item.DELAYS) >= Math.max(atLeast, recent.grantsAndFailures() / 10)
+                && recent.meanWaitNanos() >= LONG_WAIT_NANOS;
+    }
+
+    /** A long hold now and then, such as a compaction, leaves longer pauses and delays fewer requests. */
+    private boolean isSustained(List<Long> hurt, Tally recent) {
+        boolean hasOnlyShortPauses = IntStream.range(1, hurt.size())
+                .allMatch(each -> hurt.get(each) - hurt.get(each - 1) <= SHORT_PAUSE_NANOS);
+        return ledger.observedNanos(hurt.getFirst(), hurt.getLast()) >= PERIODS.getFirst()
+                && (hasOnlyShortPauses
+                        || (recent.get(Item.DELAYS) >= MANY_DELAYS
+                                && 3L * hurt.size() * Ledger.SLOT_NANOS > recent.get(Item.OBSERVED_NANOS)));
+    }
+
+    private static double waiters(Tally slot) {
+        return slot.get(Item.WAITED_NANOS) / (double) Ledger.SLOT_NANOS;
+    }
+
+    private List<Long> slotsWith(Predicate<Tally> isHurt, long fromNanos) {
+        return ledger.slotsSince(fromNanos).entrySet().stream()
+                .filter(slot -> isHurt.test(slot.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Harm has ended when it has paused for three times as long as it did on average. */
+    private boolean lasts(List<Long> hurt) {
+        return hurt.size() >= MIN_SLOTS
+                && ledger.observedNanos(hurt.getLast(), nowNanos)
+                        <= 3 * (hurt.getLast() - hurt.getFirst()) / (hurt.size() - 1);
+    }
+
+    /** A stray wait or failure must not prolong an incident that was far worse. */
+    private boolean hasSubsided(ToDoubleFunction<Tally> measure, double mean, List<Long> hurt) {
+        return !lasts(slotsWith(slot -> measure.applyAsDouble(slot) >= mean / 5, hurt.getFirst()));
+    }
+
+    private Optional<Harm> harm(Harm.Level level, List<Long> hurt, Tally recent) {
+        return Optional.of(new Harm(level, hurt.getFirst(), recent, usualBefore(hurt.getFirst())));
+    }
+
+    private Optional<Tally> usualBefore(long nanos) {
+        return ledger.usualBefore(nanos).or(() -> wider.usualBefore(nanos));
+    }
+}

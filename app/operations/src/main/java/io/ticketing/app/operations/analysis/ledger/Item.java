@@ -1,0 +1,82 @@
+package io.ticketing.app.operations.analysis.ledger;
+
+/** A quantity that a ledger keeps. Most are sums. */
+public enum Item {
+    GRANTS,
+    /** Those of the grants that ended a wait. */
+    HANDOVERS,
+    /** Those of the handovers whose wait was normal for the key's use. */
+    STANDBY_GRANTS,
+    /** Time-outs of requests that were willing to wait, without the excused ones. */
+    TIMEOUTS,
+    /** Time-outs that are no sign of an application's trouble: an outage caused them, or a standby may have expected them. */
+    EXCUSED_TIMEOUTS,
+    BUSY,
+    /** Refusals that their clients expect, such as those of tries without waiting or of a leader's standbys. */
+    REFUSED_TRIES,
+    REFUSED_CONNECTIONS,
+    /** Waits in a queue that have ended, for any reason. */
+    WAITS,
+    /** Waits that lasted long enough for a person to notice them. */
+    DELAYS,
+    /** The time that requests have waited, without the excused time. */
+    WAITED_NANOS,
+    /** The time in a queue for which no hold is blamed: that of standbys, and that of an outage. */
+    EXCUSED_NANOS,
+    /** The waiting that was charged to holds. */
+    CAUSED_NANOS,
+    /** The releases by holders, in time or late, that no outage can have delayed. */
+    RELEASES,
+    /** The duration of the holds that were released. */
+    HELD_NANOS,
+    /** Those of the releases that came close to the end of their lease. */
+    TIGHT_RELEASES,
+    /** Those of the releases that came after the end of their lease. */
+    LATE_RELEASES,
+
+    /** Those of the late releases whose key had been granted again. */
+    OVERLAPS,
+    EXPIRIES,
+    /** Those of the expiries that are normal for their key's use. */
+    INTENDED_EXPIRIES,
+    /** The number of connections in use, multiplied by the time for which they were in use. */
+    CONNECTION_NANOS,
+    OBSERVED_NANOS,
+    MOST_WAITERS(Kind.HIGHEST),
+    /** The highest age that a wait has reached, unless it is normal for its key's use. */
+    LONGEST_WAIT_NANOS(Kind.HIGHEST),
+    /** The longest of the holds that were released. */
+    LONGEST_HOLD_NANOS(Kind.HIGHEST),
+    LONGEST_OVERRUN_NANOS(Kind.HIGHEST),
+    LONGEST_LEASE_NANOS(Kind.HIGHEST),
+    SHORTEST_LEASE_NANOS(Kind.LOWEST);
+
+    private final Kind kind;
+
+    private enum Kind {
+        SUM,
+        HIGHEST,
+        LOWEST
+    }
+
+    Item() {
+        this(Kind.SUM);
+    }
+
+    Item(Kind kind) {
+        this.kind = kind;
+    }
+
+    boolean isSum() {
+        return kind == Kind.SUM;
+    }
+
+    /** Combines two amounts of this item. An amount of 0 means that nothing was booked. */
+    double combine(double one, double other) {
+        return switch (kind) {
+            case SUM -> one + other;
+            case HIGHEST -> Math.max(one, other);
+            case LOWEST -> one == 0 || other == 0 ? one + other : Math.min(one, other);
+        };
+    }
+}

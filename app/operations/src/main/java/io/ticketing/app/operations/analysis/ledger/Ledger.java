@@ -1,0 +1,300 @@
+package io.ticketing.app.operations.analysis.ledger;
+
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ObjIntConsumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The figures of one key, one pattern, one host or the whole server over time. It keeps the last minutes in slots of
+ * five seconds, and the rest of the last hour by the minute. What is usual is learned only from slots without an
+ * incident, so that a long incident never becomes the usual.
+ *
+ * <p>Times are from the local monotonic clock. This class is not thread-safe.
+ */
+public final class Ledger {
+    public static final long SLOT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The newest slots are not usual yet, because an incident that began in them may not have been noticed. */
+    static final long UNJUDGED_NANOS = 6 * SLOT_NANOS;
+
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long MINUTE = TimeWindow.MINUTE.nanos();
+    private static final int MIN_USUAL_REQUESTS = 10;
+
+    /** Holds that are this much longer than all calm ones before them may be the start of a creeping slowdown. */
+    private static final double CREEP_FACTOR = 1.1;
+
+    private final Coverage coverage;
+    private final long detailedNanos;
+    private final NavigableMap<Long, Tally> slots = new TreeMap<>();
+    private final NavigableMap<Long, Tally> minutes = new TreeMap<>();
+    private final NavigableSet<Long> incidentSlots = new TreeSet<>();
+    private final Tally olderCalm = new Tally();
+    private final Tally total = new Tally();
+    private final Durations waits = new Durations();
+    private final Durations holds = new Durations();
+    private @Nullable Tally lastSlot;
+    private long lastSlotNanos;
+    private long detailedFromNanos = Long.MAX_VALUE;
+    private long firstSlotNanos = Long.MAX_VALUE;
+    private long lastHurtNanos = Long.MIN_VALUE;
+
+    /** Creates a ledger that keeps five minutes in detail. */
+    public Ledger(Coverage coverage) {
+        this(coverage, TimeWindow.FIVE_MINUTES);
+    }
+
+    public Ledger(Coverage coverage, TimeWindow detailed) {
+        this.coverage = coverage;
+        this.detailedNanos = detailed.nanos() + SLOT_NANOS;
+    }
+
+    static long slotOf(long nanos) {
+        return floor(nanos, SLOT_NANOS);
+    }
+
+    private static long floor(long nanos, long stepNanos) {
+        return Math.floorDiv(nanos, stepNanos) * stepNanos;
+    }
+
+    public void add(Item item, long amount, long atNanos) {
+        slotAt(atNanos).add(item, (double) amount);
+        total.add(item, (double) amount);
+        if (item == Item.DELAYS || item == Item.TIMEOUTS || item == Item.BUSY) {
+            lastHurtNanos = Math.max(lastHurtNanos, atNanos);
+        }
+    }
+
+    /**
+     * Books an amount that has lasted for a period. A sum gets it multiplied by the time in each slot. A period that
+     * runs backwards takes back what was booked for it.
+     */
+    public void spread(Item item, double amount, long fromNanos, long toNanos) {
+        double signed = toNanos < fromNanos ? -amount : amount;
+        forEachSlot(Math.min(fromNanos, toNanos), Math.max(fromNanos, toNanos), (slot, beginNanos, endNanos) -> {
+            double part = item.isSum() ? signed * (endNanos - beginNanos) : signed;
+            slot.add(item, part);
+            total.add(item, part);
+        });
+    }
+
+    /** Books the age that a wait has reached in each slot of a period. */
+    public void spreadAge(long sinceNanos, long fromNanos, long toNanos) {
+        forEachSlot(
+                fromNanos,
+                toNanos,
+                (slot, _, endNanos) -> slot.add(Item.LONGEST_WAIT_NANOS, (double) (endNanos - sinceNanos)));
+    }
+
+    private interface Overlap {
+        void accept(Tally slot, long beginNanos, long endNanos);
+    }
+
+    private void forEachSlot(long fromNanos, long toNanos, Overlap overlap) {
+        long atNanos = Math.max(Math.max(fromNanos, coverage.fromNanos(toNanos)), toNanos - TimeWindow.HOUR.nanos());
+        while (atNanos < toNanos) {
+            long endNanos = Math.min(toNanos, slotOf(atNanos) + SLOT_NANOS);
+            overlap.accept(slotAt(atNanos), atNanos, endNanos);
+            atNanos = endNanos;
+        }
+    }
+
+    private Tally slotAt(long nanos) {
+        long slotNanos = slotOf(nanos);
+        if (lastSlot == null || slotNanos != lastSlotNanos) {
+            firstSlotNanos = Math.min(firstSlotNanos, slotNanos);
+            if (!slots.isEmpty() && slotNanos < slots.lastKey() - detailedNanos) {
+                return minuteAt(nanos);
+            }
+            detailedFromNanos = Math.min(detailedFromNanos, slotNanos);
+            condenseBefore(slotNanos - detailedNanos);
+            lastSlotNanos = slotNanos;
+            lastSlot = slots.computeIfAbsent(slotNanos, _ -> new Tally());
+        }
+        return lastSlot;
+    }
+
+    private Tally minuteAt(long nanos) {
+        return minutes.computeIfAbsent(floor(nanos, MINUTE), _ -> new Tally());
+    }
+
+    private void condenseBefore(long nanos) {
+        if (nanos <= detailedFromNanos) {
+            return;
+        }
+        olderCalm.add(calmSlotsBefore(nanos));
+        // Older calm time fades, so that the usual follows the last hour or so.
+        olderCalm.scale(
+                Math.min(1, TimeWindow.HOUR.nanos() / (double) Math.max(1, olderCalm.get(Item.OBSERVED_NANOS))));
+        slots.headMap(nanos).forEach((slotNanos, slot) -> minuteAt(slotNanos).add(slot));
+        slots.headMap(nanos).clear();
+        minutes.headMap(nanos + detailedNanos - TimeWindow.HOUR.nanos() - MINUTE)
+                .clear();
+        incidentSlots.headSet(nanos).clear();
+        detailedFromNanos = nanos;
+    }
+
+    private Tally calmSlotsBefore(long nanos) {
+        Tally calm = new Tally();
+        slots.headMap(nanos).forEach((slotNanos, slot) -> {
+            if (!incidentSlots.contains(slotNanos)) {
+                calm.add(slot);
+            }
+        });
+        long observedNanos = observedNanos(Math.min(detailedFromNanos, nanos), nanos);
+        calm.add(Item.OBSERVED_NANOS, (double)
+                Math.max(0, observedNanos - incidentSlots.headSet(nanos).size() * SLOT_NANOS));
+        return calm;
+    }
+
+    long observedNanos(long fromNanos, long toNanos) {
+        return coverage.observedNanos(Math.max(fromNanos, coverage.fromNanos(toNanos)), toNanos);
+    }
+
+    /** Keeps a period out of what is usual, together with the time before it in which the holds were already growing. */
+    public void markIncident(long fromNanos, long toNanos) {
+        var _ = slotAt(toNanos);
+        long beginNanos = slotOf(Math.max(fromNanos, detailedFromNanos));
+        for (var slot = slots.lowerEntry(beginNanos);
+                slot != null && !isIncident(slot.getKey()) && isCreeping(slot.getValue(), slot.getKey());
+                slot = slots.lowerEntry(beginNanos)) {
+            beginNanos = slot.getKey();
+        }
+        for (long slotNanos = beginNanos; slotNanos <= toNanos; slotNanos += SLOT_NANOS) {
+            incidentSlots.add(slotNanos);
+        }
+    }
+
+    private boolean isCreeping(Tally slot, long slotNanos) {
+        return usualBefore(slotNanos)
+                .filter(usual -> slot.meanHoldNanos() > CREEP_FACTOR * usual.meanHoldNanos())
+                .isPresent();
+    }
+
+    boolean isIncident(long slotNanos) {
+        return incidentSlots.contains(slotNanos);
+    }
+
+    /** Returns the sums from the slot that contains {@code fromNanos} until now. At most an hour is kept. */
+    public Tally since(long fromNanos, long nowNanos) {
+        Tally sum = new Tally();
+        slotsSince(fromNanos).values().forEach(sum::add);
+        if (fromNanos < detailedFromNanos) {
+            minutes.tailMap(floor(fromNanos, MINUTE)).values().forEach(sum::add);
+        }
+        sum.add(Item.OBSERVED_NANOS, (double) observedNanos(slotOf(fromNanos), nowNanos));
+        return sum;
+    }
+
+    /** Returns the sums of all time. They are for comparing with an earlier result, and leave out merged ledgers. */
+    public Tally total() {
+        Tally copy = new Tally();
+        copy.add(total);
+        return copy;
+    }
+
+    NavigableMap<Long, Tally> slotsSince(long fromNanos) {
+        return slots.tailMap(slotOf(fromNanos), true);
+    }
+
+    /** Returns the sums of the calm time before this instant, or empty if it had too few requests to tell. */
+    public Optional<Tally> usualBefore(long nanos) {
+        Tally usual = calmSlotsBefore(slotOf(nanos));
+        usual.add(olderCalm);
+        return usual.requests() >= MIN_USUAL_REQUESTS ? Optional.of(usual) : Optional.empty();
+    }
+
+    /** Returns the sums since this instant, beside their usual values. The time before the first entry counts for neither. */
+    public Balance balance(long fromNanos, long nowNanos) {
+        Tally recent = since(fromNanos, nowNanos);
+        recent.add(Item.OBSERVED_NANOS, (double) -observedNanos(slotOf(fromNanos), Math.min(firstSlotNanos, nowNanos)));
+        Optional<Tally> usual =
+                usualBefore(nowNanos - UNJUDGED_NANOS).filter(calm -> calm.get(Item.OBSERVED_NANOS) >= SLOT_NANOS);
+        usual.ifPresent(calm -> calm.scale(recent.get(Item.OBSERVED_NANOS) / (double) calm.get(Item.OBSERVED_NANOS)));
+        return new Balance(recent, usual);
+    }
+
+    /** Returns when a request last failed or was delayed, or {@link Long#MIN_VALUE} if none was. */
+    long lastHurtNanos() {
+        return lastHurtNanos;
+    }
+
+    /** Returns how long the requests waited. A grant without a wait counts as 0, and a standby's wait does not count. */
+    public Durations waits() {
+        return waits;
+    }
+
+    /** Returns the durations of the holds that count as {@link Item#RELEASES}. */
+    public Durations holds() {
+        return holds;
+    }
+
+    /** Adds the ledger of keys that have turned out to belong to this one's pattern. */
+    public void merge(Ledger other, long nowNanos) {
+        other.slots.forEach((slotNanos, slot) -> slotAt(slotNanos).add(slot));
+        other.minutes.forEach((minuteNanos, minute) -> minuteAt(minuteNanos).add(minute));
+        waits.merge(other.waits, nowNanos);
+        holds.merge(other.holds, nowNanos);
+        incidentSlots.addAll(other.incidentSlots);
+        firstSlotNanos = Math.min(firstSlotNanos, other.firstSlotNanos);
+        long sharedNanos = Math.min(olderCalm.get(Item.OBSERVED_NANOS), other.olderCalm.get(Item.OBSERVED_NANOS));
+        olderCalm.add(other.olderCalm);
+        olderCalm.add(Item.OBSERVED_NANOS, (double) -sharedNanos);
+        lastHurtNanos = Math.max(lastHurtNanos, other.lastHurtNanos);
+    }
+
+    /** Returns how much of a sum there was per second, in each slot of a window. */
+    public Series rates(ToLongFunction<Tally> count, TimeWindow window, long nowNanos) {
+        return averages(slot -> count.applyAsLong(slot) * SECOND, window, nowNanos);
+    }
+
+    /** Divides a sum of durations by the observed time, in each slot of a window. For waiting, that gives the mean queue. */
+    public Series averages(ToLongFunction<Tally> nanos, TimeWindow window, long nowNanos) {
+        long stepNanos = stepOf(window);
+        long beginNanos = floor(nowNanos, stepNanos) + stepNanos - window.nanos();
+        // A rate would fluctuate in a slot of which less than a second has passed.
+        long[] sums = new long[(int) ((nowNanos - SECOND - beginNanos) / stepNanos) + 1];
+        forEachSince(beginNanos, stepNanos, sums.length, (slot, step) -> sums[step] += nanos.applyAsLong(slot));
+        return coverage.averages(beginNanos, stepNanos, sums, SECOND, nowNanos);
+    }
+
+    /** Returns an item that is a highest duration, in seconds, for each slot of a window. */
+    public Series longest(Item nanos, TimeWindow window, long nowNanos) {
+        Series observed = averages(_ -> 0, window, nowNanos);
+        long[] highest = highest(
+                nanos,
+                observed.fromNanos(),
+                observed.slotNanos(),
+                observed.values().size());
+        return observed.map((slot, zero) -> zero + highest[slot] / (double) SECOND);
+    }
+
+    /** Returns an item that is a highest value, for some steps of time that are each a whole number of slots. */
+    public long[] highest(Item item, long beginNanos, long stepNanos, int steps) {
+        long[] highest = new long[steps];
+        forEachSince(
+                beginNanos, stepNanos, steps, (slot, step) -> highest[step] = Math.max(highest[step], slot.get(item)));
+        return highest;
+    }
+
+    private long stepOf(TimeWindow window) {
+        return window.nanos() < detailedNanos ? SLOT_NANOS : MINUTE;
+    }
+
+    private void forEachSince(long beginNanos, long stepNanos, int steps, ObjIntConsumer<Tally> read) {
+        for (NavigableMap<Long, Tally> part : List.of(minutes, slots)) {
+            part.subMap(beginNanos, beginNanos + steps * stepNanos)
+                    .forEach((nanos, slot) -> read.accept(slot, (int) ((nanos - beginNanos) / stepNanos)));
+        }
+    }
+}

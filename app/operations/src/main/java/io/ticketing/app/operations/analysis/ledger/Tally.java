@@ -1,0 +1,133 @@
+package io.ticketing.app.operations.analysis.ledger;
+
+import java.util.Map;
+
+/** The sums of one period. Only this package changes a tally, and never one that it has handed out. */
+public final class Tally {
+    /** Where failures and waiting are compared, a failure weighs as much as this time. */
+    public static final long FAILURE_NANOS = 1_000_000_000L;
+
+    private static final Item[] ITEMS = Item.values();
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final double[] sums = new double[ITEMS.length];
+
+    Tally() {}
+
+    /** Returns a tally with these sums, in which all others are 0. */
+    public static Tally of(Map<Item, Long> sums) {
+        Tally tally = new Tally();
+        sums.forEach((item, sum) -> tally.add(item, sum.doubleValue()));
+        return tally;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // An EnumMap would box a number for each event.
+    private static int indexOf(Item item) {
+        return item.ordinal();
+    }
+
+    void add(Item item, double amount) {
+        sums[indexOf(item)] = item.combine(exact(item), amount);
+    }
+
+    void add(Tally other) {
+        for (int index = 0; index < ITEMS.length; index++) {
+            if (other.sums[index] != 0) {
+                sums[index] = ITEMS[index].combine(sums[index], other.sums[index]);
+            }
+        }
+    }
+
+    void scale(double factor) {
+        for (int index = 0; index < ITEMS.length; index++) {
+            sums[index] *= ITEMS[index].isSum() ? factor : 1;
+        }
+    }
+
+    public long get(Item item) {
+        return Math.round(exact(item));
+    }
+
+    /** Returns whether anything was booked. A usual count may be a fraction that {@link #get} rounds to 0. */
+    public boolean has(Item item) {
+        return exact(item) > 0;
+    }
+
+    private double exact(Item item) {
+        return sums[indexOf(item)];
+    }
+
+    private long mean(Item nanos, double count) {
+        return Math.round(exact(nanos) / (count > 0 ? count : 1));
+    }
+
+    /** Returns how many acquires were answered. */
+    public long requests() {
+        return get(Item.GRANTS) + failures() + get(Item.REFUSED_TRIES);
+    }
+
+    /** Returns how many acquires were refused as busy, or timed out although they were willing to wait. */
+    public long failures() {
+        return harmfulFailures() + get(Item.EXCUSED_TIMEOUTS);
+    }
+
+    /** Returns the failures that are a sign of an application's trouble. */
+    public long harmfulFailures() {
+        return get(Item.TIMEOUTS) + get(Item.BUSY);
+    }
+
+    /** Returns the T (timeout) replies, whether or not their clients expected them. */
+    public long timeoutReplies() {
+        return get(Item.TIMEOUTS) + get(Item.EXCUSED_TIMEOUTS) + get(Item.REFUSED_TRIES);
+    }
+
+    /** Returns the acquires that were answered without a grant. */
+    public long refusals() {
+        return timeoutReplies() + get(Item.BUSY);
+    }
+
+    /** Returns all the time that requests spent in queues, whoever is to blame for it. */
+    public long queuedNanos() {
+        return get(Item.WAITED_NANOS) + get(Item.EXCUSED_NANOS);
+    }
+
+    /** Returns the harm as one number: the time waited, and {@link #FAILURE_NANOS} for each failure. */
+    public long lostNanos() {
+        return get(Item.WAITED_NANOS) + harmfulFailures() * FAILURE_NANOS;
+    }
+
+    /** Returns the share of failures, from 0 to 1. Expected refusals are left out, so that polling cannot dilute it. */
+    public double failureShare() {
+        return harmfulFailures() / (double) Math.max(1, grantsAndFailures());
+    }
+
+    long grantsAndFailures() {
+        return get(Item.GRANTS) + harmfulFailures();
+    }
+
+    public long meanWaitNanos() {
+        return mean(
+                Item.WAITED_NANOS,
+                exact(Item.GRANTS) + exact(Item.TIMEOUTS) + exact(Item.EXCUSED_TIMEOUTS) + exact(Item.BUSY));
+    }
+
+    /** Returns the mean duration of the holds that were released, or 0 if there were none. */
+    public long meanHoldNanos() {
+        return mean(Item.HELD_NANOS, exact(Item.RELEASES));
+    }
+
+    /** Returns whether one hold took most of the time that all did, as a migration does before the rest pass quickly. */
+    public boolean isDominatedByOneHold() {
+        return 3 * get(Item.LONGEST_HOLD_NANOS) > 2 * get(Item.HELD_NANOS);
+    }
+
+    /** Divides a sum of durations by the observed time. For the time waited, that gives the mean number of waiters. */
+    public double onAverage(Item nanos) {
+        return perSecond(get(nanos)) / NANOS_PER_SECOND;
+    }
+
+    /** Converts a count to a rate over the observed time, which counts as at least one second. */
+    public double perSecond(long count) {
+        return count / Math.max(1, get(Item.OBSERVED_NANOS) / NANOS_PER_SECOND);
+    }
+}

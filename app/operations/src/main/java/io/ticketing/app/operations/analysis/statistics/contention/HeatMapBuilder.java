@@ -1,0 +1,138 @@
+package io.ticketing.app.operations.analysis.statistics.contention;
+
+import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.account.KeyAccount;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Asks the account for the heat map of one window. The keys with the most waiting get rows of their own, and the rest of
+ * each pattern's waiting gets one row. Too many patterns are merged into one row for all other keys.
+ */
+public final class HeatMapBuilder {
+    /** When not every key can have a row, a key keeps its own if it has at least this share of all waiting. */
+    private static final double HOT_SHARE = 0.02;
+
+    /** Less waiting than this is left over from rounding. It is a number of waiters. */
+    private static final double NOISE = 1e-6;
+
+    private final TimeWindow window;
+    private final long nowNanos;
+    private final Map<PatternAccount, Series> ofPatterns = new LinkedHashMap<>();
+    private final List<Line> ofKeys;
+
+    private record Line(KeyAccount account, Series waiters, double total) {}
+
+    public HeatMapBuilder(Account account, TimeWindow window, long nowNanos) {
+        this.window = window;
+        this.nowNanos = nowNanos;
+        account.patterns().all().forEach(pattern -> ofPatterns.put(pattern, waitersOf(pattern.ledger())));
+        ofKeys = account.keys().all().stream()
+                .map(key -> {
+                    Series waiters = waitersOf(key.fullestLedger());
+                    return new Line(key, waiters, totalOf(waiters));
+                })
+                .filter(line -> line.total() > NOISE)
+                .sorted(Comparator.comparingDouble(Line::total).reversed())
+                .toList();
+    }
+
+    private Series waitersOf(Ledger ledger) {
+        return ledger.averages(slot -> slot.get(Item.WAITED_NANOS), window, nowNanos);
+    }
+
+    private static double totalOf(Series waiters) {
+        return waiters.values().stream().filter(Double::isFinite).reduce(0.0, Double::sum);
+    }
+
+    public HeatMap build() {
+        List<HeatMap.Row> rows = ofKeys.size() <= HeatMap.MAX_ROWS ? rowsWith(ofKeys) : List.of();
+        if (rows.isEmpty() || rows.size() > HeatMap.MAX_ROWS) {
+            double all = ofPatterns.values().stream()
+                    .mapToDouble(HeatMapBuilder::totalOf)
+                    .sum();
+            rows = withinLimit(rowsWith(ofKeys.stream()
+                    .filter(line -> line.total() >= HOT_SHARE * all)
+                    .limit(HeatMap.MAX_ROWS / 2)
+                    .toList()));
+        }
+        return new HeatMap(rows.stream()
+                .sorted(Comparator.comparing((HeatMap.Row row) -> row.name().isEmpty())
+                        .thenComparing(HeatMap.Row::name))
+                .toList());
+    }
+
+    /** Returns the rows of these keys, which are the hottest, followed by the rest of the patterns. */
+    private List<HeatMap.Row> rowsWith(List<Line> single) {
+        List<HeatMap.Row> rows = new ArrayList<>();
+        Map<PatternAccount, Series> rest = new LinkedHashMap<>(ofPatterns);
+        for (Line line : single) {
+            rows.add(row(line.account().key().text(), false, line.waiters(), List.of(line)));
+            rest.computeIfPresent(
+                    line.account().patternAccount(),
+                    (_, waiters) -> waiters.map((slot, all) ->
+                            Math.max(0, all - line.waiters().values().get(slot))));
+        }
+        Map<PatternAccount, List<Line>> members = ofKeys.stream()
+                .skip(single.size())
+                .collect(Collectors.groupingBy(line -> line.account().patternAccount()));
+        rest.entrySet().stream()
+                .filter(each -> totalOf(each.getValue()) > NOISE)
+                .sorted(Comparator.comparingDouble(each -> -totalOf(each.getValue())))
+                .forEachOrdered(each -> {
+                    KeyPattern pattern = each.getKey().pattern();
+                    rows.add(row(
+                            pattern.equals(PatternAccounts.OTHERS) ? "" : pattern.text(),
+                            pattern.hasId(),
+                            each.getValue(),
+                            members.getOrDefault(each.getKey(), List.of())));
+                });
+        return rows;
+    }
+
+    private static HeatMap.Row row(String name, boolean isPattern, Series waiters, List<Line> members) {
+        List<Optional<Key>> hottest = IntStream.range(0, waiters.values().size())
+                .mapToObj(slot -> members.stream()
+                        .filter(line -> line.waiters().values().get(slot) > NOISE)
+                        .max(Comparator.comparing(
+                                line -> line.waiters().values().get(slot)))
+                        .map(line -> line.account().key()))
+                .toList();
+        return new HeatMap.Row(name, isPattern, waiters, hottest);
+    }
+
+    private static List<HeatMap.Row> withinLimit(List<HeatMap.Row> rows) {
+        if (rows.size() <= HeatMap.MAX_ROWS) {
+            return rows;
+        }
+        List<HeatMap.Row> kept = rows.stream()
+                .filter(row -> !row.name().isEmpty())
+                .limit(HeatMap.MAX_ROWS - 1)
+                .toList();
+        List<HeatMap.Row> others =
+                rows.stream().filter(row -> !kept.contains(row)).toList();
+        Series waiters = others.stream().map(HeatMap.Row::waiters).reduce(Series.NONE, Series::plus);
+        List<Optional<Key>> hottest = IntStream.range(0, waiters.values().size())
+                .mapToObj(slot -> others.stream()
+                        .max(Comparator.comparing(row -> row.waiters().values().get(slot)))
+                        .flatMap(row -> row.hottest().get(slot)))
+                .toList();
+        return Stream.concat(kept.stream(), Stream.of(new HeatMap.Row("", true, waiters, hottest)))
+                .toList();
+    }
+}

@@ -1,0 +1,85 @@
+package io.ticketing.app.operations.settings.names;
+
+import io.ticketing.problem.InvalidValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of names in a file that others may change. A file that has become unreadable leaves the last table in use.
+ * This class is not thread-safe, and its methods block on disk I/O.
+ */
+public final class FollowedNames {
+    private final NamesFile file;
+    private final Consumer<String> warn;
+    private NameTable table;
+    private Optional<Version> read;
+    private Optional<Version> seen;
+    private boolean isValid = true;
+
+    /** Kubernetes replaces a mounted file with one that may have the same time and size. */
+    private record Version(FileTime modified, long bytes, @Nullable Object identity) {}
+
+    /**
+     * Reads the file.
+     *
+     * @param warn receives a sentence about each mistake, now and after each change
+     * @throws InvalidValue if the file cannot be read
+     */
+    public FollowedNames(NamesFile file, Consumer<String> warn) {
+        this.file = file;
+        this.warn = warn;
+        read = version();
+        seen = read;
+        table = readTable();
+    }
+
+    private Optional<Version> version() {
+        try {
+            BasicFileAttributes now = Files.readAttributes(file.path(), BasicFileAttributes.class);
+            return Optional.of(new Version(now.lastModifiedTime(), now.size(), now.fileKey()));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private NameTable readTable() {
+        NamesFile.Content content = file.read();
+        content.warnings().forEach(warning -> warn.accept(file.path() + ": " + warning));
+        return new NameTable(content.rows());
+    }
+
+    /** Reads the file again if it has changed, but not since the last call, because it may be half written. */
+    public void refresh() {
+        Optional<Version> before = seen;
+        seen = version();
+        boolean isNew = !seen.equals(read);
+        // Corrected permissions do not change the version.
+        if (!seen.equals(before) || (isValid && !isNew)) {
+            return;
+        }
+        read = seen;
+        try {
+            table = readTable();
+            isValid = true;
+        } catch (InvalidValue wrong) {
+            isValid = false;
+            if (isNew) {
+                warn.accept("The earlier table of names stays in use. " + file.path() + ": " + wrong.getMessage());
+            }
+        }
+    }
+
+    public NameTable table() {
+        return table;
+    }
+
+    /** Returns whether the table is that of the file as it is now. */
+    public boolean isValid() {
+        return isValid;
+    }
+}
