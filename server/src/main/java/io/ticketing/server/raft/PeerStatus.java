@@ -60,7 +60,8 @@ record PeerStatus(
                         .map(follower -> slotOf(follower.getId()))
                         .collect(Collectors.toUnmodifiableSet()),
                 info.report().isEmpty()
-                        ? new NodeReport(last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, false, false)
+                        ? new NodeReport(
+                                last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, NodeReport.NO_TERM, false)
                         : NodeReport.of(info.report(), nowNanos));
     }
 

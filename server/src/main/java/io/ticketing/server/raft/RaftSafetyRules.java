@@ -35,7 +35,7 @@ final class RaftSafetyRules implements RpcHooks {
     private volatile Runnable leaderDisconnectHandler = () -> {};
     private volatile Function<TransferLeadershipRequest, CompletableFuture<RaftClientReply>> transferHandler =
             _ -> CompletableFuture.failedFuture(new IOException("This node is starting."));
-    private volatile boolean leaderHasEnded;
+    private volatile long leaderlessTerm = NodeReport.NO_TERM;
     private volatile boolean isStopping;
     private volatile boolean isVoter;
     private volatile long lowestTermToFollow;
@@ -152,7 +152,7 @@ final class RaftSafetyRules implements RpcHooks {
             disk.checkWritable();
         }
         enter(term);
-        leaderHasEnded = false;
+        leaderlessTerm = NodeReport.NO_TERM;
     }
 
     @Override
@@ -166,12 +166,9 @@ final class RaftSafetyRules implements RpcHooks {
         leaderDisconnectHandler.run();
     }
 
-    /**
-     * Records that the leader's process has exited. This node's status replies report that until it hears from a leader
-     * again.
-     */
-    void leaderHasEnded() {
-        leaderHasEnded = true;
+    /** Sets {@link NodeReport#leaderlessTerm} in this node's status replies, until it hears from a leader again. */
+    void reportLeaderlessTerm(long term) {
+        leaderlessTerm = term;
     }
 
     @Override
@@ -243,7 +240,7 @@ final class RaftSafetyRules implements RpcHooks {
                         opened != null && isVoter && guard.loss().isEmpty(),
                         disk.state().flushNanos(),
                         replica.grantTimes(),
-                        leaderHasEnded,
+                        leaderlessTerm,
                         isStopping)
                 .toBytes(nanoTime.getAsLong());
     }

@@ -34,8 +34,7 @@ public interface RpcHooks {
     void beforeAcknowledging(AppendEntriesRequestProto request) throws IOException;
 
     /**
-     * Called when a connection that carried a leader's entries or heartbeats has closed. It runs on that connection's
-     * thread and may block.
+     * Called when a connection that carried a leader's entries or heartbeats has closed. It must not block.
      */
     void leaderDisconnected();
 
