@@ -100,6 +100,8 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
                 }
             }
         }
+        // A new process on a busy machine can take seconds over its first frames. The server is not silent meanwhile.
+        lastReadNanos = now();
     }
 
     private void measured(Signal.RoundTrip trip, Clock server) {

@@ -26,6 +26,7 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.io.ByteArrayOutputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLException;
@@ -324,6 +325,17 @@ class ObserverConversationTest {
         assertThat(it.signals.get(1)).isInstanceOf(Signal.Heard.class);
         it.passMillis(1_000);
         assertThat(it.all(Signal.Silent.class)).hasSize(1);
+    }
+
+    @Test
+    void theObserversOwnSlownessIsNoSilence() {
+        ObserverFixture it = new ObserverFixture();
+        it.welcomeTime = Duration.ofSeconds(3);
+
+        it.sendReply(ObserverFixture.welcome("life-1"));
+        it.passMillis(1_000);
+
+        assertThat(it.all(Signal.Silent.class)).isEmpty();
     }
 
     @Test

@@ -39,6 +39,9 @@ final class ObserverFixture implements ConversationEvents {
     final EmbeddedChannel channel;
     final ObserverConversation conversation;
 
+    /** How long the listener takes over a welcome. */
+    Duration welcomeTime = Duration.ZERO;
+
     private long nowNanos = START_NANOS;
 
     ObserverFixture(ObserverSubscription subscription, EventSequence sequence) {
@@ -160,6 +163,7 @@ final class ObserverFixture implements ConversationEvents {
     @Override
     public void welcomed(Welcome welcome) {
         signals.add(new Signal.Connected(ADDRESS, welcome));
+        nowNanos += welcomeTime.toNanos();
     }
 
     @Override
