@@ -94,6 +94,8 @@ class ExamplesTest extends ExampleFixture {
             }
             switch (example.command()) {
                 case "watch", "record" -> set("--seconds", "3");
+                // The doctor's own start counts towards the time of a step, and a drill may be running beside it.
+                case "doctor" -> set("--timeout", "60");
                 case "release", "force-release" -> holdItsKey(target);
                 default -> {}
             }

@@ -189,6 +189,9 @@ class KeyDetailsUiTest extends ConsoleTestBase {
 
     @Test
     void theSearchFindsAFreeKey() {
+        // The palette searches only when its text changes, and the events arrive after the held keys.
+        await().until(() ->
+                onFx(() -> console.window.keys().liveKeys().knownKeys().anyMatch(Key.of("stock:1")::equals)));
         await().until(() -> onFx(() -> !console.window.keys().isEmpty()));
         robot.push(KeyCode.CONTROL, KeyCode.K).write("stock:1");
         awaitTexts("#palette-found", "stock:1", "free");
