@@ -1,11 +1,15 @@
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.Locks;
+import io.ticketing.protocol.AddressText;
 import io.ticketing.shedlock.TicketingLockProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockingTaskExecutor;
@@ -21,9 +25,9 @@ final class Shop {
         void run() throws Throwable;
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws InterruptedException {
         for (int instance = 0; instance < 3; instance++) {
-            Locks locks = Locks.connect(arguments[0]);
+            Locks locks = connect(arguments[0]);
             LockingTaskExecutor jobs = new DefaultLockingTaskExecutor(new TicketingLockProvider(locks, "jobs:"));
             repeat(() -> leaveMarker(locks));
             repeat(() -> lead(locks));
@@ -32,9 +36,22 @@ final class Shop {
             // This job's lease always expires.
             repeat(() -> runJob(jobs, "digest", Duration.ofSeconds(3), Duration.ofSeconds(3)));
             // On one connection, a standby that hangs would look like a deadlock with a leader that waits for the mutex.
-            Locks refunds = Locks.connect(arguments[0]);
+            Locks refunds = connect(arguments[0]);
             repeat(() -> work(refunds, arguments[1], Path.of(arguments[2])));
         }
+    }
+
+    /** Waits for the connection, because a try allows only two seconds for it, and the machine is busy starting servers. */
+    private static Locks connect(String address) throws InterruptedException {
+        CountDownLatch connected = new CountDownLatch(1);
+        ClientOptions options = ClientOptions.to(AddressText.clients(address).getFirst());
+        Locks locks = Locks.connect(options.withOnConnection(state -> {
+            if (state instanceof ConnectionState.Connected) {
+                connected.countDown();
+            }
+        }));
+        connected.await();
+        return locks;
     }
 
     /** Ends the program at the first failure, so that a silent application cannot pass for a healthy one. */
