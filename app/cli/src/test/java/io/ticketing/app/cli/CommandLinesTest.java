@@ -482,15 +482,7 @@ class CommandLinesTest {
         List<String> all = new ArrayList<>(List.of(command, "--server", address()));
         server.observerAddress().ifPresent(observer -> all.addAll(List.of("--observer", observer.toString())));
         all.addAll(List.of(arguments));
-        int said = err.getBuffer().length();
-        int code = run(out, all.toArray(String[]::new));
-        // An acquire without a wait has only two seconds to connect, which a busy machine may miss. Nothing was sent
-        // then, so retry.
-        if (command.equals("acquire") && code == ExitCode.NO_CONNECTION.number()) {
-            err.getBuffer().setLength(said);
-            return run(out, all.toArray(String[]::new));
-        }
-        return code;
+        return run(out, all.toArray(String[]::new));
     }
 
     private int run(StringWriter to, String... arguments) {

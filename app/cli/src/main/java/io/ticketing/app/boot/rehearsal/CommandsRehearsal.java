@@ -58,17 +58,15 @@ public final class CommandsRehearsal {
     }
 
     private static void use(String server, String observer) throws IOException {
-        // The keys are free, but without --wait a busy machine would have only two seconds to connect.
-        String wait = "--wait=60";
-        String token = output("acquire", server, wait, "--lease", "600", "first");
-        output("acquire", server, wait, "--json", "--lease", "600", "second");
+        String token = output("acquire", server, "--lease", "600", "first");
+        output("acquire", server, "--json", "--lease", "600", "second");
         output("keys", server, observer);
         output("keys", server, observer, "--json");
         output("release", server, "first", token);
-        String next = output("acquire", server, wait, "--lease", "600", "first");
+        String next = output("acquire", server, "--lease", "600", "first");
         output("force-release", server, observer, "first", "--yes", "--token", next, "--reason", "rehearsal");
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        output("acquire", server, wait, "third", "--", java.toString(), "--version");
+        output("acquire", server, "third", "--", java.toString(), "--version");
     }
 
     /** Loads the classes that read saved servers, which commands need on machines where the console has been used. */

@@ -3,6 +3,7 @@ package io.ticketing.app.cli.learn;
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.arguments.DurationArgument;
+import io.ticketing.app.cli.base.connection.FirstConnection;
 import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.learn.lessons.Scenario;
 import io.ticketing.app.learn.lessons.read.ReadOutcome;
@@ -145,8 +146,8 @@ final class ScenarioRunCommand extends BaseCommand {
             textOut().line("not run " + scenario.name() + ": " + problem.get());
             return true;
         }
-        try (ServerRun run =
-                new ServerRun(scenario, prefix, _ -> server.openClient(), System::nanoTime, limitSeconds)) {
+        try (ServerRun run = new ServerRun(
+                scenario, prefix, _ -> server.openClient(new FirstConnection()), System::nanoTime, limitSeconds)) {
             return printResult(scenario, run.firstMismatch());
         }
     }

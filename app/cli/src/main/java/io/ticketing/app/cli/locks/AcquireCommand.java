@@ -7,6 +7,7 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.OutcomePrinter;
 import io.ticketing.app.cli.base.arguments.DurationArgument;
 import io.ticketing.app.cli.base.arguments.UnsignedArgument;
+import io.ticketing.app.cli.base.connection.FirstConnection;
 import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -99,11 +100,12 @@ public final class AcquireCommand extends BaseCommand {
         long asked = owner == null ? new OwnerSource(new SecureRandom()).next() : owner;
         CommandAudit audit = new CommandAudit(server, errors());
         CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
+        FirstConnection connection = new FirstConnection();
         // Defer shutdown before sending the request, so that a signal between the grant and the start of the command
         // cannot leave the lock held.
-        try (NettyTicketingClient client = server.openClient();
+        try (NettyTicketingClient client = server.openClient(connection);
                 DeferredShutdown _ = DeferredShutdown.withoutLimit(() -> toldToEnd.complete(true));
-                LockWait wait = new LockWait(client, audit, errors(), toldToEnd)) {
+                LockWait wait = new LockWait(client, connection.settled(), audit, errors(), toldToEnd)) {
             AcquireRequest request = new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked);
             return switch (wait.await(request)) {
                 case LockWait.Held held when command.isEmpty() -> printToken(wait, asked, held.grant(), toldToEnd);

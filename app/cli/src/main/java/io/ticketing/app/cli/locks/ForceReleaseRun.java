@@ -1,5 +1,6 @@
 package io.ticketing.app.cli.locks;
 
+import io.ticketing.app.cli.base.connection.FirstConnection;
 import io.ticketing.app.cli.base.connection.ObservedTable;
 import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.cli.base.terminal.Printer;
@@ -64,7 +65,10 @@ final class ForceReleaseRun {
 
     /** Releases the locks and returns one result for each, in the same order. */
     List<ReleaseResult> send(CommandAudit audit, ClientOptions options, List<SeenLock> locks) {
-        try (NettyTicketingClient client = server.openClient(options.withAddresses(observed.clientAddresses()))) {
+        FirstConnection connection = new FirstConnection();
+        try (NettyTicketingClient client =
+                server.openClient(options.withAddresses(observed.clientAddresses()), connection)) {
+            connection.settled().join();
             return audit.forceRelease(markedTarget(), client, order(locks));
         }
     }

@@ -45,6 +45,7 @@ final class LockWait implements AutoCloseable {
     record ShutdownRequested(String message) implements Result {}
 
     private final TicketingClient client;
+    private final CompletableFuture<?> connectionSettled;
     private final CommandAudit audit;
     private final Printer err;
     private final CompletableFuture<?> shutdownRequested;
@@ -54,8 +55,14 @@ final class LockWait implements AutoCloseable {
 
     private volatile Instant leaseEnd = Instant.EPOCH;
 
-    LockWait(TicketingClient client, CommandAudit audit, Printer err, CompletableFuture<?> shutdownRequested) {
+    LockWait(
+            TicketingClient client,
+            CompletableFuture<?> connectionSettled,
+            CommandAudit audit,
+            Printer err,
+            CompletableFuture<?> shutdownRequested) {
         this.client = client;
+        this.connectionSettled = connectionSettled;
         this.audit = audit;
         this.err = err;
         this.shutdownRequested = shutdownRequested;
@@ -72,14 +79,20 @@ final class LockWait implements AutoCloseable {
             if (shutdownRequested.isDone()) {
                 return new ShutdownRequested(interrupted().toString());
             }
-            long waitedSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
-            int leftSeconds = (int) Math.max(0, first.waitSeconds() - waitedSeconds);
-            result = attempt(new AcquireRequest(first.keys(), leftSeconds, first.leaseSeconds(), first.owner()));
-            if (result.isEmpty() && leftSeconds == 0) {
+            AcquireRequest next = withRemainingWait(first, startNanos);
+            result = attempt(next);
+            if (result.isEmpty() && next.waitSeconds() == 0) {
                 return new TooLate();
             }
         }
         return result.get();
+    }
+
+    private static AcquireRequest withRemainingWait(AcquireRequest request, long startNanos) {
+        long waitedSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+        // A negative wait stays as it is, so that the client refuses it.
+        int leftSeconds = request.waitSeconds() - Math.clamp(request.waitSeconds(), 0, (int) waitedSeconds);
+        return new AcquireRequest(request.keys(), leftSeconds, request.leaseSeconds(), request.owner());
     }
 
     /** Notes that the caller or the command has the token, and may be working under the lock from now on. */
@@ -125,15 +138,22 @@ final class LockWait implements AutoCloseable {
      * lease before it arrived.
      */
     private Optional<Result> attempt(AcquireRequest request) {
+        audit.recordAcquire(request.keys().first(), request.waitSeconds(), request.leaseSeconds(), request.owner());
+        long startNanos = System.nanoTime();
+        CompletableFuture.anyOf(connectionSettled, shutdownRequested).join();
+        return shutdownRequested.isDone()
+                ? Optional.of(recordInterruption())
+                : send(withRemainingWait(request, startNanos));
+    }
+
+    private Optional<Result> send(AcquireRequest request) {
         Key key = request.keys().first();
-        audit.recordAcquire(key, request.waitSeconds(), request.leaseSeconds(), request.owner());
         LeaseEstimate lease = LeaseEstimate.start(request);
         CompletableFuture<AcquireOutcome> reply = client.acquire(request, lease).whenComplete((_, _) -> lease.stop());
         awaitReplyOrSignal(reply);
         if (!reply.isDone()) {
             withdraw(request, reply);
-            audit.recordOutcome(new RequestStatus.Unknown(interrupted()));
-            return Optional.of(new ShutdownRequested(interrupted().toString()));
+            return Optional.of(recordInterruption());
         }
         AcquireOutcome outcome = reply.join();
         if (outcome instanceof AcquireOutcome.Granted granted) {
@@ -161,6 +181,11 @@ final class LockWait implements AutoCloseable {
             return Optional.empty();
         }
         return Optional.of(new Held(grant, lease));
+    }
+
+    private ShutdownRequested recordInterruption() {
+        audit.recordOutcome(new RequestStatus.Unknown(interrupted()));
+        return new ShutdownRequested(interrupted().toString());
     }
 
     /** Closes the client while the exit is still deferred, so that a grant at the last moment is released. */

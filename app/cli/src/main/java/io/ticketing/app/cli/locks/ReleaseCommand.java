@@ -3,6 +3,7 @@ package io.ticketing.app.cli.locks;
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.arguments.UnsignedArgument;
+import io.ticketing.app.cli.base.connection.FirstConnection;
 import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseOutcome;
@@ -38,7 +39,9 @@ public final class ReleaseCommand extends BaseCommand {
     protected ExitCode run() {
         Key key = keyArgument.read();
         CommandAudit audit = new CommandAudit(server, errors());
-        try (NettyTicketingClient client = server.openClient()) {
+        FirstConnection connection = new FirstConnection();
+        try (NettyTicketingClient client = server.openClient(connection)) {
+            connection.settled().join();
             ReleaseOutcome outcome = audit.release(client, key, token);
             return keyArgument.withEscapeHint(outcomes(json).report(key, outcome));
         }

@@ -1,7 +1,6 @@
 package io.ticketing.app.cli.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.CommandLines;
 import io.ticketing.app.cli.base.ExitCode;
@@ -62,12 +61,8 @@ class DemoCommandTest {
             assertThat(sandbox.start(false)).isInstanceOf(Sandbox.Start.Running.class);
             String wire04 = announced.getFirst().replaceFirst(".*wire 0.4 on (\\S+)\\. .*", "$1");
 
-            assertThat(run("acquire mine --wait 60 --lease 200 --server " + wire04))
-                    .isZero();
-            int ended = await().until(
-                            () -> run("acquire mine --server 127.0.0.1:" + port),
-                            code -> code != ExitCode.NO_CONNECTION.number());
-            assertThat(ended).isEqualTo(ExitCode.TIMED_OUT.number());
+            assertThat(run("acquire mine --lease 200 --server " + wire04)).isZero();
+            assertThat(run("acquire mine --server 127.0.0.1:" + port)).isEqualTo(ExitCode.TIMED_OUT.number());
         }
     }
 
@@ -84,7 +79,7 @@ class DemoCommandTest {
                     .singleElement()
                     .asString()
                     .contains("port " + port + " or " + (port + 100) + " is taken", "--server " + target.client());
-            assertThat(run("acquire mine --wait 60 --lease 200 --server " + target.client()))
+            assertThat(run("acquire mine --lease 200 --server " + target.client()))
                     .isZero();
             assertThat(run(announced.getFirst().replaceFirst(".*Try: ticketing ", "")))
                     .isZero();

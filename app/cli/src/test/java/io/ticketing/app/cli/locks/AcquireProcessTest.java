@@ -417,10 +417,7 @@ class AcquireProcessTest {
 
     private int acquire() {
         PrintWriter unread = new PrintWriter(new StringWriter());
-        // Retry, because an acquire without a wait has only two seconds to connect, which a busy machine may miss.
-        return await().until(
-                        () -> CommandLines.run(unread, unread, "acquire", "@k", "-s", address, "--lease", "600"),
-                        code -> code != ExitCode.NO_CONNECTION.number());
+        return CommandLines.run(unread, unread, "acquire", "@k", "-s", address, "--lease", "600");
     }
 
     private static int exitOf(Process process) throws InterruptedException {

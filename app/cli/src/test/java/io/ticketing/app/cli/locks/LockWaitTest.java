@@ -30,6 +30,7 @@ import picocli.CommandLine;
 @Tag("slow")
 class LockWaitTest {
     private final CompletableFuture<Boolean> shutdownRequested = new CompletableFuture<>();
+    private CompletableFuture<?> connectionSettled = CompletableFuture.completedFuture(true);
     private final List<LeaseEstimate> leases = new ArrayList<>();
     private final List<Long> releasedTokens = new ArrayList<>();
 
@@ -50,6 +51,15 @@ class LockWaitTest {
         assertThat(result).isInstanceOf(LockWait.ShutdownRequested.class);
         assertThat(leases).hasSize(1);
         assertThat(releasedTokens).containsExactly(1L);
+    }
+
+    @Test
+    void aSignalEndsTheWaitForTheConnectionAndNothingIsSent() {
+        connectionSettled = new CompletableFuture<>();
+        shutdownRequested.complete(true);
+
+        assertThat(acquire(1, Duration.ZERO, () -> {})).isInstanceOf(LockWait.ShutdownRequested.class);
+        assertThat(leases).isEmpty();
     }
 
     @Test
@@ -74,7 +84,8 @@ class LockWaitTest {
         Options options = new Options();
         var _ = new CommandLine(options).parseArgs();
         CommandAudit audit = new CommandAudit(options.server, new Printer(new PrintWriter(Writer.nullWriter()), false));
-        try (LockWait wait = new LockWait(new SlowClient(leftAtFirstGrant), audit, err, shutdownRequested)) {
+        try (LockWait wait =
+                new LockWait(new SlowClient(leftAtFirstGrant), connectionSettled, audit, err, shutdownRequested)) {
             LockWait.Result result = wait.await(new AcquireRequest(KeySet.of(Key.of("k")), 0, leaseSeconds, 1));
             if (result instanceof LockWait.Held) {
                 wait.tokenDelivered();

@@ -15,6 +15,7 @@ import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.app.operations.support.doctor.PortPairing;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.net.Route;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
@@ -130,7 +131,7 @@ public final class ServerOption extends CommandPart {
     }
 
     /** Opens a client for the server, or for all nodes of a saved cluster whose other nodes are remembered. */
-    public NettyTicketingClient openClient() {
+    public NettyTicketingClient openClient(FirstConnection first) {
         ClientOptions options = clientOptions();
         if (requestAddresses == null) {
             Optional<List<HostPort>> nodes =
@@ -138,14 +139,14 @@ public final class ServerOption extends CommandPart {
             nodes.ifPresent(this::checkWritable);
             requestAddresses = nodes.orElse(options.addresses());
         }
-        return openClient(options.withAddresses(requestAddresses));
+        return openClient(options.withAddresses(requestAddresses), first);
     }
 
     /** Opens a client through the server's tunnel. It blocks until the tunnel is open. */
-    public NettyTicketingClient openClient(ClientOptions options) {
-        return NettyTicketingClient.open(
-                options,
-                tunnel.openToClients(target().tunnel(), options.addresses()).clientRoute());
+    public NettyTicketingClient openClient(ClientOptions options, FirstConnection first) {
+        Route route =
+                tunnel.openToClients(target().tunnel(), options.addresses()).clientRoute();
+        return NettyTicketingClient.open(first.watch(options), route);
     }
 
     /**

@@ -77,14 +77,12 @@ class TlsCommandsTest {
     @Tag("slow")
     void allCommandsThatConnectTrustTheCaFile() {
         String ca = files.certificate().toString();
-        assertThat(run("acquire", "k", "--wait", "60", "--lease", "600", "--tls-ca", ca))
-                .isZero();
+        assertThat(run("acquire", "k", "--lease", "600", "--tls-ca", ca)).isZero();
         assertThat(run("keys", "--tls-ca", ca)).isZero();
         assertThat(out.toString()).contains("k");
         assertThat(run("force-release", "k", "--yes", "--token", "1", "--tls-ca", ca))
                 .isZero();
-        assertThat(run("acquire", "k", "--wait", "60", "--lease", "600", "--tls-ca", ca))
-                .isZero();
+        assertThat(run("acquire", "k", "--lease", "600", "--tls-ca", ca)).isZero();
         assertThat(run("release", "k", "2", "--tls-ca", ca)).isZero();
         try (RunningCommand watch = new RunningCommand(
                 "watch",
@@ -92,7 +90,7 @@ class TlsCommandsTest {
                 "--tls-ca=" + ca,
                 "--server=" + server.addresses().getFirst().address(),
                 "--observer=" + server.observerAddress().orElseThrow())) {
-            await().until(() -> run("acquire", "seen:" + UUID.randomUUID(), "--wait", "60", "--tls-ca", ca) == 0
+            await().until(() -> run("acquire", "seen:" + UUID.randomUUID(), "--tls-ca", ca) == 0
                     && watch.out().contains("seen"));
         }
         assertThat(err.toString()).isEmpty();
@@ -109,7 +107,7 @@ class TlsCommandsTest {
         assertThat(settings.save(Settings.DEFAULT.with(new Profiles(List.of(profile)))))
                 .isEmpty();
 
-        assertThat(run("acquire", "k", "--wait", "60", "--lease", "600")).isZero();
+        assertThat(run("acquire", "k", "--lease", "600")).isZero();
         assertThat(run("keys")).isZero();
         assertThat(out.toString()).contains("k");
         assertThat(run("acquire", "k", "--tls")).isEqualTo(ExitCode.NO_CONNECTION.number());

@@ -69,11 +69,11 @@ class TokenFilesTest {
 
     @Test
     void everyCommandThatConnectsTakesItsTokensFromFiles() {
-        assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
+        assertThat(onServer("acquire", "k")).isZero();
         assertThat(onServer("keys")).isZero();
         assertThat(out.toString()).contains("held");
         assertThat(onServer("release", "k", "1")).isZero();
-        assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
+        assertThat(onServer("acquire", "k")).isZero();
         assertThat(onServer("force-release", "k", "--yes", "--token", "2")).isZero();
         assertThat(err.toString()).isEmpty();
         // Run watch last, because on a busy machine it may report that the server is silent.
@@ -119,7 +119,7 @@ class TokenFilesTest {
     void aTokenFileThatEveryUserCanReadIsWarnedAboutAndUsed() throws IOException {
         Files.setPosixFilePermissions(clientToken, PosixFilePermissions.fromString("rw-r--r--"));
 
-        assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
+        assertThat(onServer("acquire", "k")).isZero();
         assertThat(err.toString().lines())
                 .singleElement()
                 .asString()
