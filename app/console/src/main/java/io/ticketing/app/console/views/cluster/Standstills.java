@@ -37,6 +37,9 @@ final class Standstills {
     private Optional<GrantGap> ongoing = Optional.empty();
     private long examinedNanos = Long.MIN_VALUE;
 
+    /** The relay may have dropped the grants before this instant, so an older wait proves no standstill. */
+    private long completeNanos = Long.MIN_VALUE;
+
     /** The newest holds, which give the rhythm. A snapshot can have too many to sort them on the JavaFX thread. */
     private List<Hold> newest = List.of();
 
@@ -47,6 +50,7 @@ final class Standstills {
 
     /** Finds the standstills that the new grants in this snapshot have ended. */
     void accept(ClientActivity activity, Outages causes) {
+        completeNanos = activity.completeNanos();
         List<Hold> holds = recentHolds(activity);
         newWaits = waits(activity)
                 .filter(wait -> wait.endNanos().orElse(Long.MAX_VALUE) > examinedNanos)
@@ -94,7 +98,7 @@ final class Standstills {
 
     private Optional<GrantGap> after(List<Hold> holds, long toNanos, Outages causes) {
         if (holds.isEmpty()) {
-            return unserved(Long.MIN_VALUE, toNanos);
+            return unserved(completeNanos, toNanos);
         }
         Hold last = holds.getLast();
         if (toNanos - last.receivedNanos() <= MIN_NANOS) {

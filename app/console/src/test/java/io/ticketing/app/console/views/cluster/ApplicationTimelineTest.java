@@ -109,6 +109,18 @@ class ApplicationTimelineTest {
     }
 
     @Test
+    void theOldWaitOfAStandbyDoesNotMakeDroppedGrantsAStandstill() {
+        Wait open = new Wait(List.of(Key.of("leader")), SECOND, OptionalLong.empty(), WaitOutcome.STILL_WAITING);
+        Client standby = new Client(
+                2, "", OptionalLong.empty(), true, List.of(open), List.of(), List.of(), ClientExperience.NONE);
+        List<Client> clients = List.of(served(1, Condition.SILENT, 2, 58.1, 59, 60), standby);
+
+        at(60, new ClientActivity(clients, List.of(), 1_000, 999, 1_990, 58 * SECOND));
+
+        assertThat(timeline.standstills()).isEmpty();
+    }
+
+    @Test
     void clientsThatHangOrHaveCrashedAreNamedUnlessTheyHaveASuccessor() {
         assertThat(at(
                         60,
