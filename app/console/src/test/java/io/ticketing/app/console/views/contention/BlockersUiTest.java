@@ -81,13 +81,18 @@ class BlockersUiTest extends ConsoleTestBase {
         open("contention");
         robot.clickOn(".cycle-key");
         assertThat(selectedKey()).startsWith("stock:");
+    }
 
-        open("contention");
+    @Test
+    void aDeadlockOffersTheNewestGrantAsItsFindingDoes() {
+        assertThat(robot.lookup(".cycle-end").queryLabeled().getText())
+                .contains("The lease of stock:A", "A force release of stock:B");
+
         robot.clickOn("#cycle-release");
         assertThat(console.network.releases).isEmpty();
         robot.clickOn(".armed");
         await().untilAsserted(() -> assertThat(console.network.releases)
-                .containsExactly(new ReleaseRequest(KeySet.of(Key.of("stock:A")), 5_004)));
+                .containsExactly(new ReleaseRequest(KeySet.of(Key.of("stock:B")), 5_005)));
     }
 
     @Test

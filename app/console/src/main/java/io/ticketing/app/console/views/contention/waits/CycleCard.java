@@ -11,11 +11,13 @@ import io.ticketing.app.console.kit.SeverityStyles;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitCycle;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitLink;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
@@ -29,7 +31,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /**
  * Shows a wait cycle as a chain of links from waiter to key to holder. It names the lease whose expiry breaks the cycle
- * first, and offers to release that lock now.
+ * first, and offers to release the lock that the finding advises.
  */
 final class CycleCard extends Card {
     private static final PseudoClass DEADLOCK = PseudoClass.getPseudoClass("deadlock");
@@ -44,13 +46,17 @@ final class CycleCard extends Card {
     private final Label heading = Labels.of("", "cycle-heading");
     private final Label explanation = Labels.paragraph("", "muted");
     private final Button release;
+    private WaitLink offered;
 
-    CycleCard(WaitCycle cycle, WaitGraphFormatter formatter, Runnable forceRelease) {
+    CycleCard(WaitCycle cycle, WaitGraphFormatter formatter, Consumer<WaitLink> forceRelease) {
         this.cycle = cycle;
         this.formatter = formatter;
-
-        this.release =
-                Buttons.of("cycle-release", formatter.release(), MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceRelease);
+        this.offered = cycle.endsSoonest();
+        this.release = Buttons.of(
+                "cycle-release",
+                formatter.release(),
+                MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE,
+                () -> forceRelease.accept(offered));
         release.getStyleClass().add("danger-button");
 
         release.managedProperty().bind(release.visibleProperty());
@@ -101,8 +107,22 @@ final class CycleCard extends Card {
         heading.setText(formatter.heading(isDeadlock));
         heading.setGraphic(isDeadlock ? icon : null);
         explanation.setText(formatter.explanation(cycle, isDeadlock));
-        end.setText(formatter.end(cycle, nowNanos));
+        offered = deadlock.flatMap(this::advisedBy).orElseGet(cycle::endsSoonest);
+        end.setText(
+                isDeadlock && mayRelease
+                        ? formatter.endOrRelease(cycle, offered, nowNanos)
+                        : formatter.end(cycle, nowNanos));
         links.forEach((link, name) -> link.setText(name.get()));
         release.setVisible(isDeadlock && mayRelease);
+    }
+
+    private Optional<WaitLink> advisedBy(Finding deadlock) {
+        if (!(deadlock.nextStep() instanceof NextStep.Release advice)) {
+            return Optional.empty();
+        }
+        return cycle.links().stream()
+                .filter(link ->
+                        advice.keys().stream().anyMatch(held -> held.key().equals(link.key())))
+                .findFirst();
     }
 }

@@ -101,10 +101,7 @@ public final class CyclesPane extends ScrollPane implements View {
     }
 
     private CycleCard card(WaitCycle cycle) {
-        WaitLink soonest = cycle.endsSoonest();
         return new CycleCard(
-                cycle,
-                formatter,
-                () -> forceRelease.ifPresent(ask -> ask.accept(soonest.key(), soonest.fencingToken())));
+                cycle, formatter, link -> forceRelease.ifPresent(ask -> ask.accept(link.key(), link.fencingToken())));
     }
 }

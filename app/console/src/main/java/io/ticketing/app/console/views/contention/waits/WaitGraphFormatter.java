@@ -52,6 +52,10 @@ final class WaitGraphFormatter {
                 : texts.text("cycle.ended", KeyText.escaped(soonest.key()), token);
     }
 
+    String endOrRelease(WaitCycle cycle, WaitLink offered, long nowNanos) {
+        return texts.text("cycle.offer", end(cycle, nowNanos), KeyText.escaped(offered.key()));
+    }
+
     String release() {
         return texts.text("cycle.release");
     }
