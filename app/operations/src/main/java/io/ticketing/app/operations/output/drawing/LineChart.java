@@ -164,17 +164,19 @@ public record LineChart(
                 (plotWidth(builder) / (TICK_EMS * builder.em()))));
         boolean areMinutes = ticks.stream().allMatch(tick -> tick.wallMillis() % 60_000 == 0);
         double base = yOf(builder, 0);
+        double freeFrom = Double.NEGATIVE_INFINITY;
         for (Ticks.Tick tick : ticks) {
             String time = Formats.clockTime(tick.wallMillis());
             String label = areMinutes ? time.substring(0, time.lastIndexOf(':')) : time;
             // Whole pixels keep the tick sharp, and keep the drawing unchanged until the tick has moved by a pixel.
             double x = Math.floor(xOf(builder, tick.wallMillis())) + 0.5;
             builder.line(x, base, x, base + builder.em() / 3, ThemeColour.LINE);
-            builder.text(
-                    Math.min(x - builder.widthOf(label) / 2, builder.width() - builder.widthOf(label)),
-                    base + builder.em(),
-                    label,
-                    ThemeColour.MUTED);
+            double left = Math.min(x - builder.widthOf(label) / 2, builder.width() - builder.widthOf(label));
+            // The right edge can push the last label into its neighbour.
+            if (left >= freeFrom) {
+                builder.text(left, base + builder.em(), label, ThemeColour.MUTED);
+                freeFrom = left + builder.widthOf(label) + builder.em() / 4;
+            }
         }
     }
 

@@ -41,6 +41,22 @@ class LineChartTest {
     }
 
     @Test
+    void timeLabelsOverlapAtNoWidth() {
+        for (int width = 200; width < 500; width++) {
+            DrawingBuilder narrow = new DrawingBuilder(width, 131, 10);
+            new LineChart(List.of(new LineChart.Sample(0, 1)), 0, 60_000, ThemeColour.WAITING, List.of()).draw(narrow);
+
+            List<Double> edges = narrow.build().elements().stream()
+                    .flatMap(element -> element instanceof DrawingElement.Text label
+                                    && label.text().contains(":")
+                            ? Stream.of(label.x(), label.x() + narrow.widthOf(label.text()))
+                            : Stream.empty())
+                    .toList();
+            assertThat(edges).as("width %d", width).isNotEmpty().isSorted();
+        }
+    }
+
+    @Test
     void unknownValuesLeaveAGapInTheLine() {
         LineChart chart = draw(second -> second > 900 && second < 2_700 ? Double.NaN : 3);
 
