@@ -26,6 +26,7 @@ public final class AuditColumns extends Columns<AuditRow> {
         field("reason", requestCell(AuditLine::reason));
         field("outcome", row -> Cell.text(row.outcome()));
         field("detail", row -> Cell.text(row.last().detail()));
+        field("holder", requestCell(AuditLine::holder));
     }
 
     private static Function<AuditRow, Cell> requestCell(Function<AuditLine, String> value) {

@@ -21,7 +21,7 @@ class AuditRowsTest {
                 key,
                 List.of(),
                 "1",
-                "",
+                "db7:40112",
                 "",
                 "it, \"hangs\"",
                 outcome,
@@ -46,8 +46,8 @@ class AuditRowsTest {
     void theExportQuotesValuesAndEscapesSpreadsheetFormulas() {
         assertThat(ExportedText.csv(new AuditColumns().sheet(RowSource.of(ROWS))))
                 .containsExactly(
-                        "time,operator,profile,node,action,key,otherKeys,tokenSeen,tokenAfter,reason,outcome,detail",
-                        "t,ada,prod,n,release,'=1+1,,1,,\"it, \"\"hangs\"\"\",unknown,",
-                        "t,ada,prod,n,release,k1,,1,,\"it, \"\"hangs\"\"\",released,");
+                        "time,operator,profile,node,action,key,otherKeys,tokenSeen,tokenAfter,reason,outcome,detail,holder",
+                        "t,ada,prod,n,release,'=1+1,,1,,\"it, \"\"hangs\"\"\",unknown,,db7:40112",
+                        "t,ada,prod,n,release,k1,,1,,\"it, \"\"hangs\"\"\",released,,db7:40112");
     }
 }
