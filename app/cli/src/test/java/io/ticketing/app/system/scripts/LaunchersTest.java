@@ -87,9 +87,12 @@ class LaunchersTest {
         jdk("opt/jdk25", "25");
         shell.run("mkdir -p app/target; touch -t 200001010000 runs app/target/ticketing-cli.jar");
         shell.program("sleep", "");
-        shell.program("opt/jdk25/bin/java", """
+        shell.program(
+                "opt/jdk25/bin/java",
+                """
                 case $2 in -XX:AOTCacheOutput=*) echo run >>runs; touch "${2#*=}"; %s ;; *) echo "$@" ;; esac
-                """.formatted(commands));
+                """
+                        .formatted(commands));
     }
 
     @Test
@@ -98,7 +101,8 @@ class LaunchersTest {
         shell.program(".mvn/bin/rehearse", "echo \"$@\" >runs");
 
         assertThat(shell.run("./ticketing serve")).doesNotContain("AOTCache");
-        await().untilAsserted(() -> assertThat(directory.resolve("runs")).content().matches("--beside \\d+\n"));
+        await().untilAsserted(
+                        () -> assertThat(directory.resolve("runs")).content().matches("--beside \\d+\n"));
     }
 
     @Test
