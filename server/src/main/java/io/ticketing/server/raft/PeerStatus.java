@@ -60,8 +60,7 @@ record PeerStatus(
                         .map(follower -> slotOf(follower.getId()))
                         .collect(Collectors.toUnmodifiableSet()),
                 info.report().isEmpty()
-                        ? new NodeReport(
-                                last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, NodeReport.NO_TERM, false)
+                        ? new NodeReport(last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, false, false)
                         : NodeReport.of(info.report(), nowNanos));
     }
 

@@ -35,7 +35,7 @@ final class RaftSafetyRules implements RpcHooks {
     private volatile Runnable leaderDisconnectHandler = () -> {};
     private volatile Function<TransferLeadershipRequest, CompletableFuture<RaftClientReply>> transferHandler =
             _ -> CompletableFuture.failedFuture(new IOException("This node is starting."));
-    private volatile long leaderlessTerm = NodeReport.NO_TERM;
+    private volatile boolean leaderHasEnded;
     private volatile boolean isStopping;
     private volatile boolean isVoter;
     private volatile long lowestTermToFollow;
@@ -152,7 +152,7 @@ final class RaftSafetyRules implements RpcHooks {
             disk.checkWritable();
         }
         enter(term);
-        leaderlessTerm = NodeReport.NO_TERM;
+        leaderHasEnded = false;
     }
 
     @Override
@@ -166,9 +166,12 @@ final class RaftSafetyRules implements RpcHooks {
         leaderDisconnectHandler.run();
     }
 
-    /** Sets {@link NodeReport#leaderlessTerm} in this node's status replies, until it hears from a leader again. */
-    void reportLeaderlessTerm(long term) {
-        leaderlessTerm = term;
+    /**
+     * Records that the leader's process has exited. This node's status replies report that until it hears from a leader
+     * again.
+     */
+    void leaderHasEnded() {
+        leaderHasEnded = true;
     }
 
     @Override
@@ -240,7 +243,7 @@ final class RaftSafetyRules implements RpcHooks {
                         opened != null && isVoter && guard.loss().isEmpty(),
                         disk.state().flushNanos(),
                         replica.grantTimes(),
-                        leaderlessTerm,
+                        leaderHasEnded,
                         isStopping)
                 .toBytes(nanoTime.getAsLong());
     }

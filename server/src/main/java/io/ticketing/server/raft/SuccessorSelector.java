@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Chooses the next leader, either for a leadership transfer or for an election that starts as soon as the leader is
- * gone.
+ * Chooses the next leader, either for a leadership transfer or for an election that starts as soon as the leader's
+ * process has exited.
  */
 final class SuccessorSelector {
     /**
@@ -48,18 +48,17 @@ final class SuccessorSelector {
     }
 
     /**
-     * Returns whether this follower, whose last entry is of this term, should start the election after finding that the
-     * term's leader is gone. A majority must have found the same, and none of those nodes may have a longer log, or an
-     * equally long log and a lower slot. A node that has missed the term is behind, however long its log is.
+     * Returns whether this follower should start the election after finding that the leader's process has exited. A
+     * majority must have found the same, and none of those nodes may have a longer log, or an equally long log and a
+     * lower slot.
      */
     static boolean shouldStartEarlyElection(int slot, long term, long lastIndex, int members, ClusterStatus others) {
         List<PeerStatus> agreeing = others.nodes().stream()
-                .filter(status -> status.report().leaderlessTerm() == term)
+                .filter(status -> status.term() == term && status.report().leaderHasEnded())
                 .toList();
         return others.highestTerm() <= term
                 && 1 + agreeing.size() >= RaftPeers.majorityOf(members)
                 && agreeing.stream()
-                        .filter(node -> node.term() == term)
                         .allMatch(node ->
                                 node.lastIndex() < lastIndex || (node.lastIndex() == lastIndex && node.slot() > slot));
     }

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.AutoClose;
@@ -27,25 +26,24 @@ class ClusterStatusClientTest {
 
     @Test
     void aPortWhereNothingListensIsClosed() {
-        assertThat(client.pollRunning(List.of(0))).contains(ClusterStatus.EMPTY);
+        assertThat(client.isPortClosed(0)).isTrue();
     }
 
     @Test
     @Tag("slow")
     void thePortOfANodeThatIsPausedIsNotClosed() throws IOException {
         try (ServerSocket _ = listening()) {
-            assertThat(client.pollRunning(List.of(0))).isEmpty();
+            assertThat(client.isPortClosed(0)).isFalse();
         }
     }
 
     @Test
     void behindAProxyThatEndsTheConnectionThePortIsClosed() throws IOException {
         try (ServerSocket proxy = listening()) {
-            CompletableFuture<Optional<ClusterStatus>> running =
-                    CompletableFuture.supplyAsync(() -> client.pollRunning(List.of(0)));
+            CompletableFuture<Boolean> isClosed = CompletableFuture.supplyAsync(() -> client.isPortClosed(0));
             proxy.accept().close();
 
-            assertThat(running.join()).contains(ClusterStatus.EMPTY);
+            assertThat(isClosed.join()).isTrue();
         }
     }
 

@@ -19,17 +19,12 @@ final class FakePeerStatuses {
     }
 
     static PeerStatus empty(int slot) {
-        return node(
-                slot, Role.FOLLOWER, -1, 3, new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false));
+        return node(slot, Role.FOLLOWER, -1, 3, new NodeReport(0, false, 0, GrantTimes.NONE, false, false));
     }
 
     static PeerStatus leader(int slot, long term, int members) {
         return node(
-                slot,
-                Role.LEADER,
-                LAST_INDEX,
-                members,
-                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false));
+                slot, Role.LEADER, LAST_INDEX, members, new NodeReport(term, true, 0, GrantTimes.NONE, false, false));
     }
 
     static PeerStatus follower(int slot, long term) {
@@ -42,21 +37,12 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 LAST_INDEX,
                 3,
-                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false));
+                new NodeReport(term, true, flushNanos, GrantTimes.NONE, false, false));
     }
 
-    /** Returns the status of a follower that has found that the leader of its term is gone. */
+    /** Returns the status of a follower that has found that the leader's process has exited. */
     static PeerStatus leaderless(int slot, long term, long lastIndex) {
-        return leaderless(slot, term, lastIndex, term);
-    }
-
-    static PeerStatus leaderless(int slot, long term, long lastIndex, long leaderlessTerm) {
-        return node(
-                slot,
-                Role.FOLLOWER,
-                lastIndex,
-                3,
-                new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false));
+        return node(slot, Role.FOLLOWER, lastIndex, 3, new NodeReport(term, true, 0, GrantTimes.NONE, true, false));
     }
 
     private static PeerStatus node(int slot, Role role, long lastIndex, int members, NodeReport report) {

@@ -156,11 +156,6 @@ final class RealNode implements Closeable {
 
     void stop() throws IOException {
         node.close();
-        disconnect();
-    }
-
-    /** Closes the connections on which the test has sent its requests. */
-    void disconnect() throws IOException {
         for (Socket socket : open) {
             socket.close();
         }

@@ -74,22 +74,6 @@ class SuccessorSelectorTest {
     }
 
     @Test
-    void aNodeThatMissedTheTermCountsForTheMajorityButIsNoRival() {
-        ClusterStatus returned = FakePeerStatuses.of(leaderless(0, 6, 55, 7));
-
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, returned))
-                .isTrue();
-    }
-
-    @Test
-    void aNodeThatHasVotedSinceItsReportDoesNotCountAgainstTheNewLeader() {
-        ClusterStatus voter = FakePeerStatuses.of(leaderless(2, 7, 39, 6));
-
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, voter))
-                .isFalse();
-    }
-
-    @Test
     void noElectionStartsOnceAnotherNodeIsInALaterTerm() {
         ClusterStatus others = FakePeerStatuses.of(leaderless(2, 7, 40), leaderless(3, 7, 40), follower(4, 8));
 

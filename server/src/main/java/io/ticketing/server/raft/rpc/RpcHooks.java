@@ -34,7 +34,8 @@ public interface RpcHooks {
     void beforeAcknowledging(AppendEntriesRequestProto request) throws IOException;
 
     /**
-     * Called when a connection that carried a leader's entries or heartbeats has closed. It must not block.
+     * Called when a connection that carried a leader's entries or heartbeats has closed. It runs on that connection's
+     * thread and may block.
      */
     void leaderDisconnected();
 

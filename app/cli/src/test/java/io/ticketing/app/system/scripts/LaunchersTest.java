@@ -1,7 +1,6 @@
 package io.ticketing.app.system.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.testing.Shell;
 import java.nio.file.Files;
@@ -80,59 +79,6 @@ class LaunchersTest {
         assertThat(shell.run("./ticketing demo; echo $?"))
                 .startsWith("ticketing: no JDK 25")
                 .endsWith("\n2\n");
-    }
-
-    /** Installs a JDK whose training runs execute these commands and leave a line in the file {@code runs}. */
-    private void jdkThatTrains(String commands) throws Exception {
-        jdk("opt/jdk25", "25");
-        shell.run("mkdir -p app/target; touch -t 200001010000 runs app/target/ticketing-cli.jar");
-        shell.program("sleep", "");
-        shell.program(
-                "opt/jdk25/bin/java",
-                """
-                case $2 in -XX:AOTCacheOutput=*) echo run >>runs; touch "${2#*=}"; %s ;; *) echo "$@" ;; esac
-                """
-                        .formatted(commands));
-    }
-
-    @Test
-    void aServerWithoutACacheHasOneMadeBesideIt() throws Exception {
-        jdkThatTrains("true");
-        shell.program(".mvn/bin/rehearse", "echo \"$@\" >runs");
-
-        assertThat(shell.run("./ticketing serve")).doesNotContain("AOTCache");
-        await().untilAsserted(
-                        () -> assertThat(directory.resolve("runs")).content().matches("--beside \\d+\n"));
-    }
-
-    @Test
-    void severalNodesMakeOneCacheWhichTheNextStartUses() throws Exception {
-        jdkThatTrains("true");
-
-        shell.run("for node in 1 2 3; do .mvn/bin/rehearse --beside $$ & done; wait");
-
-        assertThat(directory.resolve("runs")).hasContent("run");
-        assertThat(shell.run("./ticketing serve")).contains("-XX:AOTCache=" + directory + "/app/target/server.aot");
-    }
-
-    @Test
-    void aServerThatExitsAtOnceMakesNoCache() throws Exception {
-        jdkThatTrains("true");
-
-        shell.run(".mvn/bin/rehearse --beside $(sh -c 'echo $$')");
-
-        assertThat(directory.resolve("runs")).isEmptyFile();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"exit 1", "touch -t 203701010000 app/target/ticketing-cli.jar"})
-    void aCacheIsNotUsedIfItsRunFailedOrTheJarsChangedMeanwhile(String accident) throws Exception {
-        jdkThatTrains(accident);
-
-        shell.run(".mvn/bin/rehearse server; rm .mvn/bin/rehearse");
-
-        assertThat(directory.resolve("runs")).hasContent("run");
-        assertThat(shell.run("./ticketing serve")).endsWith("Main serve\n").doesNotContain("AOTCache");
     }
 
     @Test

@@ -129,15 +129,10 @@ public record ClusterPlan(
      * options contain no authentication token.
      */
     public ClientOptions clientOptions() {
-        return clientOptions(wire());
-    }
-
-    /** Returns the same options as {@link #clientOptions()}, for this protocol version. */
-    public ClientOptions clientOptions(WireVersion spoken) {
-        return ClientOptions.to(client(spoken, 0))
-                .withAddresses(clients(spoken))
+        return ClientOptions.to(client(0))
+                .withAddresses(clients())
                 .withTls(tls)
-                .withIdentity(spoken == WireVersion.V0_4 ? Optional.of(fingerprint) : Optional.empty());
+                .withIdentity(wire() == WireVersion.V0_4 ? Optional.of(fingerprint) : Optional.empty());
     }
 
     /**
