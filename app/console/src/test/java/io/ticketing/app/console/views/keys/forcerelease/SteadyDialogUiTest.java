@@ -98,12 +98,12 @@ class SteadyDialogUiTest extends ConsoleTestBase {
     void theTimesRunOverAnyView(boolean isList) {
         open(Settings.Theme.LIGHT, isList, 0);
         console.open("overview");
-        String query = isList ? "#force-locks .table-row-cell" : "#force-lease";
+        String query = isList ? "#force-locks" : "#force-lease";
 
         // The first change could also be a late row or a late answer of the analysis.
         for (int changes = 0; changes < 2; changes++) {
             String before = drawn(query);
-            await().until(() -> !drawn(query).equals(before));
+            await().untilAsserted(() -> assertThat(drawn(query)).isNotEqualTo(before));
         }
     }
 
