@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
@@ -164,37 +165,60 @@ public final class UiRobot extends ApplicationExtension {
 
     @Override
     public FxRobot clickOn(String query, Motion motion, MouseButton... buttons) {
+        return clickWhenStill(query, () -> firstVisible(query).map(this::middleOf), buttons);
+    }
+
+    /** A table may give its cells to other rows at any time, so click a cell by its text instead. */
+    @Override
+    public FxRobot clickOn(Node node, Motion motion, MouseButton... buttons) {
+        return clickWhenStill(
+                onFx(node::toString),
+                () -> Optional.of(node).filter(NodeQueryUtils.isVisible()).map(this::middleOf),
+                buttons);
+    }
+
+    /** Clicks a point of a node, such as a part of a drawing. The coordinates are the node's own. */
+    public FxRobot clickAt(String query, double x, double y) {
+        return clickWhenStill(query, () -> firstVisible(query).map(node -> node.localToScreen(x, y)));
+    }
+
+    private Optional<Node> firstVisible(String query) {
+        return lookup(query).match(NodeQueryUtils.isVisible()).tryQuery();
+    }
+
+    private Point2D middleOf(Node node) {
+        return point(node).query();
+    }
+
+    private FxRobot clickWhenStill(String name, Supplier<Optional<Point2D>> target, MouseButton... buttons) {
         // Move the pointer away first. Otherwise two clicks on one spot would be a double click, but only on a fast
         // machine.
-        if (onFx(() -> pointAt(query))) {
+        if (onFx(() -> pointAt(target.get()))) {
             input(robot -> robot.mouseMove(robot.getMousePosition().add(BEYOND_DOUBLE_CLICK_PIXELS, 0)));
         }
+
         MouseButton[] clicked = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
-        await(query + " is visible and stands still")
-                .until(() -> clickIfStill(query, clicked), Optional::isPresent)
+        await(name + " is visible and stands still")
+                .until(() -> clickIfStill(target, clicked), Optional::isPresent)
                 .orElseThrow()
                 .await();
         settle();
         return this;
     }
 
-    private Optional<InputDelivery> clickIfStill(String query, MouseButton[] buttons) {
+    private static Optional<InputDelivery> clickIfStill(Supplier<Optional<Point2D>> target, MouseButton[] buttons) {
         settle();
-        return onFx(() -> pointAt(query)
+        return onFx(() -> pointAt(target.get())
                 ? Optional.of(InputDelivery.send(robot -> robot.mouseClick(buttons)))
                 : Optional.empty());
     }
 
-    /** Moves the pointer to the node, if it exists. Returns whether the pointer was already there. */
-    private boolean pointAt(String query) {
+    /** Moves the pointer to the target, if it exists. Returns whether the pointer was already there. */
+    private static boolean pointAt(Optional<Point2D> target) {
         Robot robot = new Robot();
         Point2D before = robot.getMousePosition();
-        Optional<Point2D> middle = lookup(query)
-                .match(NodeQueryUtils.isVisible())
-                .tryQuery()
-                .map(node -> point(node).query());
-        middle.ifPresent(robot::mouseMove);
-        return middle.filter(place -> place.distance(before) < 2).isPresent();
+        target.ifPresent(robot::mouseMove);
+        return target.filter(place -> place.distance(before) < 2).isPresent();
     }
 
     /** Presses and releases the keys in one step, because a key that stays down on a busy machine would repeat. */

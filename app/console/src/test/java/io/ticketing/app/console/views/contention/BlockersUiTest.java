@@ -64,7 +64,7 @@ class BlockersUiTest extends ConsoleTestBase {
 
     @Test
     void theHeatMapTheChainAndTheCycleCanBeClicked() {
-        clickAt("#heat-canvas", 30, 28);
+        robot.clickAt("#heat-canvas", 30, 28);
         await().until(() -> selectedKey().equals("ledger:eu"));
 
         open("contention");
@@ -75,7 +75,7 @@ class BlockersUiTest extends ConsoleTestBase {
                         .getWidth())
                 > 0);
         robot.interact(() -> ((ScrollPane) console.window.lookup("#blocker-details")).setVvalue(1));
-        clickAt("#chain-picture", 330, 18);
+        robot.clickAt("#chain-picture", 330, 18);
         await().until(() -> selectedKey().equals(BlockedServer.HOT));
 
         open("contention");
@@ -203,11 +203,6 @@ class BlockersUiTest extends ConsoleTestBase {
 
         assertThat(robot.lookup("#timeline-subject").queryTextInputControl().getText())
                 .isEqualTo(BlockedServer.HOT);
-    }
-
-    private void clickAt(String query, double x, double y) {
-        UiRobot.settle();
-        robot.clickOn(onFx(() -> robot.lookup(query).query().localToScreen(x, y)));
     }
 
     private String selectedKey() {
