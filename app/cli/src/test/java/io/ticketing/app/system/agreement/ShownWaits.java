@@ -188,8 +188,7 @@ record ShownWaits(ConsoleFixture console) {
                     truth.assertTotal(seconds(row.get("CAUSED")));
                 }));
         if (victims(truth).findAny().isEmpty()) {
-            robot.clickOn(robot.lookup("#blockers-table").lookup(holder).<Node>query())
-                    .type(KeyCode.RIGHT);
+            robot.clickOn(holder).type(KeyCode.RIGHT);
         }
         in("blocking", () -> truth.assertAges(victims(truth).map(row -> row.get("CAUSED"))));
     }

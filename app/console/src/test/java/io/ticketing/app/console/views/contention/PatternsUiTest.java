@@ -10,6 +10,7 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LeasedServer;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.app.operations.settings.Settings;
@@ -54,11 +55,12 @@ class PatternsUiTest extends ConsoleTestBase {
                 .contains("a lease of 30 s", "5 releases arrived after the lease had ended"));
         assertThat(text("#pattern-advice")).contains("at least 57 s");
         assertThat(text("#pattern-name")).isEqualTo("billing:run");
+        UiRobot.settleTables();
         assertThat(robot.lookup("#patterns-table .scroll-bar").queryAllAs(ScrollBar.class))
                 .isNotEmpty()
                 .noneMatch(ScrollBar::isVisible);
 
-        robot.clickOn(robot.lookup("#patterns-table").lookup("order:*").queryLabeled());
+        robot.clickOn("order:*");
         await().until(() -> text("#pattern-name").equals("order:*"));
         assertThat(text("#pattern-answer")).startsWith("There are too few releases");
         robot.clickOn("#pattern-keys");
@@ -86,7 +88,7 @@ class PatternsUiTest extends ConsoleTestBase {
         await().untilAsserted(() ->
                 assertThat(onFx(() -> ShownTexts.of(console.window))).contains("3, which stands out."));
         assertThat(onFx(() -> ShownTexts.of(console.window))).noneMatch(text -> text.startsWith("usual"));
-        robot.clickOn(robot.lookup("#clients-table").lookup("10.0.3.9").queryLabeled());
+        robot.clickOn("10.0.3.9");
         await().until(() -> text("#client-name").equals("10.0.3.9"));
         robot.clickOn("#client-timeline");
 
@@ -133,8 +135,8 @@ class PatternsUiTest extends ConsoleTestBase {
 
         follow(new Subject.OfPattern(new KeyPattern("cart:*")));
 
-        await().until(() -> text("#pattern-name").equals("cart:*"));
-        assertThat(text("#pattern-use")).contains("inferred from the traffic");
+        await().untilAsserted(() -> assertThat(text("#pattern-use")).contains("inferred from the traffic"));
+        assertThat(text("#pattern-name")).isEqualTo("cart:*");
     }
 
     @Test

@@ -135,7 +135,7 @@ class KeyDetailsUiTest extends ConsoleTestBase {
         awaitTexts("#pattern-finding", "Hanging holder");
         assertThat(textsOf("#pattern-use")).noneMatch(text -> text.contains("are normal"));
 
-        robot.clickOn(robot.lookup("#patterns-table").lookup("stock:*").queryLabeled());
+        robot.clickOn("stock:*");
         await().untilAsserted(() -> assertThat(textsOf("#pattern-use")).anyMatch(text -> text.contains("are normal")));
     }
 
