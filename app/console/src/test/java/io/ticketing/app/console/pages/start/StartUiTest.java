@@ -91,8 +91,8 @@ class StartUiTest extends ConsoleTestBase {
         assertThat(UiRobot.isShown(robot, "Quick check found nothing")).isTrue();
 
         console.connectAtKeys(server(0).target().orElseThrow());
-        await().until(() -> !console.network.subscriptions.isEmpty());
-        UiRobot.settle();
+        // The window leaves the start page when it learns of the server, which is later than the network does.
+        await().until(() -> console.history.live().target().isPresent());
         console.open("start");
 
         await().until(() -> UiRobot.isShown(robot, "Open here: see the Overview"));

@@ -148,7 +148,8 @@ class OperatorActionsTest extends ConsoleTestBase {
         console.network.answersAcquires = false;
         connect();
         acquireInActions("order:1");
-        await().until(() -> isShown(robot, "waiting for the reply"));
+        // The request is shown before it is audited and sent.
+        await().until(() -> isShown(robot, "waiting for the reply") && !console.network.unanswered.isEmpty());
 
         robot.clickOn("#request-cancel");
         await().until(() -> console.network.unanswered.getFirst().isDone());
