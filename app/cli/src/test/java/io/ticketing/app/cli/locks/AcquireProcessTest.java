@@ -38,6 +38,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux tells of every process that a command started")
 class AcquireProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** The time from a grant until the script must have set its traps. A new JVM on a busy machine needs seconds to start it. */
+    private static final int START_SECONDS = 15;
+
     private static final String WORK = "while [ -e busy ]; do sleep 0.1; done";
 
     /** Prints each signal that it receives, and works on. */
@@ -200,7 +204,8 @@ class AcquireProcessTest {
     @Tag("clusters")
     void beforeTheLeaseEndsEachProcessGetsSigtermOnceAndCanCleanUp() throws Exception {
         Files.writeString(folder.resolve("step"), LISTENER);
-        Process ticketing = stoppingBefore(600, 596, "sh step & trap 'echo tidied; exit 0' TERM; " + WORK)
+        Process ticketing = stoppingBefore(
+                        600, 600 - START_SECONDS, "sh step & trap 'echo tidied; exit 0' TERM; " + WORK)
                 .start();
         awaitOutput("got TERM");
         awaitOutput("tidied");
@@ -218,7 +223,9 @@ class AcquireProcessTest {
     void processesThatIgnoreSigtermAreKilled() throws Exception {
         Files.writeString(folder.resolve("step"), "echo $$ >>pids; " + WORK);
         Process ticketing = stoppingBefore(
-                        5, 2, "trap '' TERM; (sh step &); setsid sh step & sh -c 'sh step; true'; echo next step")
+                        START_SECONDS + 2,
+                        2,
+                        "trap '' TERM; (sh step &); setsid sh step & sh -c 'sh step; true'; echo next step")
                 .start();
 
         assertThat(exitOf(ticketing)).isEqualTo(ExitCode.COMMAND_FAILED.number());
