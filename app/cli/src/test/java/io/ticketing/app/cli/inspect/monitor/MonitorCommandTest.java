@@ -7,8 +7,15 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.TicketingProcess;
 import io.ticketing.app.operations.testing.Servers;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
@@ -78,13 +85,18 @@ class MonitorCommandTest {
                 .until(() -> page("/metrics"), text -> text.contains(line));
     }
 
+    /** The first holder is no command, because a command gives up a short lease if it was paused for half of it. */
     private void overrunALease() {
-        String token = new RunningCommand("acquire", "job:1", "--lease", "1", "-s", "" + clients)
-                .assertExitCode(0)
-                .out()
-                .strip();
-        new RunningCommand("acquire", "job:1", "--wait", "60", "-s", "" + clients).assertExitCode(0);
-        new RunningCommand("release", "job:1", token, "-s", "" + clients).assertExitCode(ExitCode.NOT_CURRENT.number());
+        KeySet job = KeySet.of(Key.of("job:1"));
+        try (TicketingClient late = Servers.client(clients)) {
+            AcquireOutcome.Granted grant = (AcquireOutcome.Granted)
+                    late.acquire(new AcquireRequest(job, 0, 1, 1)).join();
+            new RunningCommand("acquire", "job:1", "--wait", "60", "--lease", "600", "-s", "" + clients)
+                    .assertExitCode(0);
+            assertThat(late.release(new ReleaseRequest(job, grant.fencingToken()))
+                            .join())
+                    .isInstanceOf(ReleaseOutcome.NotCurrent.class);
+        }
     }
 
     private Path names() throws IOException {
