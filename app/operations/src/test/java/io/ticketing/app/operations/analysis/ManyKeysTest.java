@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.app.operations.testing.UsedHeap;
 import io.ticketing.protocol.MatrixRow;
-import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,10 +23,10 @@ class ManyKeysTest {
     void memoryStopsGrowingAndTheKeyThatSuffersIsKept() {
         script.granted(1, 1, "ledger").queued(2, "ledger");
         contend(0, KEYS / 2);
-        long halfway = usedHeap();
+        long halfway = UsedHeap.bytes();
         InsightSnapshot seen = contend(KEYS / 2, KEYS);
 
-        assertThat(usedHeap() - halfway)
+        assertThat(UsedHeap.bytes() - halfway)
                 .as("growth during half a million further keys")
                 .isLessThan(30 * MIB);
         assertThat(seen.rows())
@@ -51,10 +51,5 @@ class ManyKeysTest {
             }
         }
         return insight.snapshot(InsightQuery.DEFAULT, script.now);
-    }
-
-    private static long usedHeap() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }

@@ -4,12 +4,11 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.testing.ScriptedLocks;
+import io.ticketing.app.operations.testing.UsedHeap;
 import io.ticketing.protocol.Key;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,14 +41,14 @@ class LongRunningMonitorTest {
                 number -> "10." + (number >> 16 & 255) + "." + (number >> 8 & 255) + "." + (number & 255) + ":4000";
         int firstDaySeries = runDay();
         int firstSeries = Math.max(firstDaySeries, runDay());
-        long firstHeap = usedHeap();
+        long firstHeap = UsedHeap.bytes();
 
         for (int day = 2; day < DAYS; day++) {
             assertThat(runDay()).as("the most series on day %d", day + 1).isLessThanOrEqualTo(firstSeries * 11 / 10);
         }
 
         // The accounts of contended keys are closed in batches of about 4 MiB.
-        assertThat(usedHeap() - firstHeap)
+        assertThat(UsedHeap.bytes() - firstHeap)
                 .as("growth of the heap after the second day")
                 .isLessThan(8 * MIB);
         assertThat(findings).as("findings that have come and gone").isGreaterThan(DAYS * 50L);
@@ -104,18 +103,5 @@ class LongRunningMonitorTest {
             word.append("bdfgklmnprst".charAt(random.nextInt(12))).append("aeiou".charAt(random.nextInt(5)));
         }
         return word.toString();
-    }
-
-    /** The serial collector leaves some garbage in place, except in every fourth full collection. */
-    private static long usedHeap() {
-        return LongStream.range(0, 4)
-                .map(_ -> {
-                    System.gc();
-                    return ManagementFactory.getMemoryMXBean()
-                            .getHeapMemoryUsage()
-                            .getUsed();
-                })
-                .min()
-                .orElseThrow();
     }
 }
