@@ -90,8 +90,13 @@ final class ClusterMode implements ServingMode {
     /** Joins the cluster. This comes last, because a node must not become leader before its client ports are open. */
     @Override
     public void afterPortsOpen() throws IOException {
-        cluster.self().clients().forEach((wire, address) -> WarmUp.on(wireOf(new Listener(wire, address))));
         locks.open();
+        // A follower needs no warm-up to vote and to store entries, and the cluster may be waiting for both.
+        Thread.ofPlatform().daemon().name("ticketing-warm-up").start(this::warmUp);
+    }
+
+    private void warmUp() {
+        cluster.self().clients().forEach((wire, address) -> WarmUp.on(wireOf(new Listener(wire, address))));
     }
 
     @Override

@@ -24,6 +24,13 @@ record ClusterStatus(List<PeerStatus> nodes) {
                 .findFirst();
     }
 
+    /** Returns whether no node leads or stands for election, and none knows of a member besides these. */
+    boolean hasOnlyFollowersOf(Set<Integer> members) {
+        return nodes.stream()
+                .allMatch(status -> status.role() == Role.FOLLOWER
+                        && members.containsAll(status.members().keySet()));
+    }
+
     long highestTerm() {
         return nodes.stream().mapToLong(PeerStatus::term).max().orElse(0);
     }

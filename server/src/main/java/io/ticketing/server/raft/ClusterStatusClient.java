@@ -137,18 +137,35 @@ final class ClusterStatusClient {
     }
 
     /**
-     * Returns whether the node's host refuses or closes the connection. A timeout does not count, because a silent node
-     * may still be running.
+     * Polls the nodes without blocking, and leaves out those whose port is closed. The result is empty if any other node
+     * does not answer, because a silent node may still be running.
      */
-    boolean isPortClosed(int slot) {
-        try {
-            var _ = peers.info(RaftPeers.idOf(slot), group, TIMEOUT_MILLIS);
-            return false;
-        } catch (IOException failure) {
-            // A proxy in front of the port accepts the connection and then closes it.
-            return Causes.find(SocketException.class, failure).isPresent()
-                    || Causes.find(EOFException.class, failure).isPresent();
+    CompletableFuture<Optional<ClusterStatus>> pollRunning(Collection<Integer> slots) {
+        return CompletableFuture.supplyAsync(() -> running(slots), Thread::startVirtualThread);
+    }
+
+    private Optional<ClusterStatus> running(Collection<Integer> slots) {
+        List<PeerStatus> running = new ArrayList<>();
+        for (int slot : slots) {
+            try {
+                PeerStatus answer = statusAtAddressOf(slot);
+                if (answer.slot() != slot) {
+                    return Optional.empty();
+                }
+                running.add(answer);
+            } catch (IOException failure) {
+                if (!showsClosedPort(failure)) {
+                    return Optional.empty();
+                }
+            }
         }
+        return Optional.of(new ClusterStatus(List.copyOf(running)));
+    }
+
+    /** A proxy in front of a closed port accepts the connection and then closes it. */
+    private static boolean showsClosedPort(IOException failure) {
+        return Causes.find(SocketException.class, failure).isPresent()
+                || Causes.find(EOFException.class, failure).isPresent();
     }
 
     /**
@@ -157,10 +174,14 @@ final class ClusterStatusClient {
      */
     Optional<PeerStatus> pollAtAddressOf(int slot) {
         try {
-            NodeInfo info = peers.info(RaftPeers.idOf(slot), group, TIMEOUT_MILLIS);
-            return Optional.of(PeerStatus.of(info, nanoTime.getAsLong()));
+            return Optional.of(statusAtAddressOf(slot));
         } catch (IOException noAnswer) {
             return Optional.empty();
         }
+    }
+
+    private PeerStatus statusAtAddressOf(int slot) throws IOException {
+        NodeInfo info = peers.info(RaftPeers.idOf(slot), group, TIMEOUT_MILLIS);
+        return PeerStatus.of(info, nanoTime.getAsLong());
     }
 }

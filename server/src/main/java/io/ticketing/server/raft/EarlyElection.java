@@ -2,8 +2,12 @@ package io.ticketing.server.raft;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -13,30 +17,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an election without waiting for the election timeout when the leader's process has exited, which a closed raft
- * port reveals. A leader that is merely slow, paused or partitioned does not refuse connections, and gets the normal
- * timeout.
+ * Starts an election without waiting for the election timeout when the leader is evidently gone: each node that could be
+ * the leader has a closed raft port, or says that it is a follower. A leader that is merely slow, paused or partitioned
+ * does neither, and gets the normal timeout.
  *
- * <p>This election skips Raft's pre-vote, so a majority must have found the port closed. That way, one node cannot
- * depose a leader that the others still reach. This class is thread-safe.
+ * <p>This election skips Raft's pre-vote, so each node of a majority must have seen that evidence itself. That way, one
+ * node cannot depose a leader that the others still reach.
  */
 final class EarlyElection {
     private static final Logger LOG = LoggerFactory.getLogger(EarlyElection.class);
 
-    /**
-     * The first pause between two polls that ask whether the other nodes have also found the leader's port closed. The
-     * pause doubles each time.
-     */
+    /** The first pause between two polls of the other nodes. The pause doubles each time. */
     private static final long FIRST_PAUSE_MILLIS = 5;
 
     private static final long MAX_PAUSE_MILLIS = 80;
+
+    /** How often a node that waits for an answer checks whether it still needs that answer. */
+    private static final long RECHECK_MILLIS = 20;
 
     private final int slot;
     private final RaftServer.Division division;
     private final StatusReader status;
     private final ClusterStatusClient statusClient;
     private final RaftSafetyRules safetyRules;
-    private final AtomicInteger pendingChecks = new AtomicInteger();
+    private final Semaphore doubts = new Semaphore(1);
 
     EarlyElection(RaftServer.Division division, ClusterStatusClient statusClient, RaftSafetyRules safetyRules) {
         this.slot = RaftPeers.slotOf(division.getId());
@@ -46,49 +50,51 @@ final class EarlyElection {
         this.safetyRules = safetyRules;
     }
 
+    /** Makes {@link #watch} check the leader at once. Any thread may call it. */
+    void doubtLeader() {
+        doubts.release();
+    }
+
     /**
-     * Starts an election if the leader's process has exited. The first caller blocks and also repeats the check for any
-     * calls that arrive meanwhile; those callers return immediately.
+     * Waits briefly for a reason to doubt the leader, and starts an election if the leader is gone. A node that knows no
+     * leader, as after its start or the loss of the majority, always has such a reason. Call it again and again, from one
+     * thread at a time.
      */
-    void checkLeader() {
-        if (pendingChecks.getAndIncrement() > 0) {
-            return;
-        }
-        for (int open = 1; open > 0; open = pendingChecks.addAndGet(-open)) {
-            try {
-                electIfLeaderExited(status.leaderSlot(), status.term());
-            } catch (IOException | RuntimeException failed) {
-                LOG.debug("No early election: {}", failed.toString());
-            } catch (InterruptedException ending) {
-                Thread.currentThread().interrupt();
+    void watch() {
+        try {
+            if (doubts.tryAcquire(MAX_PAUSE_MILLIS, TimeUnit.MILLISECONDS) || status.leaderSlot() < 0) {
+                doubts.drainPermits();
+                electIfLeaderIsGone(status.leaderSlot(), status.term());
             }
+        } catch (IOException | RuntimeException failed) {
+            LOG.debug("No early election: {}", failed.toString());
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
         }
     }
 
     /**
-     * Polls the other nodes until this node or another one starts an election, the leader is heard from again, or the
-     * election timeout passes.
+     * Polls the other nodes until an election starts or a leader is heard from.
+     *
+     * @param leader the slot of the leader that this node knows, or -1
      */
-    private void electIfLeaderExited(int leader, long term) throws IOException, InterruptedException {
+    private void electIfLeaderIsGone(int leader, long term) throws IOException, InterruptedException {
         long heard = safetyRules.activityCount();
+        BooleanSupplier isUnchanged = () -> follows(leader, term) && safetyRules.activityCount() == heard;
         long pauseMillis = FIRST_PAUSE_MILLIS;
-        while (follows(leader, term) && statusClient.isPortClosed(leader) && safetyRules.activityCount() == heard) {
-            safetyRules.leaderHasEnded();
-            Set<Integer> members = status.members().keySet();
-            List<Integer> others = members.stream()
-                    .filter(member -> member != slot && member != leader)
-                    .toList();
-            ClusterStatus survey = statusClient.pollWithin(others, MAX_PAUSE_MILLIS);
+        while (isUnchanged.getAsBoolean()) {
+            long leaderlessTerm = findLeaderlessTerm(leader, term, isUnchanged);
+            if (!isUnchanged.getAsBoolean()) {
+                return;
+            }
+            safetyRules.reportLeaderlessTerm(leaderlessTerm);
             TermIndex last = status.lastEntry();
-            // Wait for the other nodes, because one that has not yet noticed the leader's closed port may be about to,
-            // and could then become a competing candidate.
-            boolean hasWaitedEnough = pauseMillis == MAX_PAUSE_MILLIS
-                    || survey.nodes().stream().allMatch(node -> node.report().leaderHasEnded());
-            if (hasWaitedEnough
-                    && safetyRules.activityCount() == heard
-                    && SuccessorSelector.shouldStartEarlyElection(
-                            slot, term, last.getIndex(), members.size(), survey)) {
-                startElection(leader, term, last);
+            // Ratis starts this kind of election only on a node whose last entry is of the current term.
+            if (leaderlessTerm == term
+                    && last.getTerm() == term
+                    && isChosen(last, pauseMillis == MAX_PAUSE_MILLIS)
+                    && isUnchanged.getAsBoolean()) {
+                startElection(leader, last);
                 return;
             }
             Thread.sleep(pauseMillis);
@@ -97,28 +103,68 @@ final class EarlyElection {
     }
 
     private boolean follows(int leader, long term) {
-        return leader >= 0
-                && leader != slot
+        return status.isFollower()
                 && safetyRules.isVoter()
+                && !safetyRules.isStopping()
+                && status.hasData()
                 && !status.isLeftOut()
+                && !status.otherMembers().isEmpty()
                 && status.leaderSlot() == leader
                 && status.term() == term;
     }
 
     /**
-     * Starts an election by simulating a leadership transfer from the old leader. Ratis rejects the request if the
-     * current term is no longer the term of the last entry.
+     * Returns the latest term that evidently has no leader, or {@link NodeReport#NO_TERM}. A node that knows no leader
+     * asks all members, so it can also speak for the terms that it has missed.
      */
-    private void startElection(int leader, long term, TermIndex last) throws IOException {
-        safetyRules.beforeVoting(term);
-        LOG.info("the process of the leader at slot {} has exited; this node starts an election", leader);
+    private long findLeaderlessTerm(int leader, long term, BooleanSupplier isUnchanged) throws InterruptedException {
+        return awaitWhile(isUnchanged, statusClient.pollRunning(leader < 0 ? status.otherMembers() : List.of(leader)))
+                .filter(running -> running.hasOnlyFollowersOf(status.members().keySet()))
+                .map(running -> leader < 0 ? Math.max(term, running.highestTerm()) : term)
+                .orElse(NodeReport.NO_TERM);
+    }
+
+    /** A silent node takes seconds to time out. By then a new leader may have come and gone, and need this thread. */
+    static Optional<ClusterStatus> awaitWhile(BooleanSupplier isWanted, CompletableFuture<Optional<ClusterStatus>> poll)
+            throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(1);
+        var _ = poll.whenComplete((_, _) -> done.countDown());
+        while (!done.await(RECHECK_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!isWanted.getAsBoolean()) {
+                return Optional.empty();
+            }
+        }
+        return poll.join();
+    }
+
+    /**
+     * Returns whether this node is the one to start the election. At first that needs the agreement of all nodes that
+     * answer, because one that is about to agree could become a competing candidate.
+     */
+    private boolean isChosen(TermIndex last, boolean hasWaitedEnough) {
+        List<Integer> others = status.otherMembers();
+        ClusterStatus survey = statusClient.pollWithin(others, MAX_PAUSE_MILLIS);
+        return (hasWaitedEnough || survey.nodes().stream().allMatch(node -> node.supportsElectionAfter(last.getTerm())))
+                && SuccessorSelector.shouldStartEarlyElection(slot, last, others.size() + 1, survey);
+    }
+
+    /**
+     * Starts an election by simulating a leadership transfer from the old leader, or from this node if it knows none.
+     * Ratis rejects the request if it has meanwhile learned of a later term or of another leader.
+     */
+    private void startElection(int leader, TermIndex last) throws IOException {
+        safetyRules.beforeVoting(last.getTerm());
+        LOG.info(
+                "a majority has found that the leader of term {} is gone; this node starts an election",
+                last.getTerm());
         RaftGroupIdProto.Builder group = RaftGroupIdProto.newBuilder()
                 .setId(division.getMemberId().getGroupId().toByteString());
         var _ = division.getRaftServer()
                 .startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                         .setServerRequest(RaftRpcRequestProto.newBuilder()
                                 .setRaftGroupId(group)
-                                .setRequestorId(RaftPeers.idOf(leader).toByteString())
+                                .setRequestorId(RaftPeers.idOf(leader < 0 ? slot : leader)
+                                        .toByteString())
                                 .setReplyId(division.getId().toByteString()))
                         .setLeaderLastEntry(last.toProto())
                         .build());

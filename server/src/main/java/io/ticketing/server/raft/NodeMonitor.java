@@ -33,8 +33,8 @@ final class NodeMonitor implements AutoCloseable {
     private static final long SILENCE_MILLIS = 3_000;
     private static final long TRANSFER_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A slow disk can block three jobs and a slow peer one, and the other jobs must go on meanwhile. */
-    private static final int THREADS = 5;
+    /** The early election keeps one thread. A slow disk can block three more and a slow peer one. */
+    private static final int THREADS = 6;
 
     private final NodeFiles files;
     private final int slot;
@@ -64,9 +64,11 @@ final class NodeMonitor implements AutoCloseable {
         this.nextTransferNanos = components.nanoTime().getAsLong();
     }
 
-    void start() {
+    void start(EarlyElection election) {
         every(POLL_MILLIS, this::checkRaft);
         every(POLL_MILLIS, () -> components.peers().poll(status));
+        // This job does its own waiting, because a closed connection must wake it at once.
+        every(1, election::watch);
         every(DISK_MILLIS, this::checkDisk);
         every(HEALTH_MILLIS, this::checkHealth);
         every(HEALTH_MILLIS, this::markGrants);

@@ -11,26 +11,25 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param isVoter whether the node may vote; see {@link VoterAdmissionPolicy}
  * @param flushNanos the flush latency of its disk, or {@link Long#MAX_VALUE} for an older release that does not report
  *     it
- * @param leaderHasEnded whether it has found the leader's port closed; see {@link EarlyElection}
+ * @param leaderlessTerm the term whose leader it has found to be gone, or {@link #NO_TERM}; see {@link EarlyElection}.
+ *     Releases up to 0.3.0 exchange only a flag, which says this of the node's own term
  * @param isStopping whether it is about to stop; see {@link LeadershipTransfer}
  */
 record NodeReport(
-        long term,
-        boolean isVoter,
-        long flushNanos,
-        GrantTimes grantTimes,
-        boolean leaderHasEnded,
-        boolean isStopping) {
+        long term, boolean isVoter, long flushNanos, GrantTimes grantTimes, long leaderlessTerm, boolean isStopping) {
+    static final long NO_TERM = -1;
+
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
-        return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + 1 + Integer.BYTES + ages.length + 2)
+        return ByteString.copyFrom(ByteBuffer.allocate(3 * Long.BYTES + 1 + Integer.BYTES + ages.length + 2)
                 .putLong(term)
                 .put((byte) (isVoter ? 1 : 0))
                 .putLong(flushNanos)
                 .putInt(ages.length)
                 .put(ages)
-                .put((byte) (leaderHasEnded ? 1 : 0))
+                .put((byte) (leaderlessTerm >= term ? 1 : 0))
                 .put((byte) (isStopping ? 1 : 0))
+                .putLong(leaderlessTerm)
                 .flip());
     }
 
@@ -42,8 +41,9 @@ record NodeReport(
         int length = in.getInt();
         GrantTimes grantTimes = GrantTimes.ofAges(in.slice(in.position(), length), nowNanos);
         in.position(in.position() + length);
-        boolean leaderHasEnded = in.hasRemaining() && in.get() != 0;
+        long flaggedTerm = in.hasRemaining() && in.get() != 0 ? term : NO_TERM;
         boolean isStopping = in.hasRemaining() && in.get() != 0;
-        return new NodeReport(term, votes, flushNanos, grantTimes, leaderHasEnded, isStopping);
+        long leaderlessTerm = in.hasRemaining() ? in.getLong() : flaggedTerm;
+        return new NodeReport(term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping);
     }
 }

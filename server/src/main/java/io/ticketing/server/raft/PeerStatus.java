@@ -16,12 +16,13 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
  * The status that one node reported. Immutable.
  *
- * @param lastIndex the last index of its log, or -1 if the log is empty
+ * @param lastEntry the term and index of the last entry in its log; the index is -1 if the log is empty
  * @param members the members that it knows of, by slot; during a joint configuration both the old and the new ones
  * @param isSettled whether it knows of no membership change in progress
  * @param followers for a leader, the slots that it replicates to, including a node that is being added
@@ -29,7 +30,7 @@ import org.apache.ratis.util.ProtoUtils;
 record PeerStatus(
         int slot,
         Role role,
-        long lastIndex,
+        TermIndex lastEntry,
         Map<Integer, RaftPeer> members,
         boolean isSettled,
         Set<Integer> followers,
@@ -53,14 +54,15 @@ record PeerStatus(
         return new PeerStatus(
                 slotOf(group.getRole().getSelf()),
                 StatusReader.roleOf(group.getRole().getRole()),
-                last.getTerm() > 0 ? last.getIndex() : -1,
+                last.getTerm() > 0 ? TermIndex.valueOf(last) : TermIndex.INITIAL_VALUE,
                 membersOf(group),
                 group.getConf().getOldPeersCount() == 0,
                 group.getRole().getLeaderInfo().getFollowerInfoList().stream()
                         .map(follower -> slotOf(follower.getId()))
                         .collect(Collectors.toUnmodifiableSet()),
                 info.report().isEmpty()
-                        ? new NodeReport(last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, false, false)
+                        ? new NodeReport(
+                                last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, NodeReport.NO_TERM, false)
                         : NodeReport.of(info.report(), nowNanos));
     }
 
@@ -75,8 +77,18 @@ record PeerStatus(
         return RaftPeers.slotOf(RaftPeerId.valueOf(peer.getId()));
     }
 
+    long lastIndex() {
+        return lastEntry.getIndex();
+    }
+
     boolean hasData() {
-        return lastIndex >= 0;
+        return lastIndex() >= 0;
+    }
+
+    /** Returns whether the node has found that this term has no leader, and will be there to vote for another. */
+    boolean supportsElectionAfter(long term) {
+        // Up to 0.3.0, a node that won an early election goes on reporting that its leader is gone.
+        return role == Role.FOLLOWER && report.leaderlessTerm() == term && report.isVoter() && !report.isStopping();
     }
 
     long term() {

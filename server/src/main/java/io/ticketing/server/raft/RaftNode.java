@@ -59,8 +59,8 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         components.guard().beforeFailedFlush(rescue::prepareBriefly);
         components.guard().logOpened(status::firstIndex, status.flushIndex());
         EarlyElection early = new EarlyElection(division, components.statusClient(), components.safetyRules());
-        components.safetyRules().begin(status, early::checkLeader, transfer::start);
-        monitor.start();
+        components.safetyRules().begin(status, early::doubtLeader, transfer::start);
+        monitor.start(early);
     }
 
     @Override

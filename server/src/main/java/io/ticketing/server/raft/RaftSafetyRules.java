@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import io.ticketing.file.WholeFile;
 import io.ticketing.server.raft.rpc.RpcHooks;
+import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ final class RaftSafetyRules implements RpcHooks {
     private volatile Runnable leaderDisconnectHandler = () -> {};
     private volatile Function<TransferLeadershipRequest, CompletableFuture<RaftClientReply>> transferHandler =
             _ -> CompletableFuture.failedFuture(new IOException("This node is starting."));
-    private volatile boolean leaderHasEnded;
+    private volatile long leaderlessTerm = NodeReport.NO_TERM;
     private volatile boolean isStopping;
     private volatile boolean isVoter;
     private volatile long lowestTermToFollow;
@@ -141,6 +142,21 @@ final class RaftSafetyRules implements RpcHooks {
     }
 
     @Override
+    public ByteString grantAges() {
+        return ByteString.copyFrom(replica.grantTimes().toAges(nanoTime.getAsLong()));
+    }
+
+    /**
+     * A node can win an election right after its start, before it has polled anybody. Without its voters' knowledge, it
+     * would begin the leases in its log again. A voter is of this node's generation, so its tokens mean the same grants.
+     */
+    @Override
+    public void beforeCountingVote(ByteString grantAges) {
+        long nowNanos = nanoTime.getAsLong();
+        replica.mergeGrantTimes(GrantTimes.ofAges(grantAges.asReadOnlyByteBuffer(), nowNanos), nowNanos);
+    }
+
+    @Override
     public void beforeFollowing(long term) throws IOException {
         if (term < lowestTermToFollow) {
             throw new IOException("This node started without data, and no majority has confirmed this leader yet.");
@@ -152,7 +168,7 @@ final class RaftSafetyRules implements RpcHooks {
             disk.checkWritable();
         }
         enter(term);
-        leaderHasEnded = false;
+        leaderlessTerm = NodeReport.NO_TERM;
     }
 
     @Override
@@ -166,12 +182,9 @@ final class RaftSafetyRules implements RpcHooks {
         leaderDisconnectHandler.run();
     }
 
-    /**
-     * Records that the leader's process has exited. This node's status replies report that until it hears from a leader
-     * again.
-     */
-    void leaderHasEnded() {
-        leaderHasEnded = true;
+    /** Sets {@link NodeReport#leaderlessTerm} in this node's status replies, until it hears from a leader again. */
+    void reportLeaderlessTerm(long term) {
+        leaderlessTerm = term;
     }
 
     @Override
@@ -182,6 +195,10 @@ final class RaftSafetyRules implements RpcHooks {
     /** Makes this node's status replies say that it is about to stop. */
     void announceStop() {
         isStopping = true;
+    }
+
+    boolean isStopping() {
+        return isStopping;
     }
 
     private void enter(long term) throws IOException {
@@ -243,7 +260,7 @@ final class RaftSafetyRules implements RpcHooks {
                         opened != null && isVoter && guard.loss().isEmpty(),
                         disk.state().flushNanos(),
                         replica.grantTimes(),
-                        leaderHasEnded,
+                        leaderlessTerm,
                         isStopping)
                 .toBytes(nanoTime.getAsLong());
     }

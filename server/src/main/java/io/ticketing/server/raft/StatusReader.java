@@ -134,6 +134,11 @@ final class StatusReader {
         return division.getInfo().isAlive();
     }
 
+    boolean isFollower() {
+        DivisionInfo info = division.getInfo();
+        return info.isAlive() && info.isFollower();
+    }
+
     boolean isReadyLeader() {
         DivisionInfo info = division.getInfo();
         return info.isAlive() && info.isLeader() && info.isLeaderReady();

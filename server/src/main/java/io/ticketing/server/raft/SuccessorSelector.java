@@ -5,10 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * Chooses the next leader, either for a leadership transfer or for an election that starts as soon as the leader's
- * process has exited.
+ * Chooses the next leader, either for a leadership transfer or for an election that starts as soon as the leader is
+ * gone.
  */
 final class SuccessorSelector {
     /**
@@ -48,19 +49,22 @@ final class SuccessorSelector {
     }
 
     /**
-     * Returns whether this follower should start the election after finding that the leader's process has exited. A
-     * majority must have found the same, and none of those nodes may have a longer log, or an equally long log and a
-     * lower slot.
+     * Returns whether this follower should start the election after finding that the leader of its last entry's term is
+     * gone. A majority must have found the same, and none of those nodes may have a more recent log, or an equal log and
+     * a lower slot. A leader that answers disproves them all.
      */
-    static boolean shouldStartEarlyElection(int slot, long term, long lastIndex, int members, ClusterStatus others) {
-        List<PeerStatus> agreeing = others.nodes().stream()
-                .filter(status -> status.term() == term && status.report().leaderHasEnded())
+    static boolean shouldStartEarlyElection(int slot, TermIndex lastEntry, int members, ClusterStatus others) {
+        long term = lastEntry.getTerm();
+        List<PeerStatus> supporters = others.nodes().stream()
+                .filter(node -> node.supportsElectionAfter(term))
                 .toList();
         return others.highestTerm() <= term
-                && 1 + agreeing.size() >= RaftPeers.majorityOf(members)
-                && agreeing.stream()
-                        .allMatch(node ->
-                                node.lastIndex() < lastIndex || (node.lastIndex() == lastIndex && node.slot() > slot));
+                && others.leader().isEmpty()
+                && 1 + supporters.size() >= RaftPeers.majorityOf(members)
+                && supporters.stream()
+                        .allMatch(node -> node.lastEntry().equals(lastEntry)
+                                ? node.slot() > slot
+                                : node.lastEntry().compareTo(lastEntry) < 0);
     }
 
     private static Optional<Integer> furthest(RaftStatus leader, long recentMillis, Predicate<Integer> isFit) {

@@ -1,5 +1,5 @@
 /**
- * The warm-up that a node runs before it joins its cluster, so that a new leader's first clients do not wait for class
+ * The warm-up that a node runs after it has joined its cluster, so that a new leader's first clients do not wait for class
  * loading.
  */
 @NullMarked

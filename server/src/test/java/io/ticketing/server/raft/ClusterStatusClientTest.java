@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.AutoClose;
@@ -26,24 +27,24 @@ class ClusterStatusClientTest {
 
     @Test
     void aPortWhereNothingListensIsClosed() {
-        assertThat(client.isPortClosed(0)).isTrue();
+        assertThat(client.pollRunning(List.of(0)).join()).contains(ClusterStatus.EMPTY);
     }
 
     @Test
     @Tag("slow")
     void thePortOfANodeThatIsPausedIsNotClosed() throws IOException {
         try (ServerSocket _ = listening()) {
-            assertThat(client.isPortClosed(0)).isFalse();
+            assertThat(client.pollRunning(List.of(0)).join()).isEmpty();
         }
     }
 
     @Test
     void behindAProxyThatEndsTheConnectionThePortIsClosed() throws IOException {
         try (ServerSocket proxy = listening()) {
-            CompletableFuture<Boolean> isClosed = CompletableFuture.supplyAsync(() -> client.isPortClosed(0));
+            CompletableFuture<Optional<ClusterStatus>> running = client.pollRunning(List.of(0));
             proxy.accept().close();
 
-            assertThat(isClosed.join()).isTrue();
+            assertThat(running.join()).contains(ClusterStatus.EMPTY);
         }
     }
 

@@ -4,9 +4,11 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.replica.GrantTimes;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /** Builds fake status replies of nodes. */
 final class FakePeerStatuses {
@@ -19,12 +21,17 @@ final class FakePeerStatuses {
     }
 
     static PeerStatus empty(int slot) {
-        return node(slot, Role.FOLLOWER, -1, 3, new NodeReport(0, false, 0, GrantTimes.NONE, false, false));
+        return node(
+                slot, Role.FOLLOWER, -1, 3, new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false));
     }
 
     static PeerStatus leader(int slot, long term, int members) {
         return node(
-                slot, Role.LEADER, LAST_INDEX, members, new NodeReport(term, true, 0, GrantTimes.NONE, false, false));
+                slot,
+                Role.LEADER,
+                LAST_INDEX,
+                members,
+                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false));
     }
 
     static PeerStatus follower(int slot, long term) {
@@ -37,18 +44,30 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 LAST_INDEX,
                 3,
-                new NodeReport(term, true, flushNanos, GrantTimes.NONE, false, false));
+                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false));
     }
 
-    /** Returns the status of a follower that has found that the leader's process has exited. */
+    /** Returns the status of a follower that has found that the leader of its term is gone. */
     static PeerStatus leaderless(int slot, long term, long lastIndex) {
-        return node(slot, Role.FOLLOWER, lastIndex, 3, new NodeReport(term, true, 0, GrantTimes.NONE, true, false));
+        return reporting(slot, Role.FOLLOWER, TermIndex.valueOf(term, lastIndex), leaderlessReport(term, term));
+    }
+
+    static NodeReport leaderlessReport(long term, long leaderlessTerm) {
+        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false);
+    }
+
+    static PeerStatus reporting(int slot, Role role, TermIndex lastEntry, NodeReport report) {
+        return new PeerStatus(slot, role, lastEntry, members(3), true, Set.of(), report);
     }
 
     private static PeerStatus node(int slot, Role role, long lastIndex, int members, NodeReport report) {
-        List<RaftPeer> peers = IntStream.range(0, members)
+        TermIndex lastEntry = TermIndex.valueOf(report.term(), lastIndex);
+        return new PeerStatus(slot, role, lastEntry, members(members), true, Set.of(), report);
+    }
+
+    private static Map<Integer, RaftPeer> members(int count) {
+        return RaftPeers.bySlot(IntStream.range(0, count)
                 .mapToObj(each -> RaftPeers.peer(each, new HostPort("127.0.0.1", 1 + each)))
-                .toList();
-        return new PeerStatus(slot, role, lastIndex, RaftPeers.bySlot(peers), true, Set.of(), report);
+                .toList());
     }
 }

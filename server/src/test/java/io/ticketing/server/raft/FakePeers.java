@@ -2,23 +2,33 @@ package io.ticketing.server.raft;
 
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.rpc.NodeFrames;
+import io.ticketing.server.raft.rpc.NodeInfo;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 
 /** One port that acts as all peers of a node. The peers refuse every vote unless a test supplies other answers. */
 final class FakePeers implements Closeable {
     private final ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final List<RaftNettyServerRequestProto> receivedRequests = new CopyOnWriteArrayList<>();
+    private final Map<Integer, NodeInfo> statuses = new ConcurrentHashMap<>();
+    private final Set<Integer> closedSlots = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger statusRequests = new AtomicInteger();
     private volatile Function<RaftNettyServerRequestProto, CompletableFuture<RaftNettyServerReplyProto>> answers =
             request -> CompletableFuture.completedFuture(vote(request, false));
 
@@ -33,6 +43,20 @@ final class FakePeers implements Closeable {
     /** Sets the function that answers requests. Each reply is sent when its future completes. */
     void answer(Function<RaftNettyServerRequestProto, CompletableFuture<RaftNettyServerReplyProto>> from) {
         answers = from;
+    }
+
+    /** Sets a peer's answer to requests for its status. Without one, it answers with an error. */
+    void report(int slot, NodeInfo status) {
+        statuses.put(slot, status);
+    }
+
+    /** Ends each connection on which this peer's status is requested, as a proxy before a closed port does. */
+    void closePort(int slot) {
+        closedSlots.add(slot);
+    }
+
+    int statusRequests() {
+        return statusRequests.get();
     }
 
     /** Returns the Raft requests that the node has sent so far. */
@@ -66,22 +90,35 @@ final class FakePeers implements Closeable {
         try (socket) {
             while (true) {
                 var request = RaftNettyServerRequestProto.parseFrom(NodeFrames.next(socket.getInputStream()));
-                socket.getOutputStream().write(NodeFrames.write(replyTo(request)));
+                socket.getOutputStream().write(replyTo(request));
             }
         } catch (IOException ended) {
-            // The node has closed the connection.
+            // One side has closed the connection.
         }
     }
 
-    private RaftNettyServerReplyProto replyTo(RaftNettyServerRequestProto request) {
+    private byte[] statusOf(int slot) throws IOException {
+        statusRequests.incrementAndGet();
+        if (closedSlots.contains(slot)) {
+            throw new EOFException();
+        }
+        NodeInfo status = statuses.get(slot);
+        if (status != null) {
+            return NodeFrames.write(status);
+        }
+        var refusal = RaftNettyServerReplyProto.newBuilder();
+        refusal.getExceptionReplyBuilder().clearException();
+        return NodeFrames.write(refusal.build());
+    }
+
+    private byte[] replyTo(RaftNettyServerRequestProto request) throws IOException {
         if (request.hasGroupInfoRequest()) {
-            var refusal = RaftNettyServerReplyProto.newBuilder();
-            refusal.getExceptionReplyBuilder().clearException();
-            return refusal.build();
+            return statusOf(RaftPeers.slotOf(RaftPeerId.valueOf(
+                    request.getGroupInfoRequest().getRpcRequest().getReplyId())));
         }
         CompletableFuture<RaftNettyServerReplyProto> reply = answers.apply(request);
         receivedRequests.add(request);
-        return reply.join();
+        return NodeFrames.write(reply.join());
     }
 
     @Override

@@ -59,7 +59,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
                 .setId(PEER);
         group.getLogInfoBuilder().getLastEntryBuilder().setTerm(2).setIndex(7);
         NodeReport report =
-                new NodeReport(2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), true, false);
+                new NodeReport(2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), 2, false);
         return new NodeInfo(group.build(), report.toBytes(0));
     }
 

@@ -7,30 +7,42 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
 class NodeReportTest {
-    private static final ByteString OF_ENDED_LEADER =
-            new NodeReport(7, true, 5, GrantTimes.upTo(3, -9), true, true).toBytes(0);
+    private static ByteString report(long term, long leaderlessTerm) {
+        return new NodeReport(term, true, 5, GrantTimes.upTo(3, -9), leaderlessTerm, true).toBytes(0);
+    }
 
-    @Test
-    void theReportCarriesThatTheLeaderHasExited() {
-        assertThat(NodeReport.of(OF_ENDED_LEADER, 0).leaderHasEnded()).isTrue();
+    /** Reads the part of a report that an older release writes and understands. */
+    private static NodeReport withoutLast(int bytes, ByteString report) {
+        return NodeReport.of(report.substring(0, report.size() - bytes), 0);
     }
 
     @Test
-    void anOlderReleasesReportIsReadAndDoesNotSupportAnEarlyElection() {
-        NodeReport older = NodeReport.of(OF_ENDED_LEADER.substring(0, OF_ENDED_LEADER.size() - 2), 0);
+    void theReportCarriesTheTermWhoseLeaderIsGone() {
+        assertThat(NodeReport.of(report(7, 9), 0).leaderlessTerm()).isEqualTo(9);
+    }
+
+    @Test
+    void anOlderReleasesFlagSpeaksOfTheNodesOwnTerm() {
+        assertThat(withoutLast(Long.BYTES, report(7, 7)).leaderlessTerm()).isEqualTo(7);
+        assertThat(withoutLast(Long.BYTES, report(7, 6)).leaderlessTerm()).isEqualTo(NodeReport.NO_TERM);
+    }
+
+    @Test
+    void aReportWithoutThatFlagIsReadAndDoesNotSupportAnEarlyElection() {
+        NodeReport older = withoutLast(Long.BYTES + 2, report(7, 7));
 
         assertThat(older.term()).isEqualTo(7);
         assertThat(older.grantTimes().toAges(0))
                 .isEqualTo(GrantTimes.upTo(3, -9).toAges(0));
-        assertThat(older.leaderHasEnded()).isFalse();
+        assertThat(older.leaderlessTerm()).isEqualTo(NodeReport.NO_TERM);
     }
 
     @Test
     void theReportCarriesThatTheNodeIsStoppingUnlessItsReleaseIsOlder() {
-        NodeReport older = NodeReport.of(OF_ENDED_LEADER.substring(0, OF_ENDED_LEADER.size() - 1), 0);
+        NodeReport older = withoutLast(Long.BYTES + 1, report(7, 7));
 
-        assertThat(NodeReport.of(OF_ENDED_LEADER, 0).isStopping()).isTrue();
+        assertThat(NodeReport.of(report(7, 7), 0).isStopping()).isTrue();
         assertThat(older.isStopping()).isFalse();
-        assertThat(older.leaderHasEnded()).isTrue();
+        assertThat(older.leaderlessTerm()).isEqualTo(7);
     }
 }

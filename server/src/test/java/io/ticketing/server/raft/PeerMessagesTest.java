@@ -7,11 +7,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.raft.RealNode.Sent;
+import io.ticketing.server.raft.rpc.NodeFrames;
+import io.ticketing.server.replica.GrantTimes;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
@@ -41,6 +45,7 @@ class PeerMessagesTest {
     private static final TermIndex FIRST = TermIndex.valueOf(1, 0);
     private static final TermIndex LAST = TermIndex.valueOf(1, 1);
     private static final TermIndex SNAPSHOT = TermIndex.valueOf(1, 20);
+    private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
     /** Completing this future releases everything that a test has blocked. */
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
@@ -223,6 +228,36 @@ class PeerMessagesTest {
         assertThat(node.peers.receivedRequests())
                 .as("the old leader sends nothing in its successor's term")
                 .noneMatch(request -> request.getInstallSnapshotRequest().getLeaderTerm() == 3);
+    }
+
+    @Test
+    void aVoteCarriesTheAgesOfGrants() throws IOException {
+        long nowNanos = System.nanoTime();
+        node.replica().mergeGrantTimes(GrantTimes.upTo(7, nowNanos - HOUR_NANOS), nowNanos);
+
+        RaftNettyServerReplyProto vote = node.ask(messages.vote(2, 2, LAST));
+
+        assertThat(isGranted(vote)).isTrue();
+        assertToken7IsAnHourOld(NodeFrames.attachmentOf(vote));
+    }
+
+    @Test
+    void theWinnerOfAnElectionKnowsTheAgesOfGrantsThatItsVotersKnow() throws IOException {
+        byte[] ages = GrantTimes.upTo(7, 0).toAges(HOUR_NANOS);
+        node.peers.answer(request -> request.hasRequestVoteRequest()
+                ? completedFuture(NodeFrames.withAttachment(FakePeers.vote(request, true), ages))
+                : released.thenApply(_ -> RaftNettyServerReplyProto.getDefaultInstance()));
+
+        var _ = node.ask(messages.handOver(1, LAST));
+        await().until(() -> node.status().role() == Role.LEADER);
+
+        assertToken7IsAnHourOld(node.replica().grantTimes().toAges(System.nanoTime()));
+    }
+
+    private static void assertToken7IsAnHourOld(byte[] ages) {
+        ByteBuffer oldest = ByteBuffer.wrap(ages);
+        assertThat(oldest.getLong()).as("token").isEqualTo(7);
+        assertThat(oldest.getLong()).as("age").isBetween(HOUR_NANOS, 2 * HOUR_NANOS);
     }
 
     private CompletableFuture<RaftNettyServerReplyProto> asEmptyFollowerThatStallsOnASnapshot(

@@ -58,6 +58,7 @@ final class RealNode implements Closeable {
 
     private final List<Socket> open = new ArrayList<>();
     private final Deque<Socket> idle = new ArrayDeque<>();
+    private Replica replica;
     private RaftNode node;
 
     RealNode(Path directory) throws IOException {
@@ -76,7 +77,8 @@ final class RealNode implements Closeable {
     }
 
     private RaftNode start() throws IOException {
-        return RaftNodeFactory.start(config, new Replica(), new Events(), System::nanoTime);
+        replica = new Replica();
+        return RaftNodeFactory.start(config, replica, new Events(), System::nanoTime);
     }
 
     void restart() throws IOException {
@@ -120,6 +122,10 @@ final class RealNode implements Closeable {
         return socket;
     }
 
+    Replica replica() {
+        return replica;
+    }
+
     DecisionLog log() {
         return node;
     }
@@ -156,6 +162,11 @@ final class RealNode implements Closeable {
 
     void stop() throws IOException {
         node.close();
+        disconnect();
+    }
+
+    /** Closes the connections on which the test has sent its requests. */
+    void disconnect() throws IOException {
         for (Socket socket : open) {
             socket.close();
         }

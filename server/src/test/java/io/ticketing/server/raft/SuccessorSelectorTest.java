@@ -3,13 +3,19 @@ package io.ticketing.server.raft;
 import static io.ticketing.server.raft.FakePeerStatuses.empty;
 import static io.ticketing.server.raft.FakePeerStatuses.follower;
 import static io.ticketing.server.raft.FakePeerStatuses.leaderless;
+import static io.ticketing.server.raft.FakePeerStatuses.leaderlessReport;
+import static io.ticketing.server.raft.FakePeerStatuses.reporting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.server.raft.RaftStatus.Follower;
 import io.ticketing.server.raft.RaftStatus.Role;
+import io.ticketing.server.replica.GrantTimes;
 import java.util.List;
 import java.util.Optional;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SuccessorSelectorTest {
     private static final long SECOND = 1_000_000_000L;
@@ -38,17 +44,17 @@ class SuccessorSelectorTest {
 
     @Test
     void afterTheLeaderExitsTheFollowerWithTheLongestLogStartsTheElection() {
-        assertThat(SuccessorSelector.shouldStartEarlyElection(2, 7, 41, 3, FakePeerStatuses.of(leaderless(1, 7, 40))))
+        assertThat(startsElection(2, 7, 41, 3, FakePeerStatuses.of(leaderless(1, 7, 40))))
                 .isTrue();
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 7, 41))))
+        assertThat(startsElection(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 7, 41))))
                 .isFalse();
     }
 
     @Test
     void withEqualLogsOnlyTheLowestSlotStartsTheElection() {
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 7, 40))))
+        assertThat(startsElection(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 7, 40))))
                 .isTrue();
-        assertThat(SuccessorSelector.shouldStartEarlyElection(2, 7, 40, 3, FakePeerStatuses.of(leaderless(1, 7, 40))))
+        assertThat(startsElection(2, 7, 40, 3, FakePeerStatuses.of(leaderless(1, 7, 40))))
                 .isFalse();
     }
 
@@ -57,28 +63,71 @@ class SuccessorSelectorTest {
         ClusterStatus oneOfThree = FakePeerStatuses.of(leaderless(2, 7, 40), follower(3, 7), follower(4, 7));
         ClusterStatus twoOfThree = FakePeerStatuses.of(leaderless(2, 7, 40), leaderless(3, 7, 40), follower(4, 7));
 
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, FakePeerStatuses.of(follower(2, 7))))
+        assertThat(startsElection(1, 7, 40, 3, FakePeerStatuses.of(follower(2, 7))))
                 .isFalse();
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, ClusterStatus.EMPTY))
-                .isFalse();
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 5, oneOfThree))
-                .isFalse();
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 5, twoOfThree))
-                .isTrue();
+        assertThat(startsElection(1, 7, 40, 3, ClusterStatus.EMPTY)).isFalse();
+        assertThat(startsElection(1, 7, 40, 5, oneOfThree)).isFalse();
+        assertThat(startsElection(1, 7, 40, 5, twoOfThree)).isTrue();
     }
 
     @Test
     void theExitOfAnEarlierLeaderDoesNotCount() {
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 6, 39))))
+        assertThat(startsElection(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 6, 39))))
                 .isFalse();
+    }
+
+    @Test
+    void aNodeThatMissedTheTermCountsForTheMajorityButIsNoRival() {
+        ClusterStatus returned =
+                FakePeerStatuses.of(reporting(0, Role.FOLLOWER, TermIndex.valueOf(6, 55), leaderlessReport(6, 7)));
+
+        assertThat(startsElection(1, 7, 40, 3, returned)).isTrue();
+    }
+
+    @Test
+    void aNodeThatHasVotedSinceItsReportDoesNotCountAgainstTheNewLeader() {
+        ClusterStatus voter =
+                FakePeerStatuses.of(reporting(2, Role.FOLLOWER, TermIndex.valueOf(6, 39), leaderlessReport(7, 6)));
+
+        assertThat(startsElection(1, 7, 40, 3, voter)).isFalse();
+    }
+
+    @Test
+    void aLongerLogOfAnEarlierTermIsNoRival() {
+        PeerStatus voter = reporting(0, Role.FOLLOWER, TermIndex.valueOf(6, 55), leaderlessReport(7, 7));
+
+        assertThat(startsElection(1, 7, 40, 3, FakePeerStatuses.of(voter))).isTrue();
+    }
+
+    @Test
+    void aLeaderThatAnswersPreventsTheElectionEvenIfItStillReportsItsPredecessorsEnd() {
+        PeerStatus leader = reporting(2, Role.LEADER, TermIndex.valueOf(7, 40), leaderlessReport(7, 7));
+
+        assertThat(startsElection(0, 7, 40, 3, FakePeerStatuses.of(leader))).isFalse();
+        assertThat(startsElection(0, 7, 40, 3, FakePeerStatuses.of(leaderless(1, 7, 40), leader)))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, false"})
+    void aNodeThatStopsOrMayNotVoteIsNeitherSupporterNorRival(boolean isVoter, boolean isStopping) {
+        NodeReport report = new NodeReport(7, isVoter, 0, GrantTimes.NONE, 7, isStopping);
+        PeerStatus unfit = reporting(0, Role.FOLLOWER, TermIndex.valueOf(7, 40), report);
+
+        assertThat(startsElection(1, 7, 41, 3, FakePeerStatuses.of(unfit))).isFalse();
+        assertThat(startsElection(1, 7, 40, 3, FakePeerStatuses.of(unfit, leaderless(2, 7, 40))))
+                .isTrue();
+    }
+
+    private static boolean startsElection(int slot, long term, long lastIndex, int members, ClusterStatus others) {
+        return SuccessorSelector.shouldStartEarlyElection(slot, TermIndex.valueOf(term, lastIndex), members, others);
     }
 
     @Test
     void noElectionStartsOnceAnotherNodeIsInALaterTerm() {
         ClusterStatus others = FakePeerStatuses.of(leaderless(2, 7, 40), leaderless(3, 7, 40), follower(4, 8));
 
-        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 5, others))
-                .isFalse();
+        assertThat(startsElection(1, 7, 40, 5, others)).isFalse();
     }
 
     @Test

@@ -10,7 +10,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyExceptionReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
@@ -59,10 +58,10 @@ final class RpcHandler {
             throws IOException {
         return switch (request.getRaftNettyServerRequestCase()) {
             case APPENDENTRIESREQUEST -> append(request.getAppendEntriesRequest());
-            case REQUESTVOTEREQUEST -> done(reply().setRequestVoteReply(vote(request.getRequestVoteRequest())));
+            case REQUESTVOTEREQUEST -> CompletableFuture.completedFuture(vote(request.getRequestVoteRequest()));
             case INSTALLSNAPSHOTREQUEST -> install(request.getInstallSnapshotRequest());
             case STARTLEADERELECTIONREQUEST ->
-                done(reply().setStartLeaderElectionReply(startElection(request.getStartLeaderElectionRequest())));
+                CompletableFuture.completedFuture(startElection(request.getStartLeaderElectionRequest()));
             case GROUPINFOREQUEST ->
                 server.getGroupInfoAsync(ClientProtoUtils.toGroupInfoRequest(request.getGroupInfoRequest()))
                         .thenApply(ClientProtoUtils::toGroupInfoReplyProto)
@@ -97,14 +96,14 @@ final class RpcHandler {
         }
     }
 
-    private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+    private RaftNettyServerReplyProto vote(RequestVoteRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         hooks.beforeVoting(request.getCandidateTerm());
         RequestVoteReplyProto reply = server.requestVote(request);
         if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
             hooks.afterVoting(request.getCandidateTerm());
         }
-        return reply;
+        return Attachment.added(reply().setRequestVoteReply(reply), hooks.grantAges());
     }
 
     private CompletableFuture<RaftNettyServerReplyProto> install(InstallSnapshotRequestProto request)
@@ -123,10 +122,11 @@ final class RpcHandler {
         return server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));
     }
 
-    private StartLeaderElectionReplyProto startElection(StartLeaderElectionRequestProto request) throws IOException {
+    private RaftNettyServerReplyProto startElection(StartLeaderElectionRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         hooks.beforeVoting(request.getLeaderLastEntry().getTerm());
-        return server.startLeaderElection(request);
+        return reply().setStartLeaderElectionReply(server.startLeaderElection(request))
+                .build();
     }
 
     /**
@@ -143,10 +143,6 @@ final class RpcHandler {
 
     private static RaftNettyServerReplyProto.Builder reply() {
         return RaftNettyServerReplyProto.newBuilder();
-    }
-
-    private static CompletableFuture<RaftNettyServerReplyProto> done(RaftNettyServerReplyProto.Builder reply) {
-        return CompletableFuture.completedFuture(reply.build());
     }
 
     private static RaftNettyServerReplyProto ofClient(RaftClientReply reply) {

@@ -24,6 +24,16 @@ public interface RpcHooks {
      */
     void afterVoting(long term) throws IOException;
 
+    /** Returns the ages of the grants that this node knows of, to be sent with its vote. */
+    ByteString grantAges();
+
+    /**
+     * Called when another node has given this one its vote or pre-vote.
+     *
+     * @param grantAges that node's {@link #grantAges}, or empty if its release is 0.3.0 or older
+     */
+    void beforeCountingVote(ByteString grantAges);
+
     /** Called when entries, a heartbeat or a snapshot chunk arrive from the leader of this term. */
     void beforeFollowing(long term) throws IOException;
 
@@ -33,10 +43,7 @@ public interface RpcHooks {
     /** Called before this node acknowledges an AppendEntries request. */
     void beforeAcknowledging(AppendEntriesRequestProto request) throws IOException;
 
-    /**
-     * Called when a connection that carried a leader's entries or heartbeats has closed. It runs on that connection's
-     * thread and may block.
-     */
+    /** Called when a connection that carried a leader's entries or heartbeats has closed. It must not block. */
     void leaderDisconnected();
 
     /** Carries out the request of another node or of an operator that this node transfer its leadership. */

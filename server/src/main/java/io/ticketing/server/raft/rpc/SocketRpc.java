@@ -196,9 +196,12 @@ final class SocketRpc implements RaftServerRpc {
     }
 
     private RequestVoteReplyProto askForVote(RequestVoteRequestProto vote) throws IOException {
-        RequestVoteReplyProto reply = send(
-                        vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), TIMEOUT_MILLIS)
-                .getRequestVoteReply();
+        RaftNettyServerReplyProto answer =
+                send(vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), TIMEOUT_MILLIS);
+        RequestVoteReplyProto reply = answer.getRequestVoteReply();
+        if (reply.getServerReply().getSuccess()) {
+            hooks.beforeCountingVote(Attachment.of(answer));
+        }
         if (reply.getShouldShutdown()) {
             hooks.onShutdownRequested();
         }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /** Gives tests in other packages access to the encoding of messages between nodes. */
@@ -37,6 +38,14 @@ public final class NodeFrames {
         return new RpcHandler(server, hooks, new FollowerWriteLock(server))
                 .handle(request)
                 .join();
+    }
+
+    public static RaftNettyServerReplyProto withAttachment(RaftNettyServerReplyProto reply, byte[] bytes) {
+        return Attachment.added(reply.toBuilder(), ByteString.copyFrom(bytes));
+    }
+
+    public static byte[] attachmentOf(RaftNettyServerReplyProto reply) {
+        return Attachment.of(reply).toByteArray();
     }
 
     public static NodeInfo read(byte[] bytes) throws IOException {
