@@ -6,6 +6,8 @@ work=$(mktemp -d)
 passed=0
 failed=0
 unset "${!TICKETING_@}"
+# A training run in the background would compete with the servers under test, and could outlast the script.
+export TICKETING_REHEARSE=off
 
 clean_up() { :; }
 # shellcheck disable=SC2046 # each process id must be a separate argument

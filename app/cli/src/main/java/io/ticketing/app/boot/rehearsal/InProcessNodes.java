@@ -23,6 +23,9 @@ import java.util.Optional;
 final class InProcessNodes implements AutoCloseable {
     private static final int SIZE = 3;
 
+    /** These nodes may run beside the user's, and must not take a port that one of those needs for its restart. */
+    private static final int FIRST_PORT = 32_461;
+
     private final ClusterPlan plan;
     private final List<TicketingServer> servers = new ArrayList<>();
 
@@ -32,10 +35,14 @@ final class InProcessNodes implements AutoCloseable {
 
     static InProcessNodes start() throws IOException {
         InProcessNodes nodes = new InProcessNodes(TemporaryCluster.freePlan(
-                SIZE, WireVersion.V0_4, false, Files.createTempDirectory("ticketing-rehearsal-")));
+                SIZE,
+                List.of(WireVersion.V0_4, WireVersion.V0_3),
+                FIRST_PORT,
+                false,
+                Files.createTempDirectory("ticketing-rehearsal-")));
         try {
             for (int slot = 0; slot < SIZE; slot++) {
-                nodes.start(slot);
+                nodes.servers.add(nodes.start(slot));
             }
             return nodes;
         } catch (IOException cannot) {
@@ -48,17 +55,23 @@ final class InProcessNodes implements AutoCloseable {
         return plan;
     }
 
-    private void start(int slot) throws IOException {
-        switch (TicketingServer.start(configOf(slot))) {
-            case StartOutcome.Started(TicketingServer server) -> servers.add(server);
+    void restart(int slot) throws IOException {
+        servers.get(slot).close();
+        servers.set(slot, start(slot));
+    }
+
+    private TicketingServer start(int slot) throws IOException {
+        return switch (TicketingServer.start(configOf(slot))) {
+            case StartOutcome.Started(TicketingServer server) -> server;
             case StartOutcome.Failed(String sentence, boolean _) -> throw new IOException(sentence);
-        }
+        };
     }
 
     private ServerConfig configOf(int slot) throws IOException {
         ServerFlags flags = ServerFlags.NONE
                 .with(ServerSettings.SELF, plan.client(slot).toString())
                 .with(ServerSettings.PEERS, plan.peers())
+                .with(ServerSettings.METRICS, "127.0.0.1:0")
                 .with(
                         ServerSettings.DATA_DIRECTORY,
                         plan.directory().resolve("node-" + slot).toString());

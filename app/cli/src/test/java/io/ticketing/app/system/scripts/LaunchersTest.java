@@ -1,6 +1,7 @@
 package io.ticketing.app.system.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.testing.Shell;
 import java.nio.file.Files;
@@ -79,6 +80,85 @@ class LaunchersTest {
         assertThat(shell.run("./ticketing demo; echo $?"))
                 .startsWith("ticketing: no JDK 25")
                 .endsWith("\n2\n");
+    }
+
+    /** Installs a JDK whose training runs execute these commands and leave a line in the file {@code runs}. */
+    private void jdkThatTrains(String commands) throws Exception {
+        jdk("opt/jdk25", "25");
+        shell.run("mkdir -p app/target; touch -t 200001010000 runs app/target/ticketing-cli.jar");
+        shell.program("sleep", "");
+        shell.program(
+                "opt/jdk25/bin/java",
+                """
+                for last; do :; done
+                case "$*" in
+                  *AOTMode=record*) echo run >>runs; %s ;;
+                  *AOTMode=create*) touch "${last#*=}" ;;
+                  *) echo "$@" ;;
+                esac
+                """
+                        .formatted(commands));
+    }
+
+    @Test
+    void aServerWithoutACacheHasOneMadeBesideItUnlessThatIsTurnedOff() throws Exception {
+        jdkThatTrains("true");
+        shell.program(".mvn/bin/rehearse", "echo \"$@\" >>runs");
+
+        shell.run("TICKETING_REHEARSE=off ./ticketing serve");
+        String server = shell.run("sh -c 'echo $$; exec ./ticketing serve >arguments'");
+
+        assertThat(directory.resolve("arguments")).content().doesNotContain("AOTCache");
+        await().untilAsserted(() -> assertThat(directory.resolve("runs")).hasContent("--beside " + server));
+    }
+
+    @Test
+    void severalNodesMakeOneCacheWhichTheNextStartUses() throws Exception {
+        jdkThatTrains("true");
+
+        shell.run("for node in 1 2 3; do .mvn/bin/rehearse --beside $$ & done; wait");
+
+        assertThat(directory.resolve("runs")).hasContent("run");
+        assertThat(shell.run("./ticketing serve")).contains("-XX:AOTCache=" + directory + "/app/target/server.aot");
+    }
+
+    @Test
+    void aFailedRunIsNotRepeatedAtTheNextStart() throws Exception {
+        jdkThatTrains("exit 1");
+
+        shell.run("for start in 1 2; do .mvn/bin/rehearse --beside $$; done; true");
+
+        assertThat(directory.resolve("runs")).hasContent("run");
+    }
+
+    @Test
+    void aRunThatIsStoppedLeavesNothingBehindButItsLog() throws Exception {
+        jdkThatTrains("kill $PPID; exit 143");
+
+        shell.run(".mvn/bin/rehearse --beside $$; true");
+
+        assertThat(directory.resolve("runs")).hasContent("run");
+        assertThat(shell.run("ls app/target").lines()).containsExactly("server.aot.log", "ticketing-cli.jar");
+    }
+
+    @Test
+    void aServerThatExitsAtOnceMakesNoCache() throws Exception {
+        jdkThatTrains("true");
+
+        shell.run(".mvn/bin/rehearse --beside $(sh -c 'echo $$')");
+
+        assertThat(directory.resolve("runs")).isEmptyFile();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exit 1", "touch -t 203701010000 app/target/ticketing-cli.jar"})
+    void aCacheIsNotUsedIfItsRunFailedOrTheJarsChangedMeanwhile(String accident) throws Exception {
+        jdkThatTrains(accident);
+
+        shell.run(".mvn/bin/rehearse server; rm .mvn/bin/rehearse");
+
+        assertThat(directory.resolve("runs")).hasContent("run");
+        assertThat(shell.run("./ticketing serve")).endsWith("Main serve\n").doesNotContain("AOTCache");
     }
 
     @Test

@@ -129,10 +129,15 @@ public record ClusterPlan(
      * options contain no authentication token.
      */
     public ClientOptions clientOptions() {
-        return ClientOptions.to(client(0))
-                .withAddresses(clients())
+        return clientOptions(wire());
+    }
+
+    /** Returns the same options as {@link #clientOptions()}, for this protocol version. */
+    public ClientOptions clientOptions(WireVersion spoken) {
+        return ClientOptions.to(client(spoken, 0))
+                .withAddresses(clients(spoken))
                 .withTls(tls)
-                .withIdentity(wire() == WireVersion.V0_4 ? Optional.of(fingerprint) : Optional.empty());
+                .withIdentity(spoken == WireVersion.V0_4 ? Optional.of(fingerprint) : Optional.empty());
     }
 
     /**

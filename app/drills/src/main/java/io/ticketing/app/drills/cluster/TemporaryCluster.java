@@ -15,7 +15,7 @@ import java.util.List;
 public final class TemporaryCluster implements AutoCloseable {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(90);
     private static final int FIRST_PORT = 15_225;
-    private static final int LAST_PORT = 20_000;
+    private static final int SEARCHED_PORTS = 4_775;
     private static final int PORTS = 10;
 
     private final LocalCluster cluster;
@@ -33,7 +33,8 @@ public final class TemporaryCluster implements AutoCloseable {
      * @throws IOException with a message for the user; no node is left running
      */
     public static TemporaryCluster start(int size, WireVersion wire) throws IOException {
-        ClusterPlan plan = freePlan(size, wire, true, Files.createTempDirectory("ticketing-cluster-"));
+        ClusterPlan plan =
+                freePlan(size, List.of(wire), FIRST_PORT, true, Files.createTempDirectory("ticketing-cluster-"));
         TemporaryCluster started = new TemporaryCluster(new LocalCluster(plan, new NodeEvents() {}));
         Runtime.getRuntime().addShutdownHook(started.atExit);
         try {
@@ -49,20 +50,22 @@ public final class TemporaryCluster implements AutoCloseable {
     /**
      * Returns a cluster configuration whose ports are currently free, with a new random identity fingerprint.
      *
+     * @param firstPort where the search for free ports begins
      * @param directory the directory for the nodes' data
      * @throws IOException with a message for the user, if there are no free ports
      */
-    public static ClusterPlan freePlan(int size, WireVersion wire, boolean cuttable, Path directory)
-            throws IOException {
+    public static ClusterPlan freePlan(
+            int size, List<WireVersion> wires, int firstPort, boolean cuttable, Path directory) throws IOException {
         IdentityFingerprint fingerprint = ClusterIdentity.random();
-        for (int port = FIRST_PORT; port < LAST_PORT; port += PORTS) {
-            ClusterPlan plain = new ClusterPlan(size, List.of(wire), port, directory, fingerprint);
+        int lastPort = firstPort + SEARCHED_PORTS;
+        for (int port = firstPort; port < lastPort; port += PORTS) {
+            ClusterPlan plain = new ClusterPlan(size, wires, port, directory, fingerprint);
             ClusterPlan plan = cuttable ? plain.withCuts() : plain;
             if (LocalCluster.taken(plan).isEmpty()) {
                 return plan;
             }
         }
-        throw new ProblemException(AppProblem.of("cluster.noports", FIRST_PORT, LAST_PORT));
+        throw new ProblemException(AppProblem.of("cluster.noports", firstPort, lastPort));
     }
 
     public LocalCluster cluster() {

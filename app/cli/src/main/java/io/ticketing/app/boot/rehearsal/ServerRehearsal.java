@@ -1,5 +1,6 @@
 package io.ticketing.app.boot.rehearsal;
 
+import io.ticketing.app.boot.Main;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeadershipTransfers;
 import io.ticketing.app.drills.cluster.LocalCluster;
@@ -11,42 +12,41 @@ import io.ticketing.app.drills.run.Drill;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 
-/** Starts a cluster in this process and transfers leadership from node to node under load. */
-final class LeadershipRotation implements Runnable {
+/**
+ * The training run for the JVM's AOT cache of servers. It starts a cluster in this process, restarts a node, and transfers
+ * leadership under load on each wire. The cached classes and method profiles speed up a node's start, and also its first
+ * takeover as leader, during which clients wait.
+ */
+public final class ServerRehearsal {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BEFORE = Duration.ofMillis(800);
     private static final Duration AFTER = Duration.ofMillis(700);
     private static final DrillPlan TRANSFER = new DrillPlan(Fault.TRANSFER, 16, 8, 10, 3, BEFORE, AFTER, Duration.ZERO);
 
-    private Optional<String> problem = Optional.of("The run did not finish.");
+    private ServerRehearsal() {}
 
-    /** Returns why the run failed, if it did. Call it after {@link #run} has returned. */
-    Optional<String> problem() {
-        return problem;
+    /** Exits with code 0, or with 1 if a part of the run failed. */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        run();
+        Main.main(new String[] {"serve", "--help"});
     }
 
-    @Override
-    public void run() {
+    static void run() throws IOException, InterruptedException {
         try (InProcessNodes nodes = InProcessNodes.start()) {
             ClusterPlan plan = nodes.plan();
-            new LocalCluster(plan, new NodeEvents() {}).awaitCaughtUp(ObserverToken.NONE, TIMEOUT);
-            for (int i = 0; i < plan.size(); i++) {
-                handOver(plan);
-            }
-            problem = Optional.empty();
-        } catch (IOException cannot) {
-            problem = Optional.of(String.valueOf(cannot.getMessage()));
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
+            handOver(plan, WireVersion.V0_3);
+            nodes.restart(0);
+            handOver(plan, WireVersion.V0_4);
         }
     }
 
-    private static void handOver(ClusterPlan plan) throws IOException, InterruptedException {
-        ClientOptions clients = plan.clientOptions();
+    private static void handOver(ClusterPlan plan, WireVersion wire) throws IOException, InterruptedException {
+        new LocalCluster(plan, new NodeEvents() {}).awaitCaughtUp(ObserverToken.NONE, TIMEOUT);
+        ClientOptions clients = plan.clientOptions(wire);
         ConfirmedTransfer transfer = new ConfirmedTransfer(_ -> true, LeadershipTransfers.forPlan(plan)::transferFrom);
         var _ = new Drill(
                         clients, SharedTunnel.DIRECT, plan.observers(), ObserverToken.NONE, transfer, TRANSFER, _ -> {})
