@@ -108,14 +108,15 @@ public final class TicketingLockProvider implements LockProvider {
             if (excess.compareTo(LEASE_UNIT.plus(RELEASE_MARGIN)) > 0) {
                 shorten(lock, rest, excess);
             } else if (excess.compareTo(RELEASE_MARGIN) >= 0) {
-                releaseAfterTheRest(lock);
+                afterTheRest(() -> releaseIfHeld(lock));
             }
         }
 
         private void shorten(HeldLock lock, Duration rest, Duration excess) {
             Instant leaseEnd = Instant.now().plus(rest).plus(excess).truncatedTo(ChronoUnit.SECONDS);
             try {
-                releaseAfterTheRest(lock.reacquire(rest.plus(RELEASE_MARGIN)));
+                HeldLock shorter = lock.reacquire(rest.plus(RELEASE_MARGIN));
+                afterTheRest(() -> releaseIfHeld(shorter));
             } catch (LockException failed) {
                 recover(lock, failed, leaseEnd);
             }
@@ -132,21 +133,26 @@ public final class TicketingLockProvider implements LockProvider {
             if (failed.reason() == LockException.Reason.TIMED_OUT) {
                 warn("Another client waited for " + lock.key() + ", and got it within lockAtLeastFor.");
             } else {
-                releaseAfterTheRest(lock);
+                // The old lock may still be held on the server, and would block the task for all of lockAtMostFor.
+                afterTheRest(() -> {
+                    var unused = lock.closeAsync();
+                });
                 warn("The lease of " + lock + " was not shortened to lockAtLeastFor. If this program exits within that"
                         + " time, the key may stay locked until about " + leaseEnd + ". " + failed.getMessage());
             }
         }
 
-        /**
-         * Releases the lock even after {@link Locks#close()}, over a connection that lasts only for the release. The
-         * lock may be one whose exchange has failed, and would then block the task for all of {@code lockAtMostFor}.
-         */
-        private void releaseAfterTheRest(HeldLock lock) {
+        /** The release is sent even after {@link Locks#close()}, over a connection that lasts only for it. */
+        private void afterTheRest(Runnable release) {
             CompletableFuture.delayedExecutor(rest().toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(() -> {
-                        var unused = lock.closeAsync();
-                    });
+                    .execute(release);
+        }
+
+        /** After a pause of this program, a late release would look like a task that worked past its lease. */
+        private void releaseIfHeld(HeldLock lock) {
+            if (lock.isHeld()) {
+                var unused = lock.closeAsync();
+            }
         }
 
         /** Takes the key back as soon as it is free, so that no other instance runs the task too early. */

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.CopyOnWriteArrayList;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -142,6 +143,31 @@ class ShedLockTest {
         run(here, task("brief", ofMillis(300)), () -> {});
 
         await().until(() -> server.timesOf(MatrixRow.R2) == before + 1);
+    }
+
+    @Test
+    void anApplicationThatWasPausedSendsNoReleaseAfterItsLease() throws InterruptedException {
+        CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+        onTheTimerThread(0, resumed::join);
+        try {
+            run(here, task("brief", ofMillis(700)), () -> {});
+            locks.acquire("jobs:brief", LONG, LONG).letExpire();
+        } finally {
+            resumed.complete(true);
+        }
+
+        CompletableFuture<Boolean> isTimerPast = new CompletableFuture<>();
+        onTheTimerThread(1, () -> isTimerPast.complete(true));
+        isTimerPast.join();
+        // The server answers one connection's requests in order.
+        assertThat(locks.tryAcquire("jobs:brief", LONG)).isEmpty();
+        assertThat(server.timesOf(MatrixRow.R3)).isZero();
+    }
+
+    /** All delayed executors share one thread, which runs their tasks in the order of their times. */
+    private static void onTheTimerThread(long delayNanos, Runnable task) {
+        CompletableFuture.delayedExecutor(delayNanos, TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(task);
     }
 
     @Test
