@@ -27,7 +27,7 @@ public final class Loopback {
         return true;
     }
 
-    private static boolean accepts(HostPort address) {
+    public static boolean accepts(HostPort address) {
         try (Socket _ = new Socket(address.host(), address.port())) {
             return true;
         } catch (IOException refused) {

@@ -1,9 +1,9 @@
 package io.ticketing.benchmarks.comparison;
 
 import io.ticketing.benchmarks.ManualChart;
+import io.ticketing.benchmarks.Spread;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -51,12 +51,7 @@ final class ComparisonReport {
     }
 
     private static String summary(List<Double> ratios) {
-        return String.format(
-                Locale.ROOT,
-                "%.2f (%.2f to %.2f)",
-                Speeds.median(ratios),
-                Collections.min(ratios),
-                Collections.max(ratios));
+        return Spread.of(ratios).format("%.2f");
     }
 
     /** Compares the service's very first round with its steady throughput under the same load. */

@@ -4,7 +4,7 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.lock.LockResponse;
 import io.etcd.jetcd.maintenance.StatusResponse;
-import io.ticketing.protocol.HostPort;
+import io.ticketing.benchmarks.EtcdPlan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,14 +15,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Runs three etcd nodes in separate processes, with their logs synced to disk, and uses etcd's lock service. */
 final class EtcdLocks implements ComparedLocks {
-    private static final int SIZE = 3;
-    private static final int FIRST_CLIENT_PORT = 23_901;
-    private static final int FIRST_PEER_PORT = 23_911;
+    private static final int FIRST_PORT = 23_901;
     private static final int STARTUP_TIMEOUT_SECONDS = 60;
     private static final long LEASE_SECONDS = 7_200;
 
@@ -43,29 +39,32 @@ final class EtcdLocks implements ComparedLocks {
 
     /** Starts the nodes, and returns when they answer requests. */
     static EtcdLocks open(String program, Path directory) throws IOException, InterruptedException {
+        EtcdPlan plan = new EtcdPlan(program, FIRST_PORT, directory);
+        Path log = directory.resolve("etcd.log");
         MemberProcesses members = new MemberProcesses();
-        for (int i = 0; i < SIZE; i++) {
-            members.startListening(
-                    new ProcessBuilder(command(program, directory, i)),
-                    new HostPort("127.0.0.1", FIRST_CLIENT_PORT + i),
-                    directory.resolve("etcd.log"));
+        for (int i = 0; i < EtcdPlan.SIZE; i++) {
+            members.startListening(new ProcessBuilder(plan.command(i)), plan.client(i), log);
         }
         try {
-            EtcdLocks locks = new EtcdLocks(members, connectToLeader());
-            locks.lease();
-            return locks;
+            return connect(plan.clientUrls(), members);
         } catch (ExecutionException | TimeoutException notServed) {
             members.close();
-            throw new IOException(
-                    "etcd does not answer. Its output is in " + directory.resolve("etcd.log") + ".", notServed);
+            throw new IOException("etcd does not answer. Its output is in " + log + ".", notServed);
         }
     }
 
-    /** A follower would forward each write to the leader. A node answers clients only once its cluster has a leader. */
-    private static Client connectToLeader()
+    /** Connects to nodes that are already running. Closing the result stops {@code members}. */
+    static EtcdLocks connect(List<String> urls, MemberProcesses members)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        for (int i = 0; i < SIZE; i++) {
-            String address = address(FIRST_CLIENT_PORT, i);
+        EtcdLocks locks = new EtcdLocks(members, connectToLeader(urls));
+        locks.lease();
+        return locks;
+    }
+
+    /** A follower would forward each write to the leader. A node answers clients only once its cluster has a leader. */
+    private static Client connectToLeader(List<String> urls)
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        for (String address : urls) {
             Client client = Client.builder().endpoints(address).build();
             StatusResponse status =
                     client.getMaintenanceClient().statusMember(address).get(STARTUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -75,27 +74,6 @@ final class EtcdLocks implements ComparedLocks {
             client.close();
         }
         throw new IOException("etcd changed its leader while starting. Repeat the run on a quiet machine.");
-    }
-
-    private static String address(int firstPort, int slot) {
-        return "http://127.0.0.1:" + (firstPort + slot);
-    }
-
-    private static List<String> command(String program, Path directory, int slot) {
-        String all = IntStream.range(0, SIZE)
-                .mapToObj(i -> "node-" + i + "=" + address(FIRST_PEER_PORT, i))
-                .collect(Collectors.joining(","));
-        return List.of(
-                program,
-                "--name=node-" + slot,
-                "--data-dir=" + directory.resolve("etcd-" + slot),
-                "--listen-client-urls=" + address(FIRST_CLIENT_PORT, slot),
-                "--advertise-client-urls=" + address(FIRST_CLIENT_PORT, slot),
-                "--listen-peer-urls=" + address(FIRST_PEER_PORT, slot),
-                "--initial-advertise-peer-urls=" + address(FIRST_PEER_PORT, slot),
-                "--initial-cluster=" + all,
-                "--logger=zap",
-                "--log-level=error");
     }
 
     private void lease() throws InterruptedException, ExecutionException, TimeoutException {

@@ -1,5 +1,6 @@
 package io.ticketing.benchmarks.comparison;
 
+import io.ticketing.benchmarks.Spread;
 import java.util.List;
 
 /**
@@ -19,7 +20,6 @@ record Speeds(String name, List<Double> opsPerSecond) {
     }
 
     static double median(List<Double> values) {
-        List<Double> sorted = values.stream().sorted().toList();
-        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+        return Spread.of(values).median();
     }
 }

@@ -1,8 +1,8 @@
 package io.ticketing.benchmarks.server;
 
+import io.ticketing.benchmarks.RustClient;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,10 +13,6 @@ import java.util.concurrent.TimeUnit;
 record CrateLoad(String workload) implements LockLoad {
     private static final int TIMEOUT_SECONDS = 120;
 
-    /** {@code ./bench} builds this program with cargo. */
-    private static final Path PROGRAM =
-            Path.of("target", "rust", "release", "contend").toAbsolutePath();
-
     record Result(double opsPerSecond) implements LockLoad.Result {
         @Override
         public String toString() {
@@ -26,12 +22,8 @@ record CrateLoad(String workload) implements LockLoad {
 
     @Override
     public Result run(HostPort server, int keyCount, boolean exclusive) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        PROGRAM.toString(),
-                        workload,
-                        server.toString(),
-                        String.valueOf(keyCount),
-                        exclusive ? "exclusive" : "open")
+        Process process = RustClient.with(
+                        workload, server.toString(), String.valueOf(keyCount), exclusive ? "exclusive" : "open")
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {
