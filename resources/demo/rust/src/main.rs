@@ -1,6 +1,7 @@
 //! Lets the published 0.4 client contend for keys, and checks what the specification promises.
 
 mod burst;
+mod holds;
 mod once;
 mod speed;
 mod waits;
@@ -31,6 +32,7 @@ async fn main() {
         ["contend", address] => contend(connect(address).await).await,
         ["speed", address, keys, server] => speed::speed(connect(address).await, keys, server).await,
         ["speed-0.3", address, keys, server] => burst::burst(address, keys, server).await,
+        ["holds-0.3", address, numbers @ ..] => holds::holds(address, numbers).await,
         ["sets", address] => sets(connect(address).await).await,
         ["rules", address] => rules(connect(address).await).await,
         ["waits", address] => waits::waits(address).await,
@@ -39,7 +41,7 @@ async fn main() {
         ["endure", address, seconds] => endure(connect(address).await, seconds).await,
         ["hold", address, key] => hold(connect(address).await, key).await,
         ["wait", address, key] => wait(connect(address).await, key).await,
-        _ => Err("usage: contend|sets|rules|waits|once|once-0.3 ADDRESS, speed|speed-0.3 ADDRESS KEYS exclusive|open, endure ADDRESS SECONDS, hold|wait ADDRESS KEY; ADDRESS of a cluster: all nodes, by commas".into()),
+        _ => Err("usage: contend|sets|rules|waits|once|once-0.3 ADDRESS, speed|speed-0.3 ADDRESS KEYS exclusive|open, endure ADDRESS SECONDS, holds-0.3 ADDRESS WORKERS KEYS HOLD_MILLIS WAIT_MILLIS LEASE_MILLIS, hold|wait ADDRESS KEY; ADDRESS of a cluster: all nodes, by commas".into()),
     };
     match result {
         Ok(summary) => println!("{summary}"),
