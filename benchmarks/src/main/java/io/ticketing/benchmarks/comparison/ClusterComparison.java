@@ -10,7 +10,7 @@ import java.util.List;
  * arguments are the etcd server and, optionally, the number of measured rounds. Run it with {@code ./bench cluster}.
  */
 final class ClusterComparison {
-    private static final Duration FIRST_ROUND_LENGTH = Duration.ofSeconds(2);
+    static final Duration FIRST_ROUND_LENGTH = Duration.ofSeconds(2);
     private static final Duration LATER_ROUND_LENGTH = Duration.ofSeconds(1);
 
     private ClusterComparison() {}

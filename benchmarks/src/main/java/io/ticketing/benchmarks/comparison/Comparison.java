@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 
 /** Runs each load on several services in alternating rounds. Closing it stops the services. */
@@ -13,6 +14,9 @@ final class Comparison implements AutoCloseable {
     private static final int MIN_WARM_UP_ROUNDS = 16;
 
     private static final int MAX_WARM_UP_ROUNDS = 24;
+
+    static final int DEFAULT_ROUNDS = 11;
+    static final LoadShape FIRST_LOAD = LoadShape.MANY_KEYS;
 
     private final List<Side> sides = new ArrayList<>();
 
@@ -25,7 +29,7 @@ final class Comparison implements AutoCloseable {
 
     /** Returns the number of measured rounds that the user asked for, or exits with code 2. */
     static int roundsIn(String[] arguments, int index) {
-        String rounds = arguments.length > index ? arguments[index] : "11";
+        String rounds = arguments.length > index ? arguments[index] : String.valueOf(DEFAULT_ROUNDS);
         if (!rounds.matches("\\d{1,6}") || Integer.parseInt(rounds) < Steadiness.MIN_MEASURED_ROUNDS) {
             System.err.println("bench: ask for at least " + Steadiness.MIN_MEASURED_ROUNDS
                     + " rounds. Fewer rounds cannot show whether a side drifts.");
@@ -55,19 +59,22 @@ final class Comparison implements AutoCloseable {
      */
     List<LoadResults> run(Duration firstRoundLength, Duration laterRoundLength, int rounds)
             throws InterruptedException {
-        List<LoadResults> all = new ArrayList<>();
-        for (LoadShape shape : LoadShape.values()) {
+        List<LoadResults> all = new ArrayList<>(List.of(runFirstLoad(firstRoundLength, rounds)));
+        for (LoadShape shape : EnumSet.complementOf(EnumSet.of(FIRST_LOAD))) {
             LoadResults results = new LoadResults(shape, rounds);
-            Duration length = all.isEmpty() ? firstRoundLength : laterRoundLength;
-            if (all.isEmpty()) {
-                warmUp(results, length);
-            } else {
-                runRounds("warm-up", Steadiness.WINDOW_ROUNDS, results, length);
-            }
-            runRounds("measured", rounds, results, length);
+            runRounds("warm-up", Steadiness.WINDOW_ROUNDS, results, laterRoundLength);
+            runRounds("measured", rounds, results, laterRoundLength);
             all.add(results);
         }
         return all;
+    }
+
+    /** Runs the load that finds the services cold, until they are warm and have been measured. */
+    LoadResults runFirstLoad(Duration roundLength, int rounds) throws InterruptedException {
+        LoadResults results = new LoadResults(FIRST_LOAD, rounds);
+        warmUp(results, roundLength);
+        runRounds("measured", rounds, results, roundLength);
+        return results;
     }
 
     private void warmUp(LoadResults results, Duration length) throws InterruptedException {

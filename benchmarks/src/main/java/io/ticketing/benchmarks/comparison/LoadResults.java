@@ -52,8 +52,12 @@ final class LoadResults {
                 .orElseThrow();
     }
 
+    Round firstRound(Contender contender) {
+        return all(contender).getFirst();
+    }
+
     double firstRoundToSteady(Contender contender) {
-        return all(contender).getFirst().opsPerSecond() / medians(contender).opsPerSecond();
+        return firstRound(contender).opsPerSecond() / medians(contender).opsPerSecond();
     }
 
     /** Returns the reasons why these two services cannot be compared, or an empty list if both were steady. */

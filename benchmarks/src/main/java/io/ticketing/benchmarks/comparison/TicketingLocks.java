@@ -78,6 +78,11 @@ final class TicketingLocks implements ComparedLocks {
         return new TicketingLocks("Ticketing, 3 nodes, synced to disk", plan.clientOptions(), cluster::close);
     }
 
+    /** Connects to nodes that another process runs. */
+    static TicketingLocks connect(ClientOptions options) {
+        return new TicketingLocks("Ticketing", options, () -> {});
+    }
+
     @Override
     public String name() {
         return name;
