@@ -1,0 +1,31 @@
+package io.ticketing.benchmarks.recovery;
+
+import io.etcd.jetcd.Client;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Runs the load with one jetcd client, which spreads the requests over the nodes that it can reach. */
+final class EtcdHolds implements HoldingLoad {
+    private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
+    private final Client client;
+
+    EtcdHolds(List<String> urls, Ledger ledger) {
+        client = Client.builder()
+                .endpoints(urls.toArray(String[]::new))
+                .loadBalancerPolicy("round_robin")
+                // The workers repeat their requests themselves, and sooner than jetcd would.
+                .retryMaxAttempts(0)
+                .build();
+        for (int i = 0; i < WORKERS; i++) {
+            workers.execute(new EtcdWorker(client, ledger, i % KEYS));
+        }
+    }
+
+    @Override
+    public void close() {
+        workers.shutdownNow();
+        workers.close();
+        client.close();
+    }
+}
