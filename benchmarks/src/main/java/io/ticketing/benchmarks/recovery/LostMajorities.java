@@ -1,6 +1,7 @@
 package io.ticketing.benchmarks.recovery;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,12 @@ import java.util.concurrent.CompletableFuture;
  * as returned when that node's Raft port accepts connections. The {@linkplain OutageKind kinds of outage} take turns.
  */
 record LostMajorities(int count, long seed) implements Phase {
+    /**
+     * The time before each outage. The crate reconnects to a restarted node within 3.2 s, and resets its back-off after
+     * one more second, so no outage inherits the back-off of the one before.
+     */
+    private static final Duration CALM = Duration.ofSeconds(5);
+
     /** The times count from the start of the returning node's launcher. */
     private record Outage(OutageKind kind, Restart restart, double grantSeconds) {
         double majorityToGrantSeconds() {
@@ -45,6 +52,7 @@ record LostMajorities(int count, long seed) implements Phase {
 
     private static Outage cause(OutageKind kind, int direction, Cluster cluster, Ledger ledger)
             throws IOException, InterruptedException {
+        Thread.sleep(CALM);
         int leader = cluster.leader().orElseThrow(() -> new IOException("The cluster lost its leader without a kill."));
         int returning = kind.returning(leader, direction);
         int absent = kind.absent(leader, direction);

@@ -16,11 +16,14 @@ import java.util.Optional;
 final class RecoveryBenchmark {
     private static final int FIRST_CONTENDER_ARGUMENT = 5;
 
+    private static volatile boolean isStopping;
+
     private RecoveryBenchmark() {}
 
     public static void main(String[] arguments) throws InterruptedException {
         Optional<Path> logs =
                 Optional.of(arguments[4]).filter(path -> !path.isEmpty()).map(Path::of);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> isStopping = true));
         System.out.println("Figures are medians, with their range in brackets.");
         boolean isGood = true;
         for (int i = FIRST_CONTENDER_ARGUMENT; i < arguments.length; i += 2) {
@@ -57,6 +60,10 @@ final class RecoveryBenchmark {
             section.print(entrant.name());
             return section.isSafe();
         } catch (IOException failure) {
+            if (isStopping) {
+                // Ctrl-C has ended the nodes. This call blocks until the workspace is cleaned up.
+                System.exit(1);
+            }
             System.err.println("bench: " + entrant.name() + " has no result for this part. " + failure.getMessage());
             return false;
         }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A temporary directory and the processes that work in it. All of them are gone after {@link #close}, and also if this
@@ -21,9 +22,20 @@ final class Workspace implements AutoCloseable {
 
     /** The system's temporary directory is not used, because it is often in memory, where a sync is free. */
     Workspace() throws IOException {
-        directory = Files.createTempDirectory(Path.of("target"), "recovery-").toAbsolutePath();
+        directory = Path.of("target", "recovery-" + UUID.randomUUID()).toAbsolutePath();
+        // The guard comes before the directory, so that a signal cannot arrive between the two and leave it behind.
         guard = CleanupGuard.start(Optional.of(directory));
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+        synchronized (this) {
+            checkOpen();
+            Files.createDirectory(directory);
+        }
+    }
+
+    private void checkOpen() throws IOException {
+        if (isClosed) {
+            throw new IOException("The benchmark is stopping.");
+        }
     }
 
     Path directory() {
@@ -31,9 +43,7 @@ final class Workspace implements AutoCloseable {
     }
 
     synchronized Process start(ProcessBuilder program) throws IOException {
-        if (isClosed) {
-            throw new IOException("The benchmark is stopping.");
-        }
+        checkOpen();
         Process started = program.start();
         processes.add(started);
         guard.watch(started);
