@@ -294,6 +294,7 @@ public class LiveTable<R> extends TableView<R> {
 
     /** Makes every visible cell read its row again. */
     public final void render(long nowNanos) {
+        rows.forEach(LiveTable::repeatDroppedLayoutRequest);
         for (LiveCell<R> cell : List.copyOf(cells)) {
             cell.render(nowNanos);
             if (cell.isHintShowing()) {
@@ -301,5 +302,18 @@ public class LiveTable<R> extends TableView<R> {
             }
         }
         rows.forEach(this::showStates);
+    }
+
+    /**
+     * JavaFX does not pass on a node's request for a layout while its parent is being laid out. The requests of unmanaged
+     * cells then stop at that node, and the cells below it would keep showing their old texts.
+     */
+    private static void repeatDroppedLayoutRequest(TableRow<?> row) {
+        for (Parent node = row; node != null; node = node.getParent()) {
+            if (node.isNeedsLayout()) {
+                node.requestLayout();
+                return;
+            }
+        }
     }
 }
