@@ -161,7 +161,7 @@ class ManualPicturesTest extends ConsoleTestBase {
                             .queryTextInputControl()
                             .setText(text)));
             robot.clickOn("#names-add");
-            // The form is cleared once the row is on disk, which would erase the next row's text.
+            // The form is cleared once the row is on disk.
             await().until(() -> onFx(() -> robot.lookup("#names-prefix")
                     .queryTextInputControl()
                     .getText()

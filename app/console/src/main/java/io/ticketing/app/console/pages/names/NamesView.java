@@ -135,12 +135,20 @@ public final class NamesView extends BorderPane implements View {
     }
 
     private void put(@Nullable NameRow old) {
+        Map<NameField, String> submitted = typed();
+        model.put(old, submitted, () -> {
+            // On a slow disk, the user may have begun the next row.
+            if (typed().equals(submitted)) {
+                table.getSelectionModel().clearSelection();
+                fields.values().forEach(TextField::clear);
+            }
+        });
+    }
+
+    private Map<NameField, String> typed() {
         Map<NameField, String> typed = new EnumMap<>(NameField.class);
         fields.forEach((field, input) -> typed.put(field, input.getText()));
-        model.put(old, typed, () -> {
-            table.getSelectionModel().clearSelection();
-            fields.values().forEach(TextField::clear);
-        });
+        return typed;
     }
 
     @Override
