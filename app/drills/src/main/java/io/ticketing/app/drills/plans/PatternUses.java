@@ -44,7 +44,9 @@ final class PatternUses {
 
     /** Returns the patterns as they are now, the most used first. This reads the whole record of the traffic. */
     List<PatternUse> refresh() {
-        Map<KeyPattern, Entries> byPattern = history.read(clients.activity(), playback.nanos());
+        // The next reading skips what has ended by this instant, so the snapshot must not be older than it.
+        long nowNanos = playback.nanos();
+        Map<KeyPattern, Entries> byPattern = history.read(clients.activity(), nowNanos);
         byPattern.forEach((pattern, entries) -> entries.requests.forEach(request ->
                 successions.note(request.client(), pattern, request.acquire(), entries.acquires() >= MIN_ACQUIRES)));
         known = byPattern.entrySet().stream()
