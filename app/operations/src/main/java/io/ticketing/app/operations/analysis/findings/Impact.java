@@ -127,6 +127,10 @@ record Impact(
         if (clients > 0 && waitedNanos > 0) {
             String name = indirect > 0 ? "impact.indirect" : waiting > clients ? "impact.requests" : "impact.clients";
             sentences.add(FindingMessage.of(name, clients, indirect, waiting));
+            // Comparing the clients with the waiting requests would make this sentence come and go with each attempt.
+            if (failures + refusedTries > 0) {
+                sentences.add(FindingMessage.of("impact.recent", FindingMessage.span(RECENT_NANOS)));
+            }
         }
         if (waitedNanos > 0) {
             sentences.add(FindingMessage.of(

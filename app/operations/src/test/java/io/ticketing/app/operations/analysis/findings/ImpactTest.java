@@ -38,6 +38,19 @@ class ImpactTest {
     }
 
     @Test
+    void aCountThatCanExceedTheWaitingRequestsSaysWhy() {
+        scene.queue(4, "ledger");
+        scene.run(20);
+        assertThat(scene.findings().text(HANGING_HOLDER)).doesNotContain("turned away");
+
+        scene.client().trying().repeat("ledger", 0.1, 5);
+        scene.run(20);
+        assertThat(scene.findings().evidence(HANGING_HOLDER, "waiting")).isEqualTo(4);
+        assertThat(scene.findings().text(HANGING_HOLDER))
+                .contains("5 clients are blocked", "A client that is turned away counts as blocked for");
+    }
+
+    @Test
     void theThreadsOfOneClientAreCountedAsRequests() {
         Actor threads = scene.client();
         scene.times(6, 0, _ -> threads.take("ledger"));
