@@ -104,7 +104,6 @@ class ManualPicturesTest extends ConsoleTestBase {
         launchDemo(Story.PAYMENTS);
         nameThePaymentKeys();
         open("overview");
-        frame();
         awaitText(STUCK.text());
         frame();
         awaitText("account:alice");
