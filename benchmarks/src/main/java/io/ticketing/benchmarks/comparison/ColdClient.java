@@ -22,12 +22,15 @@ public final class ColdClient {
     public static final String FIRST = "first";
     public static final String STEADY = "steady";
     private static final Duration ROUND_LENGTH = ClusterComparison.FIRST_ROUND_LENGTH;
+    /** In a comparison, the client connects while the other services start, and so before the first round. */
+    private static final Duration TIME_TO_CONNECT = Duration.ofSeconds(3);
 
     private ColdClient() {}
 
     public static void main(String[] arguments) {
         try {
             ComparedLocks locks = connect(arguments);
+            Thread.sleep(TIME_TO_CONNECT);
             if (arguments[0].equals(STEADY)) {
                 runUntilSteady(locks);
             } else {

@@ -38,6 +38,10 @@ record ColdStarts(int count) implements Phase {
             if (client.waitFor() != 0) {
                 throw new IOException("The client exited with code " + client.exitValue() + ".");
             }
+            Section.progress(String.format(
+                    Locale.ROOT,
+                    "  first round: %,.0f operations a second",
+                    figures(output, ColdClient.FIRST).getFirst()));
             return output;
         }
     }

@@ -72,10 +72,10 @@ final class NodeProcess {
         return restart;
     }
 
-    /** Returns the JVM option that names the node's start-up cache, if its launcher gave it one. */
+    /** Returns the JVM option that names a clone's start-up cache. The package's command line is too long to read. */
     Stream<String> cacheOption() {
-        return process.info().arguments().stream()
-                .flatMap(Stream::of)
+        return process.info().commandLine().stream()
+                .flatMap(line -> Stream.of(line.split(" ")))
                 .filter(option -> option.startsWith("-XX:AOTCache=") || option.startsWith("-XX:SharedArchiveFile="));
     }
 
