@@ -543,6 +543,20 @@ class ClusterLoopTest {
     }
 
     @Test
+    void aRetryWhoseConnectionClosesBeforeTheNewLeaderServesLeavesTheReclaimToTheNextRetry() {
+        ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
+        ConnectionInfo abandoned = node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_3, node);
+        node.loop.elected();
+        node.retry(abandoned, "a");
+        node.loop.disconnect(abandoned);
+        node.retry(node.client, "a");
+        node.loop.leaderReady();
+        node.commitAll();
+
+        assertThat(node.receivedReplies).containsExactly("leader 1", "2 Granted 2");
+    }
+
+    @Test
     void aReclaimedGrantCanBeReclaimedAfterTheNextFailover() {
         ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
         node.lead();
