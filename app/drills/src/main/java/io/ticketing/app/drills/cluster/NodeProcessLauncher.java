@@ -33,7 +33,6 @@ final class NodeProcessLauncher {
             "-Xrunjdwp",
             "-Dcom.sun.management.jmxremote",
             "-Djpackage.",
-            "-XX:-AOTReplayTraining",
             "-XX:CompilationMode=",
             "-XX:InitialRAMPercentage=",
             "-XX:MaxNewSize=",
