@@ -472,7 +472,8 @@ public final class ClusterLoop extends AbstractLockLoop {
     private void decide(LeaderTerm current, Command command) {
         switch (command) {
             // The acquire was held back, and its client has left. A grant would block that client's next attempt.
-            case Command.Acquire acquire when !connections().isOpen(acquire.requester().connection()) -> {}
+            case Command.Acquire acquire
+            when !connections().isOpen(acquire.requester().connection()) -> {}
             case Command.Release _ when current.isFull() -> decline(command);
             case Command.Acquire acquire when current.isOverloaded() -> refuseAtOnce(acquire);
             case Command.Acquire _,
