@@ -124,7 +124,6 @@ class ClusterLoopTest {
         node.acquire("a", 0, 5);
         node.loop.leaderReady();
         node.acquire("b", 0, 5);
-        node.loop.disconnect(node.client);
         assertThat(node.receivedReplies).isEmpty();
         node.commit();
 
