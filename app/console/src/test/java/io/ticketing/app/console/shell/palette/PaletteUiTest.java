@@ -17,6 +17,7 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -40,16 +41,14 @@ class PaletteUiTest extends ConsoleTestBase {
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
         long later = System.nanoTime() + 60 * SECOND;
-        console.network.snapshot(held("order:1", 12, later), held("stock:A", 13, later));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
+        show(held("order:1", 12, later), held("stock:A", 13, later));
     }
 
     @Test
     void longKeysThatDifferOnlyInTheMiddleShowThatPart() {
         String key = "tenant:" + "a".repeat(55) + ":%d:" + "b".repeat(55);
         long ends = System.nanoTime() + 60 * SECOND;
-        console.network.snapshot(held(key.formatted(1041), 1, ends), held(key.formatted(1042), 2, ends));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
+        show(held(key.formatted(1041), 1, ends), held(key.formatted(1042), 2, ends));
         open();
         robot.write("tenant");
 
@@ -203,11 +202,10 @@ class PaletteUiTest extends ConsoleTestBase {
 
     @Test
     void manyLongKeysAreCutInTheMiddleAndTheRestIsCounted() throws Exception {
-        console.network.snapshot(IntStream.range(0, 25)
+        show(IntStream.range(0, 25)
                 .mapToObj(i ->
                         held("tenant:" + "0123456789".repeat(11) + ":" + i, i + 1, System.nanoTime() + 60 * SECOND))
                 .toArray(ReportedKey[]::new));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 25);
         open();
         robot.write("tenant");
 
@@ -217,6 +215,18 @@ class PaletteUiTest extends ConsoleTestBase {
         Screenshots.save("palette-long-keys", console.window);
         assertThat(onFx(() -> LayoutFaults.in(console.window.lookup(".palette"))))
                 .isEmpty();
+    }
+
+    /** The palette searches only when its text changes, so the window must have these very keys before that. */
+    private void show(ReportedKey... keys) {
+        console.network.snapshot(keys);
+        List<Key> names = Stream.of(keys).map(ReportedKey::key).toList();
+        await().untilAsserted(() -> assertThat(shownKeys()).hasSameElementsAs(names));
+    }
+
+    private List<Key> shownKeys() {
+        return onFx(() ->
+                console.window.keys().shown().stream().map(row -> row.key()).toList());
     }
 
     private void open() {
