@@ -29,7 +29,9 @@ import java.util.function.Consumer;
  * {@code docs/adr/0006-no-native-transport.md}). Open and close it from one thread that is not an event loop.
  */
 public final class Ports implements AutoCloseable {
+    /** Limits the wait for the last replies, so that a peer that does not read cannot hold up a stop. */
     private static final long LAST_WRITES_SECONDS = 2;
+
     private static final int BACKLOG = 1_024;
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(64 * 1_024, 256 * 1_024);
 

@@ -24,7 +24,9 @@ public record NodeHealth(
         Optional<String> nonVoterReason,
         long behindNanos,
         DiskState disk) {
+    /** A follower always lags a little under load, so only a lag above this causes a warning. */
     private static final long BEHIND_ENTRIES = 10_000;
+
     private static final long UNUSABLE_FLUSH_MILLIS = 1_000;
 
     /** Returns the current problems. A node counts as unreachable or behind after {@code silenceMillis}. */

@@ -13,7 +13,10 @@ import org.slf4j.LoggerFactory;
  */
 final class RefusedPeerLog {
     private static final Logger LOG = LoggerFactory.getLogger(RefusedPeerLog.class);
+
+    /** A refused node keeps reconnecting, and would otherwise fill the log with one message. */
     private static final long REPEAT_NANOS = 600_000_000_000L;
+
     private static final int REMEMBERED = 64;
 
     private final LongSupplier nanoTime;

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * accepts data, and the end of one side's input ends the other side's output. Use it only on the relay's thread.
  */
 final class ConnectionPair implements Seats.Occupant {
+    /** After this time the client's connection is reset, so that the client can try another node. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** How long a client may keep its connection after the server has closed its side. */
