@@ -27,7 +27,11 @@ import java.util.function.BiConsumer;
  */
 public final class ChargedHold {
     private static final long SECOND = 1_000_000_000L;
+
+    /** Ordinary work can fill most of a shorter lease, so such a hold is no sign of a leader. */
     private static final long MIN_LEADER_LEASE_NANOS = 15 * SECOND;
+
+    /** A term fills most of its lease. That can take hours, so a harmless hold of this length counts as well. */
     private static final long ALWAYS_A_TERM_NANOS = TimeUnit.MINUTES.toNanos(15);
 
     /** A hold is overdue once it has lasted this long, and this many times as long as nine of ten holds do. */

@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * flapping value causes only one alarm. The number of alarms is limited.
  */
 final class AlarmTracker {
+    /** An alarm ends only after this long within its limit, so that a value near the limit raises just one. */
     static final long QUIET_NANOS = 10_000_000_000L;
+
     static final int MAX_CURRENT = 200;
     static final int MAX_ENDED = 500;
 

@@ -22,7 +22,9 @@ import java.util.List;
  * @param lastWantedNanos when the key was last asked for; the current time while a request is waiting
  */
 record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, long atNanos, long lastWantedNanos) {
+    /** A client that polls has no request in the queue, so a key counts as wanted for this long after a try. */
     private static final long RECENT_NANOS = 15 * Check.SECOND;
+
     private static final int CROWD = 25;
 
     /** A long piece of work gets this much time if it hurts nobody, or if one as long has ended by itself before. */

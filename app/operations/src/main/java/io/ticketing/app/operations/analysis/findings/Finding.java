@@ -19,9 +19,10 @@ import java.util.SequencedSet;
  *
  * @param number identifies the finding in this diagnosis and in later ones. The number changes once the server's
  *     history has been loaded; the kind and the subject do not
- * @param subject the affected key, key pattern or node, as unescaped user text; empty if the finding is about the whole
- *     server
- * @param clients the holders that cause the problem, or else the clients that suffer from it; at most 20
+ * @param subject the affected key, key pattern, host, nodes or limit, depending on the kind, as unescaped user text;
+ *     empty if the finding is about the whole server
+ * @param clients the holders that cause the problem, or else the clients that suffer from it; at most 20. A host
+ *     whose connections are refused has sent no request, and is therefore not among them
  * @param keys the affected keys, most important first; at most 10,000, and at most 500 once the finding has ended
  * @param pattern present if the finding is about all keys of a pattern, such as {@code user:*}
  * @param sinceNanos when the latest occurrence began

@@ -37,7 +37,9 @@ final class HotKeyCheck implements Check {
      */
     private static final double MIN_WAITERS = 3.2;
 
+    /** With a shorter mean wait, the queue moves quickly and the key is merely busy. */
     private static final long MIN_WAIT_NANOS = 3 * SECOND / 4;
+
     private static final int MIN_TURNS = 2;
 
     /** By chance, one of many keys has a short queue for a few turns. Only a crowd need not last for this many. */

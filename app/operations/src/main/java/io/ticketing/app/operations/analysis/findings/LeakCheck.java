@@ -37,7 +37,9 @@ final class LeakCheck implements Check {
     /** The sentence that says that the keys are meant to stay. A finding that has it is not titled as a leak. */
     static final String MARKERS = "leak.markers";
 
+    /** The keys must grow in this many steps in a row, which a batch that takes its keys at once does not cause. */
     private static final int STEPS = 5;
+
     private static final List<Integer> SLOTS_PER_STEP = List.of(2, 12);
 
     /** A smaller rise may be chance. */

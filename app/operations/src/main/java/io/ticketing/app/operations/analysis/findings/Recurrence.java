@@ -7,7 +7,9 @@ import java.util.stream.LongStream;
 final class Recurrence {
     static final long WINDOW_NANOS = TimeWindow.FIVE_MINUTES.nanos();
 
+    /** Two occurrences may be a coincidence. */
     private static final int MIN_OCCURRENCES = 3;
+
     private static final long MIN_SPAN_NANOS = 5 * Check.SECOND;
     private static final long MIN_PAUSE_NANOS = 30 * Check.SECOND;
 

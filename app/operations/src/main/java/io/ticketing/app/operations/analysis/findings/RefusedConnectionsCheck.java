@@ -20,7 +20,9 @@ final class RefusedConnectionsCheck implements Check {
     /** One command with a mistyped token may try each node of a cluster of five. */
     private static final int NOTICE_COUNT = 6;
 
+    /** This many refusals over {@link #WARNING_NANOS} show a client that keeps trying, and not a single mistake. */
     private static final int WARNING_COUNT = 10;
+
     private static final long WARNING_NANOS = 20 * SECOND;
     private static final int MAX_HOSTS = 100;
 

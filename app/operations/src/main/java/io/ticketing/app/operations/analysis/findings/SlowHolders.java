@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
  * @param othersHoldNanos the typical hold of those
  */
 record SlowHolders(Charges charges, double share, long holdNanos, int others, long othersHoldNanos) {
+    /** Healthy clients differ too, so a slow one must stand out by this factor. */
     private static final int FACTOR = 4;
+
+    /** Fewer long holds may be accidents, which say nothing about their client. */
     private static final int MIN_HOLDS = 3;
 
     /** Compares hosts first, because a host may start a new process for each request, and then single programs. */

@@ -17,12 +17,15 @@ import java.util.stream.Collectors;
 
 /** Finds harm that is charged to holds which take longer than they used to, on most clients. */
 final class SlowdownCheck implements Check {
+    /** Hold times vary with the load, so their median must have grown by this factor. */
     private static final int FACTOR = 2;
 
     /** A few long holds of one host may be separate hangs, so it needs more of them than several hosts do. */
     private static final int MIN_HOLDS = 5;
 
+    /** Single holds vary far more than their median, so they must be this many times as long as usual. */
     private static final int OUTLIER_FACTOR = 10;
+
     private static final int MIN_OUTLIERS = 3;
 
     /** Waits that are merely longer than usual may be chance, so then the holds must show more. */

@@ -19,13 +19,18 @@ import java.util.Map;
  * similar but are not reported: their key is free between rounds, and each instance tries once per grant.
  */
 final class StarvationCheck implements Check {
+    /** Any client may lose for a shorter time, during a burst of requests. */
     private static final long MIN_DURATION_NANOS = 15 * SECOND;
 
     /** A client that still wants the key asks again within this time, or within twice its usual pause. */
     private static final long RETRY_NANOS = 5 * SECOND;
 
+    /** Fewer failed tries may be bad luck. A failed wait says more, so half as many of those are enough. */
     private static final int MIN_TRIES = 6;
+
     private static final int MIN_HANDOVERS = 3;
+
+    /** If the key is free for more of the time, a client that keeps trying has a fair chance. */
     private static final double MAX_FREE_SHARE = 0.1;
 
     /**

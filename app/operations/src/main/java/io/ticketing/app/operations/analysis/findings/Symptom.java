@@ -70,7 +70,7 @@ final class Symptom {
         this.sinceNanos = sinceNanos;
     }
 
-    /** Sets what the problem is about: a key, a key pattern or the name of a node. */
+    /** Sets what the problem is about: a key, a key pattern, a host, nodes, or the setting of a limit. */
     Symptom withSubject(Object named) {
         subject = switch (named) {
             case Key key -> key.text();

@@ -14,7 +14,9 @@ import java.util.stream.LongStream;
 
 /** Finds patterns whose waiting is charged to holds that ended by their leases, again and again. */
 final class UnreleasedLocksCheck implements Check {
+    /** If the expired holds bear less of the charges, they are not the main reason for the waiting. */
     private static final double MIN_SHARE = 0.5;
+
     private static final long MIN_CHARGE_NANOS = 5 * SECOND;
 
     private final RunningCounts expiries = new RunningCounts(FindingKind.UNRELEASED_LOCKS);

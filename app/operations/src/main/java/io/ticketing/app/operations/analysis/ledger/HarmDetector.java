@@ -19,21 +19,37 @@ public final class HarmDetector {
     /** Busy keys show harm within the shortest period, and rarely used keys need the longer ones. */
     private static final List<Long> PERIODS = List.of(30 * SECOND, 60 * SECOND, 120 * SECOND, 300 * SECOND);
 
+    /** Fewer failures or delays may be chance, whatever their share. */
     private static final int MIN_REQUESTS = 5;
+
+    /** Harm must show in this many slots, so that a single stall is not reported. */
     private static final int MIN_SLOTS = 4;
+
+    /** This share of failures hurts even if it has become usual. */
     private static final double ALWAYS_HARMFUL_SHARE = 0.05;
+
     private static final double NEVER_HARMFUL_SHARE = 0.01;
 
     /** Between those two shares, failures count only if there are this many, at ten times their usual share. */
     private static final int MANY_FAILURES = 30;
 
+    /** Waits grow faster than the load does, so the mean wait must be this many times the usual one. */
     private static final int WAIT_FACTOR = 5;
+
+    /** A shorter mean wait is no large harm, however small the usual one is. */
     private static final long LONG_WAIT_NANOS = SECOND / 2;
+
     private static final int STANDING_WAITERS = 2;
+
+    /** A standing queue is judged without a usual value, so it must be this long to count as large harm. */
     private static final int CROWD = 10;
+
     private static final int MANY_DELAYS = 50;
     private static final int FEW_HOLDS = 3;
     private static final int MANY_HOLDS = 8;
+
+    /** One in this many requests must be delayed, because a few very long waits also raise the mean. */
+    private static final int REQUESTS_PER_DELAY = 10;
 
     /** A slot is hurt if this many requests wait on average, and {@link #UNUSUAL_FACTOR} times as many as usual. */
     private static final double MIN_WAITERS_OF_A_SLOT = 0.2;
@@ -154,7 +170,7 @@ public final class HarmDetector {
     }
 
     private static boolean areManyDelayed(Tally recent, int atLeast) {
-        return recent.get(Item.DELAYS) >= Math.max(atLeast, recent.grantsAndFailures() / 10)
+        return recent.get(Item.DELAYS) >= Math.max(atLeast, recent.grantsAndFailures() / REQUESTS_PER_DELAY)
                 && recent.meanWaitNanos() >= LONG_WAIT_NANOS;
     }
 

@@ -29,6 +29,8 @@ public final class Ledger {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE = TimeWindow.MINUTE.nanos();
+
+    /** Fewer calm requests are too small a sample to compare with. */
     private static final int MIN_USUAL_REQUESTS = 10;
 
     /** Holds that are this much longer than all calm ones before them may be the start of a creeping slowdown. */

@@ -14,10 +14,16 @@ import java.util.stream.Stream;
  * @param usualPerSecond the rate of requests before then
  */
 public record TrafficChange(boolean hasStopped, long sinceNanos, double usualPerSecond) {
+    /** A shorter change may be a burst, or the restart of a client. */
     private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(25);
+
     private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final double STEADY_SHARE = 0.8;
+
+    /** Thinner traffic pauses and multiplies by chance. */
     private static final double MIN_PER_SECOND = 1;
+
+    /** A smaller rise is within the ordinary swings of a load. */
     private static final int FACTOR = 5;
 
     /** Returns the change that began about 25 seconds ago, if there was one. */

@@ -15,9 +15,21 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Usage {
     private static final int SAMPLE = 100;
+
+    /** Markers are ever new keys. Fewer keys than this may be jobs that are left to expire. */
     private static final int MANY_KEYS = 5;
+
+    /** One or two releases or expiries may be exceptions. */
     private static final int ENOUGH = 3;
+
+    /** What has happened this often is how the application works, and not a single batch or an accident. */
     private static final int RULE = 10;
+
+    /** This is below 100, because an operator or a script may now and then wait for a key that is otherwise tried. */
+    private static final int MIN_PERCENT_TRIED = 90;
+
+    /** Even markers are sometimes released, so releases count as rare below one in this many grants. */
+    private static final int GRANTS_PER_RARE_RELEASE = 3;
 
     private final HoldTimes holds = new HoldTimes(SAMPLE);
     private final Set<Key> someKeys = new HashSet<>();
@@ -143,12 +155,12 @@ public final class Usage {
 
     /** Returns whether the keys are nearly always taken without waiting. */
     public boolean isTried() {
-        return grants > 0 && 10 * tries >= 9 * grants;
+        return grants > 0 && 100 * tries >= MIN_PERCENT_TRIED * grants;
     }
 
     /** Returns whether nothing shows that holders mean to release these keys. A marker may be released after an error. */
     public boolean isSeldomReleased() {
-        return !wasReleasedAsARule && 3 * releases < Math.max(1, grants);
+        return !wasReleasedAsARule && GRANTS_PER_RARE_RELEASE * releases < Math.max(1, grants);
     }
 
     /** Returns whether the keys may be meant to outlast their holders, so that no finding may offer to release them. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * new session begins when the server's clock is set back. This class is not thread-safe.
  */
 final class ArchiveWriter {
+    /** A full disk seldom recovers at once, so writing pauses for this long after a failure. */
     private static final long TRY_AGAIN_NANOS = 30_000_000_000L;
 
     private final LongSupplier nanoTime;

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * if a wait needs it. A failed attempt is repeated after a pause, which doubles each time. Use this class on the store's thread.
  */
 public final class HistoryOnDemand implements AutoCloseable {
+    /** A download is work for the server, so a failed one is repeated only after a pause, which then doubles. */
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Store store;
