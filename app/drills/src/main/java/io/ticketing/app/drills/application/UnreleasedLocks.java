@@ -19,6 +19,9 @@ import java.util.function.Function;
 record UnreleasedLocks(Client client, List<Hold> holds) {
     private static final long SECOND = 1_000_000_000L;
 
+    /** A release may come this much later than twice the longest work, because the machine may be busy. */
+    private static final long RELEASE_GRACE_NANOS = 2 * SECOND;
+
     /** Keys with another pattern or lease may be meant to expire. */
     private record LockKind(KeyPattern pattern, long leaseNanos) {}
 
@@ -45,7 +48,7 @@ record UnreleasedLocks(Client client, List<Hold> holds) {
         long releaseDueNanos(Hold hold) {
             return longestNanos == 0
                     ? hold.leaseEndNanos()
-                    : Math.min(hold.leaseEndNanos(), hold.receivedNanos() + 2 * SECOND + 2 * longestNanos);
+                    : Math.min(hold.leaseEndNanos(), hold.receivedNanos() + RELEASE_GRACE_NANOS + 2 * longestNanos);
         }
     }
 

@@ -29,6 +29,7 @@ final class Roster {
     /** Some clients have no time limit, and wait for a lost reply until a later fault breaks their connection. */
     private static final Duration LOST_REPLY_PATIENCE = Duration.ofSeconds(10);
 
+    /** A roll call allows for the application's longest wait, but a wait of hours must not hold up the drill. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     /** Many applications sleep for up to 30 s after an error. */

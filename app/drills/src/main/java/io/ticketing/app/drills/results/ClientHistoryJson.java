@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Converts an operation to and from a line of JSON. The format is described in {@code docs/history-checking.md}. */
+/** Converts an operation to and from a line of JSON. The format is described in {@code docs/drill-reference.md}. */
 public final class ClientHistoryJson {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)

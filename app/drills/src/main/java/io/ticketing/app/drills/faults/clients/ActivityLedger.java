@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 
 /** Records the waits and holds of all connections in bounded memory. The lock of {@link ClientTraffic} guards it. */
 final class ActivityLedger {
+    /** Bounds the memory for a fast application. A grant takes two entries, its wait and its hold. */
     static final int MAX_RECENT = 100_000;
+
     private static final int MAX_NOTABLE = 10_000;
     private static final int MAX_RELEASED = 10_000;
 
