@@ -1,4 +1,4 @@
-/** Puzzles, in which the learner schedules two programs in the simulated world. See {@code docs/puzzles.md}. */
+/** Puzzles, in which the learner schedules two programs in the simulated world. See {@code docs/learn.md}. */
 @NullMarked
 package io.ticketing.app.learn.puzzles;
 

@@ -41,7 +41,7 @@ class PuzzleSearchTest {
     @Test
     @Tag("slow")
     void noScheduleBeatsFencing() {
-        // docs/puzzles.md states these numbers.
+        // docs/scenarios.md states these numbers.
         assertThat(search(PuzzleFiles.read("puzzle-7-fencing"))).isEqualTo(new SearchResult.Unwinnable(4_022, 15));
     }
 
