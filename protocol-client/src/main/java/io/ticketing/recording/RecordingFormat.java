@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The versions of the recording file format, which {@code docs/recordings.md} describes. All methods are thread-safe. */
+/** The versions of the recording file format, which {@code docs/going-back.md} describes. All methods are thread-safe. */
 public enum RecordingFormat {
     /** The format of version 0.1.0, whose entries have a fixed layout. It is still written for observers of that version. */
     V1(1) {
