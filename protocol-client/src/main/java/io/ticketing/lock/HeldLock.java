@@ -82,7 +82,8 @@ public final class HeldLock implements AutoCloseable {
 
     /**
      * Returns the fencing token: an unsigned 64-bit number that is never 0 and is higher than the token of every
-     * earlier holder. The protected store should refuse a token that is lower than one it has seen.
+     * earlier holder. The protected store should refuse a token that is lower than one it has seen. Record the
+     * token in the store before you read, or a former holder's write can still come between your read and your write.
      */
     public long fencingToken() {
         return fencingToken;

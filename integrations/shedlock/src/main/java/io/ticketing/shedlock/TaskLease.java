@@ -73,8 +73,8 @@ public final class TaskLease {
     }
 
     /**
-     * Returns the {@linkplain HeldLock#fencingToken() fencing token} of this run. Send it with each write to the
-     * protected store.
+     * Returns the {@linkplain HeldLock#fencingToken() fencing token} of this run. Send it with each read and write to
+     * the protected store.
      */
     public long fencingToken() {
         return held.fencingToken();

@@ -177,7 +177,7 @@ public final class RunHtml {
                 "p class=note",
                 overruns.isEmpty()
                         ? "None was seen."
-                        : "This is safe only if the resource rejects writes with an outdated fencing token.");
+                        : "This is safe only if the resource checks the fencing token of both reads and writes.");
         for (Overrun overrun : overruns.stream().limit(MAX_DRAWN).toList()) {
             html.text("p", formatter.sentence(overrun));
             html.within("figure", () -> html.drawing(charts.closeUp(overrun)));
