@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates whether the heap is large enough for a number of keys. See the section on memory in
- * {@code docs/service.md}.
+ * Estimates whether the heap is large enough for a number of keys. See "The heap" in
+ * {@code docs/server-reference.md}.
  *
  * @param bytes the maximum heap size
  * @param historyBytes the maximum heap that the server's record of past lock events uses

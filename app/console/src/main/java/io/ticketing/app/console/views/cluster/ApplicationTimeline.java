@@ -26,6 +26,7 @@ import java.util.stream.LongStream;
 
 /** Follows how the user's application fares on the local cluster: when it stood still, and who has not come back. */
 final class ApplicationTimeline {
+    /** Even a fast client needs time to reconnect and to get its turn after a fault, so it is not missed sooner. */
     private static final long MIN_ABSENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final Texts texts = Texts.forPackageOf(ApplicationTimeline.class);

@@ -31,7 +31,13 @@ public final class ChargedHold {
     /** Ordinary work can fill most of a shorter lease, so such a hold is no sign of a leader. */
     private static final long MIN_LEADER_LEASE_NANOS = 15 * SECOND;
 
-    /** A term fills most of its lease. That can take hours, so a harmless hold of this length counts as well. */
+    /** A leader keeps its key for most of the lease, whereas ordinary work leaves a wide margin. */
+    private static final int RUNNING_TERM_PERCENT = 80;
+
+    /** A leader may resign well before its lease ends, so less is enough for an ended hold that had a queue. */
+    private static final int ENDED_TERM_PERCENT = 50;
+
+    /** Most of a lease can be hours, so a harmless hold of this length counts as a term as well. */
     private static final long ALWAYS_A_TERM_NANOS = TimeUnit.MINUTES.toNanos(15);
 
     /** A hold is overdue once it has lasted this long, and this many times as long as nine of ten holds do. */
@@ -118,9 +124,8 @@ public final class ChargedHold {
         if (!client().isDisconnected() && (profile().is(KeyUse.LEADER) || mayBeFirstTerm())) {
             costInOffice = totalCost();
         }
-        if (!isTerm
-                && isHarmless()
-                && looksLikeTerm(Math.min(ALWAYS_A_TERM_NANOS, grant.leaseNanos() * 4 / 5), nowNanos)) {
+        long minTermNanos = Math.min(ALWAYS_A_TERM_NANOS, grant.leaseNanos() * RUNNING_TERM_PERCENT / 100);
+        if (!isTerm && isHarmless() && looksLikeTerm(minTermNanos, nowNanos)) {
             isTerm = true;
             usage().noteTerm();
         }
@@ -132,7 +137,7 @@ public final class ChargedHold {
         if (isTerm) {
             return;
         }
-        if (demand.hasQueued() && looksLikeTerm(grant.leaseNanos() / 2, atNanos)) {
+        if (demand.hasQueued() && looksLikeTerm(grant.leaseNanos() * ENDED_TERM_PERCENT / 100, atNanos)) {
             usage().noteTerm();
         } else {
             usage().noteShortHold(client());

@@ -25,6 +25,7 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
     /** A client that polls has no request in the queue, so a key counts as wanted for this long after a try. */
     private static final long RECENT_NANOS = 15 * Check.SECOND;
 
+    /** This many waiters are too many to be the standbys of a leader. */
     private static final int CROWD = 25;
 
     /** A long piece of work gets this much time if it hurts nobody, or if one as long has ended by itself before. */

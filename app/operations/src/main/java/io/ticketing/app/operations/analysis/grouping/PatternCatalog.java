@@ -21,6 +21,8 @@ final class PatternCatalog {
     private static final int MAX_LEARNED = 400;
     private static final int MAX_WITH_TOKENS = 100;
     private static final int MAX_PINNED_JOBS = 100;
+
+    /** A key that is tried and granted this often is a named job, whose figures a merger would hide. */
     private static final int MIN_JOB_RUNS = 3;
 
     /** The runs of a job must span this time, because a key that is used once may be taken several times in a row. */

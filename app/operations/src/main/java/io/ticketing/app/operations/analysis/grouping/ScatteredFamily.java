@@ -20,9 +20,15 @@ import java.util.stream.IntStream;
  * do. The segments that vary most become stars, until only a few patterns are left.
  */
 record ScatteredFamily(String prefix, List<KnownPattern> members) {
+    /** More patterns of a single key would crowd the useful ones out of the limited statistics. */
     private static final int MAX_LOOSE = 300;
+
+    /** More patterns of a single key under one prefix show that an id was missed, as in URLs. */
     private static final int MAX_LOOSE_IN_FAMILY = 150;
+
+    /** Even if they do group keys, the patterns with one first word must leave room for the others. */
     private static final int MAX_IN_FAMILY = 350;
+
     private static final int MAX_MERGERS = 24;
     private static final int MAX_BROAD_MERGERS = 8;
     private static final int MIN_MERGED = 3;

@@ -22,7 +22,7 @@ public final class HarmDetector {
     /** Fewer failures or delays may be chance, whatever their share. */
     private static final int MIN_REQUESTS = 5;
 
-    /** Harm must show in this many slots, so that a single stall is not reported. */
+    /** Harm must show in this many slots, so that a brief stall is not reported. */
     private static final int MIN_SLOTS = 4;
 
     /** This share of failures hurts even if it has become usual. */
@@ -30,8 +30,11 @@ public final class HarmDetector {
 
     private static final double NEVER_HARMFUL_SHARE = 0.01;
 
-    /** Between those two shares, failures count only if there are this many, at ten times their usual share. */
+    /** Between those two shares, failures count only if there are this many, at a multiple of their usual share. */
     private static final int MANY_FAILURES = 30;
+
+    /** A small share of failures varies widely by chance, so it must have grown by this factor. */
+    private static final int FAILURE_FACTOR = 10;
 
     /** Waits grow faster than the load does, so the mean wait must be this many times the usual one. */
     private static final int WAIT_FACTOR = 5;
@@ -106,7 +109,8 @@ public final class HarmDetector {
 
     private Optional<Harm> failures(long fromNanos) {
         double unusualShare = ledger.usualBefore(Math.min(fromNanos, nowNanos - Ledger.UNJUDGED_NANOS))
-                .map(usual -> Math.clamp(10 * usual.failureShare(), NEVER_HARMFUL_SHARE, ALWAYS_HARMFUL_SHARE))
+                .map(usual -> FAILURE_FACTOR * usual.failureShare())
+                .map(share -> Math.clamp(share, NEVER_HARMFUL_SHARE, ALWAYS_HARMFUL_SHARE))
                 .orElse(ALWAYS_HARMFUL_SHARE);
         List<Long> hurt = slotsWith(slot -> slot.failureShare() >= unusualShare / 2, fromNanos);
         if (!lasts(hurt) || ledger.observedNanos(hurt.getFirst(), hurt.getLast()) < MIN_SLOTS * Ledger.SLOT_NANOS) {

@@ -20,7 +20,7 @@ public record TrafficChange(boolean hasStopped, long sinceNanos, double usualPer
     private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final double STEADY_SHARE = 0.8;
 
-    /** Thinner traffic pauses and multiplies by chance. */
+    /** Thinner traffic varies by chance, so its stop is ignored, and its rise is compared with this rate. */
     private static final double MIN_PER_SECOND = 1;
 
     /** A smaller rise is within the ordinary swings of a load. */

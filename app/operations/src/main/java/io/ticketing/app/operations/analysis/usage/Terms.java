@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * terms short, so a short hold counts fully only if its holder came back for more. This class is not thread-safe.
  */
 final class Terms {
+    /** A deployment cuts one term after another short, so fewer short holds do not rule out a leader. */
     private static final int HOLDS_OF_A_DEPLOYMENT = 10;
 
     private long terms;

@@ -18,6 +18,18 @@ import java.util.stream.Stream;
 final class LastingHarm {
     private static final int PERIOD_SECONDS = 20;
 
+    /** These periods are the minute before a second of lasting harm, and the period after it. */
+    private static final int BAD_PERIODS_IN_A_ROW = 4;
+
+    /** One or two requests may fail or be overdue by chance. */
+    private static final int MIN_HURT_REQUESTS = 3;
+
+    /** A busy application always has some hurt requests, so they must also be this share of all. */
+    private static final int MIN_HURT_PERCENT = 20;
+
+    /** This much overdue time equals two threads that are stuck for the whole period. */
+    private static final int MIN_OVERDUE_SECONDS = 2 * PERIOD_SECONDS;
+
     private LastingHarm() {}
 
     /** Returns the seconds of lasting harm in a run of this length. */
@@ -62,7 +74,7 @@ final class LastingHarm {
                 badInARow[to] = badInARow[from];
             } else {
                 badInARow[to] = isBadFrom.test(from) ? badInARow[from] + 1 : 0;
-                lasting.set(from, badInARow[to] >= 4 && !outage.touches(from - PERIOD_SECONDS, from));
+                lasting.set(from, badInARow[to] >= BAD_PERIODS_IN_A_ROW && !outage.touches(from - PERIOD_SECONDS, from));
             }
         }
         return lasting;
@@ -81,7 +93,8 @@ final class LastingHarm {
                 overdueSeconds += Math.max(0, overdue);
             }
         }
-        return (hurt >= 3 && 5 * hurt >= all) || overdueSeconds >= 2 * PERIOD_SECONDS;
+        boolean areManyHurt = hurt >= MIN_HURT_REQUESTS && 100 * hurt >= MIN_HURT_PERCENT * all;
+        return areManyHurt || overdueSeconds >= MIN_OVERDUE_SECONDS;
     }
 
     private static boolean nobodyWorks(ClientLog log, double patienceSeconds, int from, int to) {
