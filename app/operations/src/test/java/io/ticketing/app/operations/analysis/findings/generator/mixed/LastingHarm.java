@@ -19,7 +19,7 @@ final class LastingHarm {
     private static final int PERIOD_SECONDS = 20;
 
     /** These periods are the minute before a second of lasting harm, and the period after it. */
-    private static final int BAD_PERIODS_IN_A_ROW = 4;
+    private static final int MIN_BAD_PERIODS = 4;
 
     /** One or two requests may fail or be overdue by chance. */
     private static final int MIN_HURT_REQUESTS = 3;
@@ -74,7 +74,7 @@ final class LastingHarm {
                 badInARow[to] = badInARow[from];
             } else {
                 badInARow[to] = isBadFrom.test(from) ? badInARow[from] + 1 : 0;
-                lasting.set(from, badInARow[to] >= BAD_PERIODS_IN_A_ROW && !outage.touches(from - PERIOD_SECONDS, from));
+                lasting.set(from, badInARow[to] >= MIN_BAD_PERIODS && !outage.touches(from - PERIOD_SECONDS, from));
             }
         }
         return lasting;
