@@ -159,7 +159,10 @@ public final class ConsoleFixture {
         connectAtKeys(ClusterObservations.cluster());
     }
 
-    /** Opens the Keys view, where most tests start, and connects. */
+    /**
+     * Opens the Keys view, where most tests start, and connects. It waits until the window knows of a server, because
+     * that enables buttons and resets the filters. Do not call it on the JavaFX thread.
+     */
     public void connectAtKeys(Target target) {
         FxBridge.later(() -> {
             window.open("keys");
@@ -169,6 +172,7 @@ public final class ConsoleFixture {
         });
 
         live.run(new Intent.Connect(target));
+        await().until(() -> UiRobot.onFx(() -> window.keys().state().target().isPresent()));
     }
 
     /** Stops the services, once the windows are closed. Do not call it on the JavaFX thread. */

@@ -110,9 +110,11 @@ class SteadyDialogUiTest extends ConsoleTestBase {
     @Test
     void typingStaysInTheReasonAndControlEnterReleases() throws IOException {
         open(Settings.Theme.LIGHT, false, 0);
+        // This button appears once the holder's other locks are counted, and is then the first that Tab reaches.
+        await().until(() -> onFx(() -> robot.lookup("#force-client").query().isVisible()));
         robot.interact(() -> Keystrokes.type("it hangs\n"));
         Screenshots.save("force-hint", robot.lookup("#typing-hint").query());
-        robot.interact(() -> Keystrokes.type("\t \n\t "));
+        robot.interact(() -> Keystrokes.type("\t \t \n\t "));
 
         assertThat(robot.lookup("#force-reason").queryTextInputControl().getText())
                 .isEqualTo("it hangs");
