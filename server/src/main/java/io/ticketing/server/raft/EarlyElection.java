@@ -42,6 +42,8 @@ final class EarlyElection {
     private final RaftSafetyRules safetyRules;
     private final Semaphore doubts = new Semaphore(1);
 
+    private long commitIndexAtLastElection = Long.MIN_VALUE;
+
     EarlyElection(RaftServer.Division division, ClusterStatusClient statusClient, RaftSafetyRules safetyRules) {
         this.slot = RaftPeers.slotOf(division.getId());
         this.division = division;
@@ -92,14 +94,25 @@ final class EarlyElection {
             // Ratis starts this kind of election only on a node whose last entry is of the current term.
             if (leaderlessTerm == term
                     && last.getTerm() == term
+                    && hasCommittedSinceLastElection()
                     && isChosen(last, pauseMillis == MAX_PAUSE_MILLIS)
                     && isUnchanged.getAsBoolean()) {
+                long commitIndex = status.commitIndex();
                 startElection(leader, last);
+                commitIndexAtLastElection = commitIndex;
                 return;
             }
             Thread.sleep(pauseMillis);
             pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
         }
+    }
+
+    /**
+     * A leader steps down if the follower that it needs takes longer than the election timeout to receive some entries. A
+     * new term makes that follower reject them, so electing at once each time would keep it from ever catching up.
+     */
+    private boolean hasCommittedSinceLastElection() {
+        return status.commitIndex() > commitIndexAtLastElection;
     }
 
     private boolean follows(int leader, long term) {
