@@ -133,4 +133,30 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Only the tests of the recipes need these, so ./ticketing neither downloads nor builds them. -->
+    <profile>
+      <id>recipes</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.ticketing</groupId>
+          <artifactId>ticketing-shedlock</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.xerial</groupId>
+          <artifactId>sqlite-jdbc</artifactId>
+          <version>3.53.4.0</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -135,7 +135,8 @@ class TestScriptTest {
     })
     void theDrillsOptionPassesOnTheTimesAndTheVariants(String arguments, String properties) throws Exception {
         assertThat(test(arguments)).endsWith("\n0\n");
-        assertThat(shell.run("cat target/test.log")).endsWith(" -Dtest=DrillVerdictsTest " + properties + "\n");
+        assertThat(shell.run("cat target/test.log"))
+                .endsWith(" -Dtest=DrillVerdictsTest,RecipeDrillsTest " + properties + "\n");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static io.ticketing.app.system.verdicts.BoxOffice.PYTHON;
 import static io.ticketing.app.system.verdicts.BoxOffice.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.system.recipes.RecipeDrillsTest;
 import io.ticketing.app.system.verdicts.BoxOffice.Result;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -67,7 +68,7 @@ class DrillVerdictsTest {
         }
     }
 
-    @ParameterizedTest(name = "{index}: {0}")
+    @ParameterizedTest(name = "{index}: {0}", allowZeroInvocations = true)
     @MethodSource("chosenVariants")
     void theBuiltInPlanPassesACorrectApplicationAndPointsAtAMistake(Variant variant, @TempDir Path folder)
             throws Exception {
@@ -81,9 +82,11 @@ class DrillVerdictsTest {
         List<Variant> chosen = VARIANTS.stream()
                 .filter(variant -> pattern.matcher(variant.toString()).find())
                 .toList();
-        assertThat(chosen)
-                .withFailMessage("%s matches none of these variants: %s", pattern, VARIANTS)
-                .isNotEmpty();
+        List<String> names = Stream.concat(VARIANTS.stream().map(Variant::toString), RecipeDrillsTest.names())
+                .toList();
+        assertThat(names)
+                .withFailMessage("%s matches none of these variants: %s", pattern, names)
+                .anyMatch(pattern.asPredicate());
         return Collections.nCopies(Integer.getInteger("ticketing.drills.times", 1), chosen).stream()
                 .flatMap(List::stream);
     }

@@ -1,0 +1,308 @@
+package io.ticketing.app.system.recipes;
+
+import static io.ticketing.app.cli.testing.RunningCommand.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.cli.testing.RunningCommand;
+import io.ticketing.app.drills.cluster.ClusterPlan;
+import io.ticketing.app.drills.cluster.FreePorts;
+import io.ticketing.app.drills.cluster.LocalCluster;
+import io.ticketing.app.drills.cluster.NodeEvents;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.testing.Servers;
+import io.ticketing.app.system.manual.ExampleFixture;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.TicketingServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Runs the code in {@code docs/recipes}. The diagnosis needs a long look at a recipe, so each one runs undisturbed on a
+ * server of its own during the other tests, and is judged last.
+ */
+@Tag("clients")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RecipesTest {
+    private static final int LAST = Integer.MAX_VALUE;
+
+    /** The diagnosis needs five steps of 10 s to see a leak, and 30 s for most other findings. */
+    private static final int WATCHED_SECONDS = 60;
+
+    private static final Map<Recipe, Undisturbed> UNDISTURBED = new HashMap<>();
+
+    @TempDir
+    static Path folder;
+
+    private static Edition printed;
+    private static Edition shortened;
+
+    private record Undisturbed(Application application, TicketingServer server) {}
+
+    @BeforeAll
+    static void startEachRecipe() throws Exception {
+        printed = Edition.printed(folder);
+        shortened = Edition.shortened(folder);
+        for (Recipe recipe : Recipe.ALL) {
+            Undisturbed run = new Undisturbed(new Application(recipe, printed, folder), Servers.start());
+            UNDISTURBED.put(recipe, run);
+            run.application().startWorkers(addressOf(run.server()));
+        }
+    }
+
+    @AfterAll
+    static void stopEachRecipe() throws Exception {
+        for (Undisturbed run : UNDISTURBED.values()) {
+            run.application().close();
+        }
+        UNDISTURBED.values().forEach(run -> run.server().close());
+        UNDISTURBED.clear();
+    }
+
+    @Test
+    void noCodeOfTheRecipesIsLeftOut() throws Exception {
+        List<String> blocks = new ArrayList<>();
+        try (Stream<Path> pages = Files.list(Recipe.PAGES)) {
+            for (Path page : pages.toList()) {
+                blocks.addAll(Recipe.blocks(Files.readString(page), "(?!sql)\\w+"));
+            }
+        }
+        assertThat(blocks).hasSameSizeAs(Recipe.ALL);
+    }
+
+    @Test
+    void theSqlOfTheConceptsRefusesAWriteOnceTheNextHolderHasRead() throws Exception {
+        String concepts = Files.readString(Recipe.PAGES.resolveSibling("concepts.md"));
+        List<String> steps = Recipe.blocks(concepts, "sql").getFirst().lines().toList();
+        try (Connection db = DriverManager.getConnection("jdbc:sqlite::memory:");
+                Statement sql = db.createStatement()) {
+            sql.executeUpdate(Recipe.blocks(Recipe.named("update-a-row-java").text(), "sql")
+                    .getFirst());
+            for (String token : List.of("7", "8", "7")) {
+                for (String step : steps.subList(0, steps.size() - 1)) {
+                    sql.execute(step.replace(":token", token));
+                }
+            }
+            String write = steps.getLast().replace(":balance", "1");
+
+            assertThat(sql.executeUpdate(write.replace(":token", "7"))).isZero();
+            assertThat(sql.executeUpdate(write.replace(":token", "8"))).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "update-a-row-java, account:42, increments",
+        "update-a-row-python, account:42, increments",
+        "long-work-java, task:7, results",
+        "long-work-python, task:7, results"
+    })
+    void aWriteAfterTheLossOfTheLockCountsOnlyIfNobodyHasReadSince(String name, String key, String writes)
+            throws Exception {
+        try (TicketingServer server = Servers.start();
+                Application application = new Application(Recipe.named(name), printed, folder)) {
+            Path overtaken = application.stall(1);
+            application.stall(2);
+            Path merelyLate = application.stall(3);
+            application.stall(4);
+            application.startWorkers(addressOf(server));
+            takeTheLockFrom(1, key, application, server);
+            takeTheLockFrom(2, key, application, server);
+
+            Files.delete(overtaken);
+            takeTheLockFrom(3, key, application, server);
+            assertThat(application.number("SELECT count(*) FROM " + writes)).isZero();
+
+            Files.delete(merelyLate);
+            application.awaitTrue("SELECT count(*) = 4 FROM runs");
+            assertThat(application.number("SELECT count(*) FROM " + writes)).isOne();
+            assertThat(application.number("SELECT subject FROM runs WHERE rowid = 4"))
+                    .isOne();
+        }
+    }
+
+    /** The server numbers its tokens from 1. If the release misses, the end of the lease has the same effect. */
+    private static void takeTheLockFrom(int run, String key, Application application, TicketingServer server) {
+        application.awaitTrue("SELECT count(*) >= " + run + " FROM runs");
+        try (NettyTicketingClient client = Servers.client(server)) {
+            client.release(new ReleaseRequest(KeySet.of(Key.of(key)), run)).join();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"long-work-java", "long-work-python"})
+    void longWorkIsFinishedAfterACrash(String name) throws Exception {
+        try (TicketingServer server = Servers.start();
+                Application application = new Application(Recipe.named(name), shortened, folder)) {
+            String worker = "STEPS=3 TICKETING_SERVERS=" + addressOf(server) + " worker 0";
+            application.stall(2);
+            Process first = application.start(worker);
+            application.awaitTrue("SELECT count(*) = 2 FROM runs");
+            first.destroyForcibly();
+
+            assertThat(application.start(worker).onExit().thenApply(Process::exitValue))
+                    .succeedsWithin(TIMEOUT)
+                    .isEqualTo(0);
+            assertThat(application.number("SELECT count(*) FROM runs")).isEqualTo(4);
+            assertThat(application.number("SELECT count(*) FROM results")).isEqualTo(3);
+            application.assertPromiseIsKept();
+        }
+    }
+
+    @Test
+    void oneLeaderProgramTakesOverWhenTheOtherIsKilled() throws Exception {
+        try (TicketingServer server = Servers.start();
+                Application python = new Application(Recipe.named("leader-python"), shortened, folder);
+                Application java = new Application(Recipe.named("leader-java"), shortened, folder)) {
+            Process first = python.start(Application.PYTHON + " recipe.py " + addressOf(server));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(python.log()).contains("leading with token"));
+            java.start(shortened.java("Leader") + " " + addressOf(server));
+
+            first.destroyForcibly();
+
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(java.log()).contains("leading with token"));
+        }
+    }
+
+    @Test
+    void afterAFailoverDuringAHandoverOneLeaderKeepsTheKey() throws Exception {
+        ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, Files.createDirectory(folder.resolve("cluster")));
+        try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
+                Application java = new Application(Recipe.named("leader-java"), printed, folder);
+                Application python = new Application(Recipe.named("leader-python"), printed, folder)) {
+            List<Application> both = List.of(java, python);
+            cluster.start();
+            cluster.awaitCaughtUp(ObserverToken.NONE, TIMEOUT);
+            for (Application application : both) {
+                application.startWorkers(plan.addressList());
+                application.awaitTrue("SELECT count(*) FROM runs");
+            }
+
+            failOverDuringAHandover(cluster, both);
+
+            double failedOver = nowSeconds();
+            for (Application application : both) {
+                application.awaitTrue("SELECT count(*) FROM runs a JOIN runs b USING (worker)"
+                        + " WHERE b.rowid = a.rowid + 1 AND a.subject < b.subject AND a.began > " + failedOver);
+                application.assertPromiseIsKept();
+            }
+        }
+    }
+
+    /** While all nodes are paused, a leader works on until it is stuck in its next handover. */
+    private static void failOverDuringAHandover(LocalCluster cluster, List<Application> applications) throws Exception {
+        int leader = cluster.awaitCaughtUp(ObserverToken.NONE, TIMEOUT);
+        int size = cluster.plan().size();
+        for (int i = 0; i < size; i++) {
+            cluster.node(i).pause();
+        }
+        for (Application application : applications) {
+            await().atMost(TIMEOUT)
+                    .until(() -> application.number("SELECT max(began) + 1.5 < " + nowSeconds() + " FROM runs") == 1);
+        }
+        cluster.node(leader).kill();
+        for (int i = 1; i < size; i++) {
+            cluster.node((leader + i) % size).resume();
+        }
+    }
+
+    /** Each command mostly waits for its server, so all of them are started together. */
+    @Order(LAST)
+    @TestFactory
+    List<DynamicTest> aRecipeKeepsItsPromiseAndCausesNoWarning() {
+        return Recipe.ALL.stream().map(RecipesTest::judge).toList();
+    }
+
+    private static DynamicTest judge(Recipe recipe) {
+        Undisturbed run = UNDISTURBED.get(recipe);
+        run.application()
+                .awaitTrue("SELECT count(*) >= 3 AND max(began) - min(began) > " + WATCHED_SECONDS + " FROM runs");
+        RunningCommand findings = ask(run.server(), "diagnose");
+        RunningCommand patterns = ask(run.server(), "keys", "--patterns");
+        return DynamicTest.dynamicTest(recipe.toString(), () -> {
+            run.application().assertPromiseIsKept();
+            assertThat(json(findings))
+                    .as("%s", recipe)
+                    .allMatch(finding -> finding.required("severity").asString().equals("notice"));
+            assertThat(json(patterns))
+                    .map(pattern -> pattern.required("use").asString())
+                    .as("%s", recipe)
+                    .containsExactly(recipe.use());
+        });
+    }
+
+    /** The Python client has two connections here, because it has only one address. */
+    @Order(LAST)
+    @ParameterizedTest
+    @ValueSource(strings = {"leader-java", "leader-python"})
+    void anUndisturbedLeaderStaysTheLeader(String name) throws Exception {
+        Application application = UNDISTURBED.get(Recipe.named(name)).application();
+        application.awaitTrue("SELECT count(DISTINCT subject) > 5 FROM runs");
+
+        assertThat(application.number("SELECT count(DISTINCT worker) FROM runs"))
+                .isOne();
+    }
+
+    @Order(LAST)
+    @ParameterizedTest
+    @ValueSource(strings = {"at-most-n-java", "at-most-n-python"})
+    void allSlotsAreUsed(String name) {
+        UNDISTURBED
+                .get(Recipe.named(name))
+                .application()
+                .awaitTrue(
+                        "SELECT 1 FROM runs a WHERE 3 = (SELECT count(*) FROM runs b WHERE a.began BETWEEN b.began AND b.ended)");
+    }
+
+    /** On Linux, the workers read the same clock. */
+    private static double nowSeconds() {
+        return System.nanoTime() / 1e9;
+    }
+
+    private static String addressOf(TicketingServer server) {
+        return ExampleFixture.targetOf(server).clientText();
+    }
+
+    private static RunningCommand ask(TicketingServer server, String... command) {
+        Target target = ExampleFixture.targetOf(server);
+        Stream<String> options = Stream.of("--json", "-s", target.clientText(), "-o", target.observerText());
+        return new RunningCommand(Stream.concat(Stream.of(command), options).toArray(String[]::new));
+    }
+
+    private static List<JsonNode> json(RunningCommand run) {
+        assertThat(run.assertExitCode(0).err()).doesNotContain("keeps no history");
+        return JsonMapper.builder()
+                .build()
+                .readerFor(JsonNode.class)
+                .<JsonNode>readValues(run.out())
+                .readAll();
+    }
+}
