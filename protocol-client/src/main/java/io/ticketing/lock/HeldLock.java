@@ -213,11 +213,18 @@ public final class HeldLock implements AutoCloseable {
      * acquire, and releases this lock once that acquire is in the key's queue. The server then hands the key over
      * without freeing it, so a client that only tries the key cannot get it.
      *
+     * <p>In this example, a leader hands over when half of its lease is used up. Standbys only try the key. Keep the
+     * handovers more than five seconds apart, or a former leader can still be waiting and take the key back.
+     *
      * <pre>{@code
-     * HeldLock lock = locks.acquire("leader", wait, lease);
+     * Duration lease = Duration.ofSeconds(15);
+     * HeldLock lock = locks.tryAcquire("leader", lease).orElse(null);
+     * if (lock == null) return; // Another instance leads, so try again later.
      * try {
      *     while (doStep(lock.fencingToken())) {
-     *         lock = lock.reacquire(lease);
+     *         if (lock.remainingLease().compareTo(lease.dividedBy(2)) <= 0) {
+     *             lock = lock.reacquire(lease);
+     *         }
      *     }
      * } finally {
      *     lock.close();
