@@ -158,6 +158,14 @@ public final class Client {
         }
     }
 
+    /** Takes back a disconnect at or after this instant, because the service may have caused it. */
+    public void forgetDisconnectSince(long nanos) {
+        if (disconnectedNanos >= nanos) {
+            disconnectedNanos = NEVER;
+            wasDisconnectSeen = false;
+        }
+    }
+
     /** Returns how many acquires of this client were seen. */
     public long acquires() {
         return acquires;

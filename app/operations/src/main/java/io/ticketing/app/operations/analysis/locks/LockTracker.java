@@ -20,9 +20,11 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -62,6 +64,9 @@ public final class LockTracker {
     private final OpenWaits open;
     /** When a key's state lost a holder whose end event had not arrived yet, by fencing token. */
     private final Map<Long, Long> replacedNanos = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
+
+    private final Set<Client> disconnectedInTerm =
+            Collections.newSetFromMap(new BoundedMap<>(MAX_FORMER_HOLDERS, true));
 
     private LongPredicate isOwnForcedRelease = _ -> false;
     private @Nullable Client lastReleaser;
@@ -180,6 +185,9 @@ public final class LockTracker {
 
     private void disconnected(Client client, boolean wasSeen, long nowNanos) {
         client.noteDisconnect(nowNanos, wasSeen);
+        if (wasSeen && term != null) {
+            disconnectedInTerm.add(client);
+        }
         listeners.forEach(listener -> listener.disconnected(client));
     }
 
@@ -239,7 +247,11 @@ public final class LockTracker {
         if (!isFirst) {
             // Keys and events of the new term may have arrived already, so the last contact can be later than the gap.
             long heardNanos = Math.min(connectedNanos, coverage.lastContactNanos(nowNanos));
-            coverage.add(new Gap(Math.min(heardNanos, sinceNanos), nowNanos, 0));
+            long endedNanos = Math.min(heardNanos, sinceNanos);
+            coverage.add(new Gap(endedNanos, nowNanos, 0));
+            // Healthy holders leave a leader that steps down, and its keys can show that before its statistics do.
+            disconnectedInTerm.forEach(client -> client.forgetDisconnectSince(endedNanos - SETTLED_NANOS));
+            disconnectedInTerm.clear();
         }
         // End the old waits at the start of the term: their clients have been in the new queues since then, even if
         // this program learns of the term later.

@@ -12,6 +12,7 @@ import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Some applications use their keys in a way that resembles another use. */
@@ -109,6 +110,22 @@ class LookAlikesTest {
         scene.run(20);
         assertThat(scene.findings().evidence(DEAD_HOLDER, "lostSeconds")).isBetween(38.0, 44.0);
         assertThat(scene.findings().endedKinds()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "5, true"})
+    void aHolderThatLeavesANodeJustAsItStepsDownIsNotDead(double secondsBefore, boolean isDead) {
+        Scene cluster = Scene.ofCluster();
+        Actor holder = cluster.usuallyHeld("ledger", 0.1);
+        holder.take("ledger");
+        cluster.run(10);
+        holder.reconnect();
+        cluster.run(secondsBefore);
+        cluster.failOver(0.1);
+        cluster.run(1);
+        cluster.queue(5, "ledger");
+        cluster.run(40);
+        cluster.findings().assertWarnings(isDead ? DEAD_HOLDER : HANGING_HOLDER);
     }
 
     @Test
