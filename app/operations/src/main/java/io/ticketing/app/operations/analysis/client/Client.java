@@ -158,9 +158,12 @@ public final class Client {
         }
     }
 
-    /** Takes back a disconnect at or after this instant, because the service may have caused it. */
-    public void forgetDisconnectSince(long nanos) {
-        if (disconnectedNanos >= nanos) {
+    /**
+     * Takes back a disconnect that the end of a term may have caused. A client that has already asked the next leader
+     * for a key left for a reason of its own.
+     */
+    public void forgetDisconnect(long earliestNanos, long nextTermNanos) {
+        if (disconnectedNanos >= earliestNanos && lastAcquireNanos < nextTermNanos) {
             disconnectedNanos = NEVER;
             wasDisconnectSeen = false;
         }

@@ -72,6 +72,9 @@ public final class LockTracker {
     private @Nullable Client lastReleaser;
     private @Nullable Tenure term;
     private long termSinceNanos = Long.MIN_VALUE;
+    /** Until then, the keys of a node that was elected again may still be catching up with the end of its last term. */
+    private long rereadUntilNanos = Long.MIN_VALUE;
+
     private boolean hasWaitsOfEarlierTerms;
     private long connectedNanos = Long.MAX_VALUE;
     private long stateNanos;
@@ -177,7 +180,7 @@ public final class LockTracker {
             disconnected(holds.clientOf(after), isChange, nowNanos);
         } else if (before != null && before.connection() != 0 && before.grantedNanos() < termSinceNanos) {
             Client client = holds.clientOf(before);
-            if (client.host().equals(ClientId.hostOf(before.address()))) {
+            if (nowNanos >= rereadUntilNanos && client.host().equals(ClientId.hostOf(before.address()))) {
                 disconnected(client, true, nowNanos);
             }
         }
@@ -244,13 +247,14 @@ public final class LockTracker {
         boolean isFirst = term == null && events == 0;
         term = next;
         termSinceNanos = sinceNanos;
+        rereadUntilNanos = isOtherNode ? Long.MIN_VALUE : nowNanos + SETTLED_NANOS;
         if (!isFirst) {
             // Keys and events of the new term may have arrived already, so the last contact can be later than the gap.
             long heardNanos = Math.min(connectedNanos, coverage.lastContactNanos(nowNanos));
             long endedNanos = Math.min(heardNanos, sinceNanos);
             coverage.add(new Gap(endedNanos, nowNanos, 0));
             // Healthy holders leave a leader that steps down, and its keys can show that before its statistics do.
-            disconnectedInTerm.forEach(client -> client.forgetDisconnectSince(endedNanos - SETTLED_NANOS));
+            disconnectedInTerm.forEach(client -> client.forgetDisconnect(endedNanos - SETTLED_NANOS, sinceNanos));
             disconnectedInTerm.clear();
         }
         // End the old waits at the start of the term: their clients have been in the new queues since then, even if
