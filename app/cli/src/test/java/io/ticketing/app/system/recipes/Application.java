@@ -35,17 +35,15 @@ final class Application implements AutoCloseable {
         this.shell = new Shell(folder);
         this.db = DriverManager.getConnection(
                 "jdbc:sqlite:" + folder.resolve("recipe.db") + "?busy_timeout=120000&synchronous=OFF");
-        try (Statement statement = db.createStatement()) {
-            statement.executeUpdate(Files.readString(Edition.SCRIPTS.resolve("records.sql"))
-                    + String.join("", Recipe.blocks(recipe.text(), "sql")));
-        }
+        execute(Files.readString(Edition.SCRIPTS.resolve("records.sql"))
+                + String.join("", Recipe.blocks(recipe.text(), "sql")));
         writePrograms(edition);
     }
 
     private void writePrograms(Edition edition) throws IOException {
         String code = edition.code(recipe);
         Files.createFile(folder.resolve("log"));
-        for (String script : List.of("worker.py", "check.py")) {
+        for (String script : List.of("worker.py", "check.py", "delayed.py")) {
             Files.copy(Edition.SCRIPTS.resolve(script), folder.resolve(script));
         }
         if (recipe.heading().equals("Cron")) {
@@ -90,6 +88,12 @@ final class Application implements AutoCloseable {
     /** Stalls the run with this number, counted from 1, between its read and its write until the file is deleted. */
     Path stall(int run) throws IOException {
         return Files.createFile(folder.resolve("stall-" + run));
+    }
+
+    void execute(String sql) throws SQLException {
+        try (Statement statement = db.createStatement()) {
+            statement.executeUpdate(sql);
+        }
     }
 
     long number(String query) throws SQLException {

@@ -55,10 +55,13 @@ public class RecipeDrillsTest {
         for (int i = 0; i < MAX_PARALLEL; i++) {
             freePorts.add(TestPorts.first() + i * PORT_STEP);
         }
-        Edition edition = Edition.shortened(folder);
+        Edition printed = Edition.printed(folder);
+        Edition shortened = Edition.shortened(folder);
         return Collections.nCopies(Integer.getInteger("ticketing.drills.times", 1), chosen).stream()
                 .flatMap(List::stream)
                 .map(recipe -> {
+                    // A leader's lease is already as short as its page allows.
+                    Edition edition = recipe.page().equals("leader") ? printed : shortened;
                     Future<JsonNode> report = drills.submit(() -> drill(recipe, edition, folder));
                     return dynamicTest(PREFIX + recipe, () -> assertPassed(recipe, report.get()));
                 })
@@ -68,12 +71,6 @@ public class RecipeDrillsTest {
     private JsonNode drill(Recipe recipe, Edition edition, Path folder) throws Exception {
         int port = freePorts.take();
         try (Application application = new Application(recipe, edition, folder)) {
-            String launcher = System.getProperty("ticketing.drills.launcher");
-            if (launcher != null) {
-                application.shell.program(
-                        "ticketing",
-                        "JAVA_HOME='%s' exec '%s' \"$@\"".formatted(System.getProperty("java.home"), launcher));
-            }
             application.shell.program(
                     "workers",
                     "trap wait TERM; for i in $(seq %s); do worker $i & done; wait".formatted(recipe.workers()));

@@ -177,6 +177,36 @@ class RecipesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"long-work-java", "long-work-python"})
+    void aStepWhoseResultCannotBeStoredIsNotCountedAsDone(String name) throws Exception {
+        try (TicketingServer server = Servers.start();
+                Application application = new Application(Recipe.named(name), printed, folder)) {
+            application.execute(
+                    "CREATE TRIGGER refuse BEFORE INSERT ON results BEGIN SELECT raise(ABORT, 'no room'); END");
+
+            application.start("TICKETING_SERVERS=" + addressOf(server) + " worker 0");
+
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(application.log()).contains("no room"));
+            assertThat(application.number("SELECT next_step FROM tasks")).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "scheduled-job-python, job, 1, acquire work release",
+        "scheduled-job-python, job, 60, acquire release",
+        "leader-python, leader, 10, work acquire release",
+        "leader-python, leader, 60, work release"
+    })
+    void aPythonRecipeGivesUpAfterALongDelay(String name, String kind, int seconds, String calls) throws Exception {
+        try (Application application = new Application(Recipe.named(name), printed, folder)) {
+            assertThat(application.shell.run("%s delayed.py %s %s".formatted(Application.PYTHON, kind, seconds)))
+                    .isEqualTo(calls + "\n");
+        }
+    }
+
     @Test
     void oneLeaderProgramTakesOverWhenTheOtherIsKilled() throws Exception {
         try (TicketingServer server = Servers.start();
@@ -184,12 +214,23 @@ class RecipesTest {
                 Application java = new Application(Recipe.named("leader-java"), shortened, folder)) {
             Process first = python.start(Application.PYTHON + " recipe.py " + addressOf(server));
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(python.log()).contains("leading with token"));
+            List<JsonNode> keys = heldKeys(server);
             java.start(shortened.java("Leader") + " " + addressOf(server));
 
             first.destroyForcibly();
 
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(java.log()).contains("leading with token"));
+            assertThat(heldKeys(server)).isEqualTo(keys);
         }
+    }
+
+    private static List<JsonNode> heldKeys(TicketingServer server) {
+        return await().atMost(TIMEOUT)
+                .until(
+                        () -> json(ask(server, "keys")).stream()
+                                .flatMap(line -> line.findValues("key").stream())
+                                .toList(),
+                        keys -> !keys.isEmpty());
     }
 
     @Test
