@@ -57,7 +57,7 @@
     <program.directory>../target</program.directory>
 
     <!-- Tests with these tags run only on request. See docs/testing.md. -->
-    <test.left.out>window,pictures,clusters,clients,slow,examples,fuzz,failures,manual</test.left.out>
+    <test.left.out>window,pictures,clusters,clients,slow,exhaustive,examples,fuzz,failures,manual</test.left.out>
     <forkCount>2</forkCount>
     <!-- Tests are short-lived, so using only the quick JIT compiler halves their processor time. The serial collector is faster
          when two test JVMs share two cores. VirtualScreen needs java.util opened in order to set DISPLAY. -->

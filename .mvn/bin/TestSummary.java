@@ -6,8 +6,9 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Summarises the test reports below the current directory that are newer than the file in the argument. It prints each
- * failed test with its own log, the reason for each skipped test, and the totals.
+ * Summarises the test reports below the current directory that are newer than the file in the first argument. It prints each
+ * failed test with its own log, the reason for each skipped test, and the totals. With a second argument, it reads only the
+ * folders whose paths end with that.
  */
 class TestSummary {
     static final int MAX_FAILURES = 20;
@@ -24,7 +25,9 @@ class TestSummary {
         try (Stream<Path> reports = Files.find(Path.of("."), 6, (path, attributes) ->
                 path.getFileName().toString().matches("TEST-.*\\.xml") && attributes.lastModifiedTime().compareTo(began) >= 0)) {
             for (Path report : reports.sorted().toList()) {
-                read(report);
+                if (arguments.length == 1 || report.getParent().endsWith(arguments[1])) {
+                    read(report);
+                }
             }
         }
         skipReasons.forEach(IO::println);

@@ -34,7 +34,7 @@ class ReferenceModelTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void tableAndModelAgreeInTenThousandRuns() {
         Seeds.each(10_000, ReferenceModelTest::compare);
     }

@@ -71,7 +71,7 @@ class MirrorEqualsTableTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void shownKeysMatchTheTableWhileAnotherObserverChangesItsSubscription() {
         Seeds.each(600, random -> {
             StateFilter filter = filter(random);

@@ -27,7 +27,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void thousandsOfRunsViolateNoInvariant() {
         Seeds.each(Seeds.first(3_000).parallel(), ClusterSimulationTest::operations);
     }
@@ -38,7 +38,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void thousandsOfRunsWithReclaimsViolateNoInvariant() {
         Seeds.each(Seeds.first(3_000).parallel(), seed -> new Simulation(seed, Retries.RECLAIMING).run());
     }
@@ -79,7 +79,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void runsCoverEveryFault() {
         assertThat(LongStream.range(0, 400)
                         .mapToObj(Simulation::new)
@@ -92,7 +92,7 @@ class ClusterSimulationTest {
     /** Checks that the recorded requests and replies of the clients would reveal a cluster with this deliberate bug. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    @Tag("slow")
+    @Tag("exhaustive")
     void aFlawIsSeenByTheClients(Flaw flaw) {
         List<Rule> broken = LongStream.range(0, FLAWED_RUNS)
                 .parallel()

@@ -51,6 +51,6 @@ public enum Release {
                             .formatted(modules, git, commit, ChildJvm.javacShellCommand()));
             assertThat(classes).as(printed).exists();
         }
-        return TicketingProcess.asLaunched().withClassesFrom(classes);
+        return TicketingProcess.fromClasses().withClassesFrom(classes);
     }
 }

@@ -12,16 +12,30 @@ import java.util.spi.ToolProvider;
 
 /** Runs the command line in a separate process, so that a test can send signals to it. */
 public final class TicketingProcess {
+    /** {@code ./test} sets this after it has built the jars and their start-up cache. */
+    private static final boolean IS_BUILT = "built".equals(System.getProperty("ticketing.program"));
+
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
     private TicketingProcess() {}
 
     public static ProcessBuilder of(String... arguments) {
-        return ChildJvm.of(Main.class).process(arguments);
+        return asLaunched().process(arguments);
     }
 
     /** Returns the program with the JVM options that its launchers pass. */
     public static ChildJvm asLaunched() {
-        return ChildJvm.of(Main.class)
-                .withOptions("@" + Path.of("../../.mvn/ticketing.jvm").toAbsolutePath());
+        if (!IS_BUILT) {
+            return fromClasses();
+        }
+        Path built = ROOT.resolve("app/target");
+        return fromClasses()
+                .withOptions("-XX:AOTCache=" + built.resolve("ticketing.aot"), "-Xlog:aot*=off,cds*=off")
+                .withClassPath(List.of(built.resolve("*"), built.resolve("lib/*")));
+    }
+
+    static ChildJvm fromClasses() {
+        return ChildJvm.of(Main.class).withOptions("@" + ROOT.resolve(".mvn/ticketing.jvm"));
     }
 
     /**

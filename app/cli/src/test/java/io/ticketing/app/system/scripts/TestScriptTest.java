@@ -19,8 +19,9 @@ class TestScriptTest {
         shell.run("mkdir .mvn; cp '%1$s/test' .; cp -R '%1$s/.mvn/bin' .mvn"
                 .formatted(Path.of("../..").toAbsolutePath()));
         shell.program("mvnw", "echo mvnw $*");
+        shell.program(".mvn/bin/rehearse", "");
         shell.run(
-                "for tool in dirname readlink uname grep mkdir tee sed tail paste sort; do cp $(command -v $tool) .; done");
+                "for tool in dirname readlink uname grep mkdir tee sed tail paste sort nice; do cp $(command -v $tool) .; done");
     }
 
     private String test(String arguments) throws Exception {
@@ -78,9 +79,27 @@ class TestScriptTest {
         assertThat(test("")).contains("changed packages: added|edited.");
         assertThat(shell.run("cat target/test.log")).contains("-Dunchanged.packages=kept ");
         assertThat(test("--all")).endsWith("\n0\n");
-        assertThat(shell.run("cat target/test.log"))
-                .contains("verify", "-Dgroups=fuzz")
-                .doesNotContain("checked");
+        assertThat(shell.run("cat target/checks.log"))
+                .contains("verify", "-Dgroups=exhaustive")
+                .doesNotContain("checked", "unchanged");
+    }
+
+    @Test
+    void allTestsFailIfTheChecksBesideThemFail() throws Exception {
+        installDisplayTools();
+        shell.program(
+                "mvnw",
+                """
+                [ $3 = verify ] || exit 0
+                mkdir -p target/checked/surefire-reports
+                echo "<a><testcase classname='SeedsTest' name='all'><failure/></testcase></a>" >target/checked/surefire-reports/TEST-a.xml
+                exit 1
+                """);
+
+        assertThat(test("--all"))
+                .containsOnlyOnce("FAILED SeedsTest#all")
+                .contains("target/checks.log")
+                .endsWith("\n1\n");
     }
 
     @Test
@@ -92,7 +111,8 @@ class TestScriptTest {
                 .containsSubsequence(
                         "-DforkCount=1 -Dtest.left.out=failures,manual -Dgroups=clusters,clients",
                         "-DforkCount=2 -Dtest.left.out=clusters,clients,failures,manual -Dgroups=pictures,slow",
-                        "-Dgroups=examples");
+                        "-Dgroups=examples",
+                        "-Dgroups=fuzz");
     }
 
     @ParameterizedTest
@@ -134,6 +154,8 @@ class TestScriptTest {
         "--drills 10 correct -Da=b, -Dticketing.drills.times=10 -Dticketing.drills.variants=correct -Da=b"
     })
     void theDrillsOptionPassesOnTheTimesAndTheVariants(String arguments, String properties) throws Exception {
+        installDisplayTools();
+
         assertThat(test(arguments)).endsWith("\n0\n");
         assertThat(shell.run("cat target/test.log"))
                 .endsWith(" -Dtest=DrillVerdictsTest,RecipeDrillsTest " + properties + "\n");

@@ -30,7 +30,7 @@ class PuzzleSearchTest {
 
     @ParameterizedTest
     @MethodSource("winnable")
-    @Tag("slow")
+    @Tag("exhaustive")
     void aBundledPuzzleIsWonByTheMovesThatTheSearchFinds(String name) {
         Puzzle puzzle = PuzzleFiles.read(name);
         assertThat(search(puzzle)).isInstanceOfSatisfying(SearchResult.Winnable.class, found -> assertThat(
@@ -39,14 +39,14 @@ class PuzzleSearchTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void noScheduleBeatsFencing() {
         // docs/scenarios.md states these numbers.
         assertThat(search(PuzzleFiles.read("puzzle-7-fencing"))).isEqualTo(new SearchResult.Unwinnable(4_022, 15));
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void theFencedPuzzleCanBeWonOnceFencingIsOff() {
         assertThat(search(Puzzles.changed("puzzle-7-fencing", "fencing: on", "fencing: off")))
                 .isInstanceOf(SearchResult.Winnable.class);
@@ -92,7 +92,7 @@ class PuzzleSearchTest {
     /** The search visits each position once, so it would miss schedules if a position left out something that matters. */
     @ParameterizedTest
     @ValueSource(strings = {"puzzle-3-key-order", "puzzle-5-no-answer", "puzzle-6-slow-network", "puzzle-7-fencing"})
-    @Tag("slow")
+    @Tag("exhaustive")
     void equalPositionsHaveEqualFutures(String name) {
         Puzzle puzzle = Puzzles.changed(name, "faults: .*", "");
         Map<List<Object>, List<Object>> futures = new HashMap<>();

@@ -9,7 +9,7 @@ import io.ticketing.protocol.MatrixRow;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("exhaustive")
 class ManyKeysTest {
     private static final long MILLI = 1_000_000L;
     private static final int KEYS = 1_000_000;

@@ -30,7 +30,7 @@ class GeneratedRunsTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
+    @Tag("exhaustive")
     void incidentsAreFoundAndHealthyRunsGetNoWarning(Sampling sampling) {
         examine(Stories.chosen(), 5, sampling);
     }
@@ -41,7 +41,7 @@ class GeneratedRunsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void everyStoryHasTheSameFindingsLiveFromARecordingAndFromTheHistory() {
         assertAll(Stories.chosen().stream()
                 .flatMap(story -> Seeds.first(1).<Executable>mapToObj(seed -> () -> compareSources(story, seed))));

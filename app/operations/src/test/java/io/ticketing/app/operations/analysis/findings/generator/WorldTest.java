@@ -57,7 +57,7 @@ class WorldTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void aHealthyRunHasNoBusyRepliesOrLateReleases() {
         for (Story story : Stories.chosen()) {
             // Some seeds give a story about nodes an idle cluster.
