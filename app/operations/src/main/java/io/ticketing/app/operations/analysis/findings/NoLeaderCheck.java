@@ -7,6 +7,7 @@ import io.ticketing.app.operations.state.Nodes;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds a cluster in which none of the responding nodes knows a leader. */
 final class NoLeaderCheck implements Check {
@@ -19,7 +20,10 @@ final class NoLeaderCheck implements Check {
     private final NodeAbsences absences;
     private final AnsweringNodes counts;
 
-    /** When the cluster was founded, if all its nodes were seen without data in the present time without a leader. */
+    /**
+     * When the cluster was founded, if most of its nodes were seen without data in the present time without a leader.
+     * The last node may begin to report only after the first commit.
+     */
     private OptionalLong foundedNanos = OptionalLong.empty();
 
     NoLeaderCheck(NodeAbsences absences, AnsweringNodes counts) {
@@ -33,8 +37,7 @@ final class NoLeaderCheck implements Check {
         OptionalLong foundingNanos = foundingSince(nodes);
         if (absences.withoutLeaderSince(now.nanos()).isEmpty()) {
             foundedNanos = OptionalLong.empty();
-        } else if (foundingNanos.isPresent()
-                && nodes.all().stream().allMatch(node -> node.isLive() && node.hasStatistics())) {
+        } else if (foundingNanos.isPresent() && reporting(nodes).count() >= AnsweringNodes.majority(nodes)) {
             foundedNanos = foundingNanos;
         }
         OptionalLong sinceNanos = absences.withoutLeaderSince(now.nanos() - ELECTION_NANOS);
@@ -102,9 +105,12 @@ final class NoLeaderCheck implements Check {
                 || nodes.all().stream()
                         .map(node -> node.facts().figures())
                         .anyMatch(figures -> figures.getCommitIndex() > 0 || figures.getAppliedIndex() > 0);
-        return nodes.all().stream()
-                .filter(node -> !hadLeader && node.isLive() && node.hasStatistics())
-                .mapToLong(node -> node.facts().startNanos())
-                .min();
+        return hadLeader
+                ? OptionalLong.empty()
+                : reporting(nodes).mapToLong(node -> node.facts().startNanos()).min();
+    }
+
+    private static Stream<NodeState> reporting(Nodes nodes) {
+        return nodes.all().stream().filter(node -> node.isLive() && node.hasStatistics());
     }
 }

@@ -93,6 +93,22 @@ class NoLeaderCheckTest {
         assertThat(nodes.findings()).singleElement().asString().startsWith(severity + " no-leader 3 of 3 nodes answer");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, notice", "1, critical"})
+    void aClusterIsNewIfMostNodesWereEmptyBeforeTheOthersReported(int empty, String severity) {
+        ReportingNodes nodes = new ReportingNodes(3, false);
+        nodes.startNanos = nodes.script.now;
+        nodes.figures.forEach(node -> node.setRole(Role.ROLE_FOLLOWER).setLeaderSlot(-1));
+        nodes.figures.subList(empty, 3).clear();
+        nodes.run(10);
+        while (nodes.figures.size() < 3) {
+            nodes.figures.add(nodes.figures.getFirst().clone().setCommitIndex(2));
+        }
+        nodes.run(10);
+
+        assertThat(nodes.findings()).singleElement().asString().startsWith(severity + " no-leader 3 of 3 nodes answer");
+    }
+
     @Test
     void theHistoryOfTheSurvivorIsEnoughToShowALostMajority() {
         ReportingNodes nodes = alone(7, Link.NO_HISTORY);
