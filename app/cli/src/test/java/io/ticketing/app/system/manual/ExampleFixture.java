@@ -52,6 +52,7 @@ public abstract class ExampleFixture {
     void prepareDirectory() throws Exception {
         shell = new Shell(directory);
         shell.program("backup.sh", "test -n \"$TICKETING_FENCING_TOKEN\"");
+        Files.writeString(directory.resolve("names.yaml"), "- {service: billing, prefix: 'payment:'}");
         X509Bundle bundle = new CertificateBuilder()
                 .ecp256()
                 .subject("CN=examples")

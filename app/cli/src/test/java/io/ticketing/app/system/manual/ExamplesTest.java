@@ -178,7 +178,6 @@ class ExamplesTest extends ExampleFixture {
         } else if (example.command().equals("monitor")) {
             set("--server", Integer.toString(port));
             set("--metrics", Integer.toString(port + 1));
-            Files.writeString(directory.resolve("names.yaml"), "- {service: billing, prefix: 'payment:'}");
             replace("--names", "names.yaml");
             Files.writeString(directory.resolve("observer-token"), "secret");
             assertServes("", port);
