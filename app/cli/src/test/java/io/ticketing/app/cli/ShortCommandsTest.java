@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.boot.rehearsal.CommandsRehearsal;
 import io.ticketing.app.cli.testing.Shell;
+import io.ticketing.app.cli.testing.TicketingProcess;
 import io.ticketing.testing.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,8 @@ class ShortCommandsTest {
     @ValueSource(strings = {"--version", "--help", "acquire --help"})
     @Tag("clusters")
     void helpDoesNotInitializeOtherCommandsLoggingOrJson(String arguments, @TempDir Path folder) throws Exception {
-        new Shell(folder).run("JAVA_TOOL_OPTIONS=-Xlog:class+load:file=loaded ticketing " + arguments);
+        ChildJvm program = TicketingProcess.fromClasses().withOptions("-Xlog:class+load:file=loaded");
+        new Shell(folder).run(program.shellCommand() + " " + arguments);
 
         assertThat(Files.readAllLines(folder.resolve("loaded")))
                 .anyMatch(line -> line.contains("TicketingCommand"))

@@ -8,7 +8,6 @@ import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.results.DrillResults;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.TicketingServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,14 +24,15 @@ class DrillCommandTest {
         int port = FreePorts.planOn(WireVersion.V0_4, folder).client(0).port();
 
         String output = new Shell(folder)
-                .run("JAVA_TOOL_OPTIONS='-XX:ActiveProcessorCount=2 -Djdk.virtualThreadScheduler.maxPoolSize=2'"
-                        + " ticketing drill --workers 2 --seconds 3 --port " + port + "; echo exit $?");
+                .run(
+                        "ticketing --version; JAVA_TOOL_OPTIONS='-XX:ActiveProcessorCount=2 -Djdk.virtualThreadScheduler.maxPoolSize=2'"
+                                + " ticketing drill --workers 2 --seconds 3 --port " + port + "; echo exit $?");
 
         assertThat(output).endsWith("exit 0\n");
         DrillResults listed = new DrillResults();
         listed.keepBeside(folder.resolve("home/ticketing/settings.json"));
         assertThat(listed.all()).singleElement().satisfies(kept -> {
-            assertThat(kept.release()).isEqualTo(TicketingServer.version());
+            assertThat(output).startsWith("ticketing " + kept.release() + "\n");
             assertThat(kept.setup()).isEqualTo(new DrillRecord.Setup("ticketing drill", 3, 2, 8, 0));
             assertThat(kept.result().grantsPerTenth()).anyMatch(grants -> grants > 0);
             assertThat(output)

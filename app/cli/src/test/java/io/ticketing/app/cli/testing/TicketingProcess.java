@@ -34,7 +34,8 @@ public final class TicketingProcess {
                 .withClassPath(List.of(built.resolve("*"), built.resolve("lib/*")));
     }
 
-    static ChildJvm fromClasses() {
+    /** Returns the program without a start-up cache, which would load all its classes at once. */
+    public static ChildJvm fromClasses() {
         return ChildJvm.of(Main.class).withOptions("@" + ROOT.resolve(".mvn/ticketing.jvm"));
     }
 

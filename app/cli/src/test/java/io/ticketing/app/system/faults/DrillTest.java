@@ -35,7 +35,7 @@ final class DrillTest {
     private Path directory;
 
     @ParameterizedTest
-    @EnumSource(names = {"SIGKILL", "PAUSE", "CUT_SENDING"})
+    @EnumSource(names = {"SIGKILL", "CUT_SENDING"})
     @Tag("clusters")
     void theClusterStaysCorrectAfterALeaderFault(Fault fault) throws Exception {
         drill(fault);
@@ -43,7 +43,7 @@ final class DrillTest {
 
     @Tag("failures")
     @ParameterizedTest
-    @EnumSource(names = {"SIGTERM", "CUT", "CUT_HEARING"})
+    @EnumSource(names = {"SIGTERM", "PAUSE", "CUT", "CUT_HEARING"})
     void theClusterStaysCorrectAfterRarerLeaderFaults(Fault fault) throws Exception {
         drill(fault);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.cli.testing.Shell;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class TestScriptTest {
     }
 
     @Test
+    @Tag("slow")
     void theQuickTestsCheckTheChangedPackagesAndAllTestsCheckEveryPackage() throws Exception {
         installDisplayTools();
         shell.program(
@@ -84,8 +86,10 @@ class TestScriptTest {
                 .doesNotContain("checked", "unchanged");
     }
 
-    @Test
-    void allTestsFailIfTheChecksBesideThemFail() throws Exception {
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"--all", "--core"})
+    void aRunFailsIfTheChecksBesideItFail(String option) throws Exception {
         installDisplayTools();
         shell.program(
                 "mvnw",
@@ -96,13 +100,14 @@ class TestScriptTest {
                 exit 1
                 """);
 
-        assertThat(test("--all"))
+        assertThat(test(option))
                 .containsOnlyOnce("FAILED SeedsTest#all")
                 .contains("target/checks.log")
                 .endsWith("\n1\n");
     }
 
     @Test
+    @Tag("slow")
     void allTestsIncludeTheExamplesAndRunEachTestOnce() throws Exception {
         installDisplayTools();
 
@@ -110,8 +115,9 @@ class TestScriptTest {
         assertThat(shell.run("cat target/test.log"))
                 .containsSubsequence(
                         "-DforkCount=1 -Dtest.left.out=failures,manual -Dgroups=clusters,clients",
-                        "-DforkCount=2 -Dtest.left.out=clusters,clients,failures,manual -Dgroups=pictures,slow",
+                        "-DforkCount=2 -Dtest.left.out=clusters,clients,failures,manual -Dgroups=slow",
                         "-Dgroups=examples",
+                        "-Dtest.left.out=clusters,clients,slow,failures,manual -Dgroups=pictures",
                         "-Dgroups=fuzz");
     }
 

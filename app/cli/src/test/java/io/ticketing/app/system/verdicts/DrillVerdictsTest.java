@@ -21,12 +21,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Plays the built-in plan against applications whose mistakes are known. A drill takes over a minute, so only two
- * variants run by default. {@code ./test --drills} runs all of them.
+ * Plays the built-in plan against applications whose mistakes are known. A drill takes over a minute, so only one
+ * variant runs by default. {@code ./test --drills} runs all of them.
  */
 @Tag("clients")
 class DrillVerdictsTest {
-    private static final String DEFAULT_VARIANTS = "python-correct$|python-time-out-as-grant";
+    private static final String DEFAULT_VARIANTS = "python-correct$";
 
     private static final List<Variant> VARIANTS = List.of(
             new Variant(PYTHON, "correct", passes()),
