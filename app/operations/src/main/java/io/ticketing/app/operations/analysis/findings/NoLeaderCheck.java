@@ -7,7 +7,7 @@ import io.ticketing.app.operations.state.Nodes;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 
 /** Finds a cluster in which none of the responding nodes knows a leader. */
 final class NoLeaderCheck implements Check {
@@ -37,8 +37,12 @@ final class NoLeaderCheck implements Check {
         OptionalLong foundingNanos = foundingSince(nodes);
         if (absences.withoutLeaderSince(now.nanos()).isEmpty()) {
             foundedNanos = OptionalLong.empty();
-        } else if (foundingNanos.isPresent() && reporting(nodes).count() >= AnsweringNodes.majority(nodes)) {
+        } else if (foundingNanos.isPresent() && starts(nodes).count() >= AnsweringNodes.majority(nodes)) {
             foundedNanos = foundingNanos;
+        } else if (foundedNanos.isPresent()) {
+            // A node that has run for long shows that the cluster is old, and that the empty ones have lost their data.
+            foundedNanos =
+                    LongStream.concat(foundedNanos.stream(), starts(nodes)).min();
         }
         OptionalLong sinceNanos = absences.withoutLeaderSince(now.nanos() - ELECTION_NANOS);
         if (sinceNanos.isEmpty()
@@ -105,12 +109,13 @@ final class NoLeaderCheck implements Check {
                 || nodes.all().stream()
                         .map(node -> node.facts().figures())
                         .anyMatch(figures -> figures.getCommitIndex() > 0 || figures.getAppliedIndex() > 0);
-        return hadLeader
-                ? OptionalLong.empty()
-                : reporting(nodes).mapToLong(node -> node.facts().startNanos()).min();
+        return hadLeader ? OptionalLong.empty() : starts(nodes).min();
     }
 
-    private static Stream<NodeState> reporting(Nodes nodes) {
-        return nodes.all().stream().filter(node -> node.isLive() && node.hasStatistics());
+    /** Returns when each of the nodes that report was started. */
+    private static LongStream starts(Nodes nodes) {
+        return nodes.all().stream()
+                .filter(node -> node.isLive() && node.hasStatistics())
+                .mapToLong(node -> node.facts().startNanos());
     }
 }

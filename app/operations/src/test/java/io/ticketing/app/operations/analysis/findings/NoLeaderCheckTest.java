@@ -94,13 +94,14 @@ class NoLeaderCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, notice", "1, critical"})
-    void aClusterIsNewIfMostNodesWereEmptyBeforeTheOthersReported(int empty, String severity) {
+    @CsvSource({"2, 0, notice", "1, 0, critical", "2, 600, critical"})
+    void aClusterIsNewIfMostNodesWereEmptyBeforeTheOthersReported(int empty, int olderSeconds, String severity) {
         ReportingNodes nodes = new ReportingNodes(3, false);
         nodes.startNanos = nodes.script.now;
         nodes.figures.forEach(node -> node.setRole(Role.ROLE_FOLLOWER).setLeaderSlot(-1));
         nodes.figures.subList(empty, 3).clear();
         nodes.run(10);
+        nodes.startNanos -= olderSeconds * SECOND;
         while (nodes.figures.size() < 3) {
             nodes.figures.add(nodes.figures.getFirst().clone().setCommitIndex(2));
         }
