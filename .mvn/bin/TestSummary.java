@@ -11,6 +11,7 @@ import org.xml.sax.SAXException;
  * folders whose paths end with that.
  */
 class TestSummary {
+    static final int MAX_DEPTH = 6;
     static final int MAX_FAILURES = 20;
     static final int MAX_LINES = 60;
     static final Pattern FOREIGN_FRAME = Pattern.compile("\\s+at (?!io\\.ticketing).*");
@@ -22,18 +23,25 @@ class TestSummary {
 
     void main(String[] arguments) throws Exception {
         FileTime began = Files.getLastModifiedTime(Path.of(arguments[0]));
-        try (Stream<Path> reports = Files.find(Path.of("."), 6, (path, attributes) ->
-                path.getFileName().toString().matches("TEST-.*\\.xml") && attributes.lastModifiedTime().compareTo(began) >= 0)) {
-            for (Path report : reports.sorted().toList()) {
-                if (arguments.length == 1 || report.getParent().endsWith(arguments[1])) {
-                    read(report);
-                }
+        for (File report : reportsIn(new File("."), MAX_DEPTH).sorted().toList()) {
+            boolean isChosen = arguments.length == 1 || report.toPath().getParent().endsWith(arguments[1]);
+            if (isChosen && report.lastModified() >= began.toMillis()) {
+                read(report.toPath());
             }
         }
         skipReasons.forEach(IO::println);
         Duration took = Duration.between(began.toInstant(), Instant.now());
         IO.println("%d passed, %d failed and %d were skipped in %d min %d s."
                 .formatted(passed, failed, skipped, took.toMinutes(), took.toSecondsPart()));
+    }
+
+    /** Unlike Files.find, this does not fail if another build deletes a file meanwhile. */
+    static Stream<File> reportsIn(File file, int depth) {
+        if (file.getName().matches("TEST-.*\\.xml")) {
+            return Stream.of(file);
+        }
+        File[] entries = depth > 0 ? file.listFiles() : null;
+        return entries == null ? Stream.empty() : Stream.of(entries).flatMap(entry -> reportsIn(entry, depth - 1));
     }
 
     void read(Path report) throws Exception {

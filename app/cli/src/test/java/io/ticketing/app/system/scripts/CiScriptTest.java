@@ -30,7 +30,7 @@ class CiScriptTest {
     @Test
     void aFastMachineRunsEveryStep() throws Exception {
         assertThat(shell.run("MINUTES=10 .ci/run; echo $?"))
-                .containsSubsequence("--core", "deb", "smoke-test", "--monitoring", "--pictures", "--windows", "--fuzz")
+                .containsSubsequence("--core", "deb", "smoke-test", "--fuzz", "--monitoring", "--pictures", "--windows")
                 .doesNotContain("NOT CHECKED")
                 .endsWith("\n0\n");
     }
@@ -40,7 +40,7 @@ class CiScriptTest {
         assertThat(shell.run("MINUTES=16 .ci/run").lines())
                 .filteredOn(line -> line.contains("NOT CHECKED"))
                 .map(line -> line.replaceAll(".* (--\\w+),.*", "$1"))
-                .containsExactly("--windows", "--fuzz");
+                .containsExactly("--pictures", "--windows");
     }
 
     @ParameterizedTest
