@@ -197,7 +197,7 @@ class BriefTest {
         assertLead(
                 () -> new FindingFormatter(NameTable.EMPTY, new ClockMapping(0, 0))
                         .brief(nodes.diagnosis().active().getFirst()),
-                "From .*, 10 connections were refused for a wrong client token; they came from 10.0.9.1.",
-                "Von .* wurden 10 Verbindungen wegen eines falschen Client-Tokens abgewiesen; sie kamen von 10.0.9.1.");
+                "From .*, 10 connections were refused for a wrong or missing client token; they came from 10.0.9.1.",
+                "Von .* wurden 10 Verbindungen wegen eines falschen oder fehlenden Client-Tokens abgewiesen; sie kamen von 10.0.9.1.");
     }
 }
