@@ -40,6 +40,13 @@ class TestScriptTest {
         }
     }
 
+    /** The real Java compiles the summary's source at each call, which takes seconds. */
+    private void skipSummaries() throws Exception {
+        shell.run("mkdir -p jdk/bin");
+        shell.program("jdk/bin/java", "echo summary");
+        shell.program(".mvn/bin/find-jdk", "echo jdk");
+    }
+
     @Test
     void theQuickTestsNeedNoDisplayAndPrintOnlyASummary() throws Exception {
         report("<testcase classname='a.GoodTest' name='works'><system-out>noise</system-out></testcase>", 0);
@@ -71,8 +78,8 @@ class TestScriptTest {
     }
 
     @Test
-    @Tag("slow")
     void theQuickTestsCheckTheChangedPackagesAndAllTestsCheckEveryPackage() throws Exception {
+        skipSummaries();
         installDisplayTools();
         shell.program(
                 "git",
@@ -107,8 +114,8 @@ class TestScriptTest {
     }
 
     @Test
-    @Tag("slow")
     void allTestsIncludeTheExamplesAndRunEachTestOnce() throws Exception {
+        skipSummaries();
         installDisplayTools();
 
         assertThat(test("--all")).endsWith("\n0\n");
@@ -125,6 +132,7 @@ class TestScriptTest {
     @CsvSource({"main, false, '', true", "main, true, '', false", "topic, false, '', false", "main, true, true, true"})
     void everyPackageIsCheckedInCiAndOnAMainWithoutUpstream(
             String branch, boolean hasUpstream, String ci, boolean checksAll) throws Exception {
+        skipSummaries();
         shell.program(
                 "git",
                 "case $* in *upstream*) %s ;; symbolic-ref*) echo refs/heads/%s ;; esac"
@@ -160,6 +168,7 @@ class TestScriptTest {
         "--drills 10 correct -Da=b, -Dticketing.drills.times=10 -Dticketing.drills.variants=correct -Da=b"
     })
     void theDrillsOptionPassesOnTheTimesAndTheVariants(String arguments, String properties) throws Exception {
+        skipSummaries();
         installDisplayTools();
 
         assertThat(test(arguments)).endsWith("\n0\n");

@@ -10,6 +10,7 @@ import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.server.relay.RelayedConnection;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -172,6 +173,7 @@ class MistakeSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void aFullRecordWithManyUnreleasedLocksIsReportedQuickly() throws Exception {
         RelayedConnection connection = drill.traffic.connect(1);
         for (int token = 1; token <= 49_000; token++) {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -240,6 +241,7 @@ class PatternCoverageTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void manyPatternsTakeALimitedTimeAndTheVerdictSaysWhichWereLeftOut() throws Exception {
         List<String> words =
                 List.of("ant", "bee", "cat", "dog", "eel", "fox", "gnu", "hen", "jay", "owl", "pig", "yak");

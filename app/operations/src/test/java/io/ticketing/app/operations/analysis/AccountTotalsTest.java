@@ -21,6 +21,7 @@ import io.ticketing.app.operations.testing.ScriptedLocks;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the totals stay right when two troubles overlap, when events are missed, and at the account's limits. */
@@ -82,6 +83,7 @@ class AccountTotalsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void healthyBatchesThatWaitFarMoreDoNotHideOneTenant() {
         for (int batch = 0; batch < 45; batch++) {
             String key = "batch:" + batch;
@@ -98,6 +100,7 @@ class AccountTotalsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void moreStandbyQueuesThanAccountsDoNotHideAHotKey() {
         scene.declare("shard:*", KeyUse.LEADER);
         List<Actor> nodes = scene.clients(40);

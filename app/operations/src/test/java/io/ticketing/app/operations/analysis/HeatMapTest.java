@@ -11,6 +11,7 @@ import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HeatMapTest {
@@ -32,6 +33,7 @@ class HeatMapTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void manyKeysAreGroupedByPatternExceptTheHotKeyWithoutLosingWaitTime() {
         locks.hold(1, "order:hot").queue(2, "order:hot").after(500).timeOut("order:hot");
         for (int i = 0; i < 100_000; i++) {

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class SlowdownCheckTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aLongIncidentNeverBecomesTheUsual() {
         work(60, 0.1);
         work(15 * 60, 2);

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -93,6 +94,7 @@ class NamingSchemesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "prod:"})
+    @Tag("exhaustive")
     void allSchemesTogetherLeaveRoomForOthers(String namespace) {
         List<Key> keys = new ArrayList<>();
         corpus().forEach(line -> keys.addAll(keys(namespace + line.getFirst(), 600)));
