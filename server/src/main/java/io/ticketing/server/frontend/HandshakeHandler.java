@@ -84,7 +84,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
 
     private void refuseAnswer(ChannelHandlerContext context, Object answer) {
         if (handshake.isDigest(answer)) {
-            refuse(context, ConnectionRefusal.CONNECTION_REFUSAL_TOKEN, "the client token is wrong");
+            refuse(context, ConnectionRefusal.CONNECTION_REFUSAL_TOKEN, "the client token is wrong or missing");
         } else {
             refuse(context, ConnectionRefusal.CONNECTION_REFUSAL_MALFORMED, "the answer is not a handshake");
         }
