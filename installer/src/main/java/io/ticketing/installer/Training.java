@@ -124,8 +124,6 @@ final class Training {
         command.add(runtime.resolve("bin").resolve("java").toString());
         options().forEach(option -> command.add(option.replace("$APPDIR", app.toString())));
         command.addAll(List.of(moreOptions));
-        // docs/adr/0011-packages.md says why the cache has no method profiles.
-        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining"));
         command.add("-XX:AOTCacheOutput=" + app.resolve(cache));
         command.add("-Duser.home=" + Files.createTempDirectory("ticketing"));
         command.add(main.getName());

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /**
  * The training run for the JVM's AOT cache of the whole program. In one process, it runs the commands, a cluster and the
- * demo. The JVM caches the loaded classes, which speeds up every later start.
+ * demo. The JVM caches the loaded classes and the method profiles, which speeds up every later start.
  */
 public final class Rehearsal {
     private static final String SECONDS = "10";

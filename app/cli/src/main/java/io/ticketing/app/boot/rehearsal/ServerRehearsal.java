@@ -18,7 +18,7 @@ import java.time.Duration;
 
 /**
  * The training run for the JVM's AOT cache of servers. It starts a cluster in this process, restarts a node, and transfers
- * leadership under load on each wire. The cached classes speed up a node's start, and also its first
+ * leadership under load on each wire. The cached classes and method profiles speed up a node's start, and also its first
  * takeover as leader, during which clients wait.
  */
 public final class ServerRehearsal {

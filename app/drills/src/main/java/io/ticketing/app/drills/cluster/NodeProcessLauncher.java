@@ -33,6 +33,7 @@ final class NodeProcessLauncher {
             "-Xrunjdwp",
             "-Dcom.sun.management.jmxremote",
             "-Djpackage.",
+            "-XX:-AOTReplayTraining",
             "-XX:CompilationMode=",
             "-XX:InitialRAMPercentage=",
             "-XX:MaxNewSize=",
