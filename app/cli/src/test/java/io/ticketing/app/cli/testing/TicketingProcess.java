@@ -31,6 +31,8 @@ public final class TicketingProcess {
         Path built = ROOT.resolve("app/target");
         return fromClasses()
                 .withOptions("-XX:AOTCache=" + built.resolve("ticketing.aot"), "-Xlog:aot*=off,cds*=off")
+                // The cache's method profiles are for the optimizing compiler, which ChildJvm turns off.
+                .withOptions("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining")
                 .withClassPath(List.of(built.resolve("*"), built.resolve("lib/*")));
     }
 
