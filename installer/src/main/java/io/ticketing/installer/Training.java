@@ -45,15 +45,20 @@ final class Training {
                 directoryContaining(directory, "release"), directoryContaining(directory, "ticketing.cfg"));
         Path checkout = Path.of(arguments[1]);
         Path consoleOptions = checkout.resolve(".mvn/console.jvm");
+        List<String> cacheOptions = JvmOptions.ifAcceptedBy(training.java(), checkout.resolve(".mvn/cache.jvm"));
         training.rehearse(Rehearsal.class, CACHE);
         if (Platform.current().system() == Platform.OperatingSystem.LINUX) {
             Files.copy(consoleOptions, training.app.resolve("console.jvm"));
             Path options =
                     Files.copy(checkout.resolve(".mvn/short-commands.jvm"), training.app.resolve("short-commands.jvm"));
             training.rehearse(CommandsRehearsal.class, "short-commands.aot", "@" + options);
-            LinuxLauncher.install(checkout, directory.resolve("ticketing"), training.options());
+            LinuxLauncher.install(
+                    checkout,
+                    directory.resolve("ticketing"),
+                    Stream.concat(cacheOptions.stream(), training.options().stream())
+                            .toList());
         } else {
-            training.configureLaunchers(consoleOptions);
+            training.configureLaunchers(cacheOptions, JvmOptions.in(consoleOptions));
         }
     }
 
@@ -84,13 +89,12 @@ final class Training {
         QuietProcess.create(app.resolve(cache), rehearsal);
     }
 
-    private void configureLaunchers(Path consoleOptions) throws IOException {
+    private void configureLaunchers(List<String> cacheOptions, List<String> consoleOptions) throws IOException {
         for (Path launcher : configurations()) {
             List<String> options = new ArrayList<>(List.of("-XX:AOTCache=$APPDIR/" + CACHE, QUIET));
+            options.addAll(cacheOptions);
             if (launcher.endsWith(CONSOLE_LAUNCHER)) {
-                options.addAll(Files.readAllLines(consoleOptions).stream()
-                        .filter(line -> line.startsWith("-"))
-                        .toList());
+                options.addAll(consoleOptions);
             }
             addOptions(launcher, options);
         }
@@ -119,9 +123,13 @@ final class Training {
         }
     }
 
+    private Path java() {
+        return runtime.resolve("bin").resolve("java");
+    }
+
     private List<String> command(Class<?> main, String cache, String... moreOptions) throws IOException {
         List<String> command = new ArrayList<>();
-        command.add(runtime.resolve("bin").resolve("java").toString());
+        command.add(java().toString());
         options().forEach(option -> command.add(option.replace("$APPDIR", app.toString())));
         command.addAll(List.of(moreOptions));
         command.add("-XX:AOTCacheOutput=" + app.resolve(cache));

@@ -23,7 +23,8 @@ class LaunchersTest {
     LaunchersTest(@TempDir Path temporary) throws Exception {
         directory = temporary.toRealPath();
         shell = new Shell(directory);
-        shell.run("mkdir -p .mvn bin usr/bin; cp '%1$s/ticketing' .; cp -R '%1$s/.mvn/bin' .mvn".formatted(ROOT));
+        shell.run("mkdir -p .mvn bin usr/bin; cp '%1$s/ticketing' .; cp -R '%1$s/.mvn/bin' '%1$s/.mvn/cache.jvm' .mvn"
+                .formatted(ROOT));
         Path finder = directory.resolve(".mvn/bin/find-jdk");
         Files.writeString(
                 finder, Files.readString(finder).replaceAll(" (/(usr|opt|Library|home|c)/)", " '" + directory + "'$1"));
@@ -94,6 +95,7 @@ class LaunchersTest {
                 case "$*" in
                   *AOTMode=record*) echo run >>runs; %s ;;
                   *AOTMode=create*) touch "${last#*=}" ;;
+                  *" -version") [ ! -f refuses-options ] ;;
                   *) echo "$@" ;;
                 esac
                 """
@@ -120,6 +122,27 @@ class LaunchersTest {
 
         assertThat(directory.resolve("runs")).hasContent("run");
         assertThat(shell.run("./ticketing serve")).contains("-XX:AOTCache=" + directory + "/app/target/server.aot");
+    }
+
+    @Test
+    void aCacheComesWithTheOptionsThatKeepItFromDelayingTheCompilers() throws Exception {
+        jdkThatTrains("true");
+
+        shell.run(".mvn/bin/rehearse server");
+
+        Path options = directory.resolve("app/target/server.aot.jvm");
+        assertThat(shell.run("./ticketing serve")).contains("@" + options);
+        assertThat(options).content().contains("-XX:Tier0ProfileDelayFactor=1", "-XX:Tier2ProfileDelayFactor=1");
+    }
+
+    @Test
+    void aJavaThatDoesNotKnowThoseOptionsGetsItsCacheWithoutThem() throws Exception {
+        jdkThatTrains("true");
+
+        shell.run("touch refuses-options; .mvn/bin/rehearse server");
+
+        assertThat(shell.run("./ticketing serve")).contains("-XX:AOTCache=");
+        assertThat(directory.resolve("app/target/server.aot.jvm")).isEmptyFile();
     }
 
     @Test
