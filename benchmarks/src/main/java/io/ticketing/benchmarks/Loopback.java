@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Finds ports for other programs' servers, which cannot report a port that they chose themselves. */
@@ -25,6 +26,15 @@ public final class Loopback {
             }
         }
         return true;
+    }
+
+    /** Throws if another server listens on one of the addresses, because a benchmark would then measure that one. */
+    public static void checkFree(List<HostPort> addresses) throws IOException {
+        for (HostPort address : addresses) {
+            if (accepts(address)) {
+                throw new IOException(address + " is in use. Is another benchmark running?");
+            }
+        }
     }
 
     public static boolean accepts(HostPort address) {

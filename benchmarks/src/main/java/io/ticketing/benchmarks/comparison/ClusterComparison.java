@@ -11,7 +11,7 @@ import java.util.List;
  */
 final class ClusterComparison {
     static final Duration FIRST_ROUND_LENGTH = Duration.ofSeconds(2);
-    private static final Duration LATER_ROUND_LENGTH = Duration.ofSeconds(1);
+    static final Duration LATER_ROUND_LENGTH = Duration.ofSeconds(1);
 
     private ClusterComparison() {}
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Prints the results of a comparison. It gives no ratio for services whose speed was not {@linkplain Steadiness steady}. */
 final class ComparisonReport {
@@ -29,14 +30,29 @@ final class ComparisonReport {
 
     /** Compares a service under each load with the peer that is fastest under that load. */
     void printRatios(String service, List<String> peers) {
-        lines.accept("");
-        lines.accept(service + ": median and range of the rounds' ratios");
+        printHeading(service);
         for (LoadResults load : loads) {
             Contender peer = load.fastestOf(peers);
-            lines.accept("  " + load.shape().title + ", to " + peer);
-            for (ThreadKind threads : ThreadKind.values()) {
-                lines.accept("    with " + threads + ": " + ratio(load, new Contender(service, threads), peer));
-            }
+            printLoad(load, service, peer.toString(), _ -> peer);
+        }
+    }
+
+    /** Compares two builds with the same kind of threads on both sides, so that only the servers differ. */
+    void printRatiosOfBuilds(String build, String other) {
+        printHeading(build);
+        loads.forEach(load -> printLoad(load, build, other, threads -> new Contender(other, threads)));
+    }
+
+    private void printHeading(String service) {
+        lines.accept("");
+        lines.accept(service + ": median and range of the rounds' ratios");
+    }
+
+    private void printLoad(LoadResults load, String service, String peerName, Function<ThreadKind, Contender> peer) {
+        lines.accept("  " + load.shape().title + ", to " + peerName);
+        for (ThreadKind threads : ThreadKind.values()) {
+            lines.accept(
+                    "    with " + threads + ": " + ratio(load, new Contender(service, threads), peer.apply(threads)));
         }
     }
 

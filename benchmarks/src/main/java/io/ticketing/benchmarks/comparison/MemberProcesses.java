@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The node processes of the lock service that Ticketing is compared with. This class is not thread-safe. */
+/** The node processes of one service in a comparison. This class is not thread-safe. */
 final class MemberProcesses implements AutoCloseable {
     private static final long STOP_SECONDS = 10;
 
@@ -25,7 +25,7 @@ final class MemberProcesses implements AutoCloseable {
         return started;
     }
 
-    /** Starts a server that is not a Java program, and returns when it listens on the address. */
+    /** Starts a server by its own command, and returns when it listens on the address. */
     void startListening(ProcessBuilder program, HostPort address, Path log) throws IOException, InterruptedException {
         Process started = program.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

@@ -3,7 +3,9 @@ package io.ticketing.benchmarks.comparison;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.NodeEvents;
+import io.ticketing.benchmarks.Loopback;
 import io.ticketing.benchmarks.ServerProcesses;
+import io.ticketing.benchmarks.TicketingPlan;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
@@ -18,6 +20,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +31,7 @@ final class TicketingLocks implements ComparedLocks {
     static final String WIRE = "0.4";
     static final int WAIT_SECONDS = 30;
     static final int LEASE_SECONDS = 30;
+    private static final int NODES = 3;
     private static final int FIRST_PORT = 23_225;
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(90);
 
@@ -70,12 +74,37 @@ final class TicketingLocks implements ComparedLocks {
 
     /** Starts three nodes, and returns when all have joined the cluster. */
     static TicketingLocks cluster(Path directory) throws IOException, InterruptedException {
-        IdentityFingerprint fingerprint = IdentityFingerprint.parse("5".repeat(64));
-        ClusterPlan plan = new ClusterPlan(3, List.of(WireVersion.V0_4), FIRST_PORT, directory, fingerprint);
+        ClusterPlan plan = planOf(FIRST_PORT, directory);
         LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
         cluster.start();
         cluster.awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
         return new TicketingLocks("Ticketing, 3 nodes, synced to disk", plan.clientOptions(), cluster::close);
+    }
+
+    /**
+     * Starts three nodes through a launcher, and returns when all have joined the cluster.
+     *
+     * @param index how many such clusters run already
+     */
+    static TicketingLocks launched(String name, String launcher, int index, Path directory)
+            throws IOException, InterruptedException {
+        ClusterPlan plan =
+                planOf(FIRST_PORT + NODES * index, Files.createDirectory(directory.resolve("build-" + (index + 1))));
+        Loopback.checkFree(plan.addresses().toList());
+        MemberProcesses members = new MemberProcesses();
+        for (int slot = 0; slot < NODES; slot++) {
+            ProcessBuilder node = new TicketingPlan(launcher, plan).node(slot);
+            // A clone without a start-up cache would otherwise make one during the rounds.
+            node.environment().put("TICKETING_REHEARSE", "off");
+            members.startListening(node, plan.raft(slot), plan.logFile(slot));
+        }
+        new LocalCluster(plan, new NodeEvents() {}).awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
+        return new TicketingLocks(name, plan.clientOptions(), members::close);
+    }
+
+    private static ClusterPlan planOf(int firstPort, Path directory) {
+        IdentityFingerprint fingerprint = IdentityFingerprint.parse("5".repeat(64));
+        return new ClusterPlan(NODES, List.of(WireVersion.V0_4), firstPort, directory, fingerprint);
     }
 
     /** Connects to nodes that another process runs. */

@@ -1,7 +1,6 @@
 package io.ticketing.benchmarks.recovery;
 
 import io.ticketing.benchmarks.Loopback;
-import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,11 +33,7 @@ final class Cluster {
     static Cluster found(Workspace workspace, Service service, IntFunction<Path> logs)
             throws IOException, InterruptedException {
         for (int slot = 0; slot < Service.SIZE; slot++) {
-            for (HostPort address : List.of(service.raftAddress(slot), service.statusAddress(slot))) {
-                if (Loopback.accepts(address)) {
-                    throw new IOException(address + " is in use. Is another benchmark running?");
-                }
-            }
+            Loopback.checkFree(List.of(service.raftAddress(slot), service.statusAddress(slot)));
         }
         Cluster cluster = new Cluster(workspace, service, logs);
         for (int slot = 0; slot < Service.SIZE; slot++) {

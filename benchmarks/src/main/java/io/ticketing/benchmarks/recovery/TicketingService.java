@@ -2,6 +2,7 @@ package io.ticketing.benchmarks.recovery;
 
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeaderWatch;
+import io.ticketing.benchmarks.TicketingPlan;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
@@ -12,9 +13,8 @@ import io.ticketing.server.config.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
-/** Ticketing, started through a launcher. The launcher may be that of an older version, so no new flags are used. */
+/** Ticketing, started through a launcher. */
 final class TicketingService implements Service {
     private static final int FIRST_PORT = 24_225;
 
@@ -31,16 +31,10 @@ final class TicketingService implements Service {
 
     @Override
     public ProcessBuilder node(int slot) {
-        String self = plan.client(slot).toString();
-        String data = plan.directory().resolve("node-" + slot).toString();
-        ProcessBuilder node = new ProcessBuilder(
-                launcher, "serve", "--self", self, "--peers", plan.peers().getFirst(), "--data-dir", data);
-        Map<String, String> environment = node.environment();
-        ServerSettings.all().forEach(setting -> environment.remove(setting.variable()));
-        environment.put(IdentityFingerprint.VARIABLE, plan.fingerprint().toString());
+        ProcessBuilder node = new TicketingPlan(launcher, plan).node(slot);
         if (purpose == Purpose.KILLS) {
-            node.command().addAll(List.of("--listen", "0.3=" + self + ",retry=reclaim"));
-            environment.put(ServerSettings.ELECTION_TIMEOUT.variable(), String.valueOf(ELECTION_TIMEOUT_MILLIS));
+            node.command().addAll(List.of("--listen", "0.3=" + plan.client(slot) + ",retry=reclaim"));
+            node.environment().put(ServerSettings.ELECTION_TIMEOUT.variable(), String.valueOf(ELECTION_TIMEOUT_MILLIS));
         }
         return node;
     }

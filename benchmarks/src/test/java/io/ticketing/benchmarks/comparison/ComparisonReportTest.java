@@ -54,6 +54,26 @@ class ComparisonReportTest {
     }
 
     @Test
+    void buildsAreComparedWithTheSameKindOfThreads() {
+        run(manyKeys, "new", 300, 300);
+        run(manyKeys, "old", 200, 200);
+        run(hotKey, "new", 20, 20);
+        run(hotKey, new Contender("old", ThreadKind.VIRTUAL), 20, 20);
+        run(hotKey, new Contender("old", ThreadKind.PLATFORM), 40, 40);
+
+        report.printRatiosOfBuilds("new", "old");
+
+        assertThat(lines)
+                .endsWith(
+                        "  64 tasks on 32 keys, to old",
+                        "    with virtual threads: throughput 1.50 (1.50 to 1.50), p99 0.67 (0.67 to 0.67)",
+                        "    with platform threads: throughput 1.50 (1.50 to 1.50), p99 0.67 (0.67 to 0.67)",
+                        "  64 tasks on one key, to old",
+                        "    with virtual threads: throughput 1.00 (1.00 to 1.00), p99 1.00 (1.00 to 1.00)",
+                        "    with platform threads: throughput 0.25 (0.25 to 0.25), p99 4.00 (4.00 to 4.00)");
+    }
+
+    @Test
     void anOutlierInTheRoundOfMedianThroughputIsNotReported() {
         List<Round> rounds =
                 List.of(new Round(100, 1, 3, 30, 60), new Round(200, 9, 90, 99, 99), new Round(300, 2, 4, 20, 50));
