@@ -36,6 +36,11 @@ final class MemberProcesses implements AutoCloseable {
         }
     }
 
+    /** Returns the process that was started last. */
+    Process latest() {
+        return processes.getLast();
+    }
+
     /** Reads the member's output until it prints "ready". */
     static void awaitReady(Process member) throws IOException {
         BufferedReader lines = member.inputReader();

@@ -3,9 +3,9 @@ package io.ticketing.benchmarks.comparison;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.NodeEvents;
+import io.ticketing.benchmarks.LaunchedNodes;
 import io.ticketing.benchmarks.Loopback;
 import io.ticketing.benchmarks.ServerProcesses;
-import io.ticketing.benchmarks.TicketingPlan;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
@@ -93,12 +93,20 @@ final class TicketingLocks implements ComparedLocks {
         Loopback.checkFree(plan.addresses().toList());
         MemberProcesses members = new MemberProcesses();
         for (int slot = 0; slot < NODES; slot++) {
-            ProcessBuilder node = new TicketingPlan(launcher, plan).node(slot);
+            ProcessBuilder node = LaunchedNodes.command(launcher, plan, slot);
             // A clone without a start-up cache would otherwise make one during the rounds.
             node.environment().put("TICKETING_REHEARSE", "off");
             members.startListening(node, plan.raft(slot), plan.logFile(slot));
         }
-        new LocalCluster(plan, new NodeEvents() {}).awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
+        LaunchedNodes.cacheOptionOf(members.latest())
+                .ifPresent(option -> System.out.println("The nodes of " + name + " run with " + option + "."));
+        try {
+            new LocalCluster(plan, new NodeEvents() {}).awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
+        } catch (IOException notReady) {
+            throw new IOException(
+                    "The nodes of " + name + " did not form a cluster. Their output is in " + plan.directory() + ".",
+                    notReady);
+        }
         return new TicketingLocks(name, plan.clientOptions(), members::close);
     }
 

@@ -1,16 +1,17 @@
 package io.ticketing.benchmarks.recovery;
 
+import io.ticketing.benchmarks.LaunchedNodes;
 import io.ticketing.benchmarks.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /** One life of a node, from the start of its launcher until it is killed. This class is thread-safe. */
 final class NodeProcess {
@@ -72,11 +73,8 @@ final class NodeProcess {
         return restart;
     }
 
-    /** Returns the JVM option that names a clone's start-up cache. The package's command line is too long to read. */
-    Stream<String> cacheOption() {
-        return process.info().commandLine().stream()
-                .flatMap(line -> Stream.of(line.split(" ")))
-                .filter(option -> option.startsWith("-XX:AOTCache=") || option.startsWith("-XX:SharedArchiveFile="));
+    Optional<String> cacheOption() {
+        return LaunchedNodes.cacheOptionOf(process);
     }
 
     /** Sends SIGKILL. A launcher has replaced itself with the node, so this reaches the node. */

@@ -26,7 +26,7 @@ record SingleKills(int count, long seed) implements Phase {
         try (Workspace workspace = new Workspace()) {
             Service service = entrant.service(Service.Purpose.KILLS, workspace);
             Cluster cluster = entrant.found(workspace, service, "kills");
-            cluster.node(0).cacheOption().forEach(option -> Section.progress("the nodes run with " + option));
+            cluster.node(0).cacheOption().ifPresent(option -> Section.progress("the nodes run with " + option));
             Ledger ledger = new Ledger(System::nanoTime);
             try (HoldingLoad _ = service.startLoad(workspace, ledger)) {
                 cluster.awaitRecovered(ledger);

@@ -2,7 +2,7 @@ package io.ticketing.benchmarks.recovery;
 
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeaderWatch;
-import io.ticketing.benchmarks.TicketingPlan;
+import io.ticketing.benchmarks.LaunchedNodes;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
@@ -31,7 +31,7 @@ final class TicketingService implements Service {
 
     @Override
     public ProcessBuilder node(int slot) {
-        ProcessBuilder node = new TicketingPlan(launcher, plan).node(slot);
+        ProcessBuilder node = LaunchedNodes.command(launcher, plan, slot);
         if (purpose == Purpose.KILLS) {
             node.command().addAll(List.of("--listen", "0.3=" + plan.client(slot) + ",retry=reclaim"));
             node.environment().put(ServerSettings.ELECTION_TIMEOUT.variable(), String.valueOf(ELECTION_TIMEOUT_MILLIS));
