@@ -17,10 +17,15 @@ final class JvmOptions {
 
     /** Returns the file's options, or none if this Java refuses to start with them. */
     static List<String> ifAcceptedBy(Path java, Path file) throws IOException, InterruptedException {
+        List<String> options = in(file);
         Process trial = new ProcessBuilder(java.toString(), "@" + file, "-version")
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        return trial.waitFor() == 0 ? in(file) : List.of();
+        if (trial.waitFor() != 0) {
+            System.err.println("package: this Java refuses the options in " + file + ", so they are left out.");
+            return List.of();
+        }
+        return options;
     }
 }

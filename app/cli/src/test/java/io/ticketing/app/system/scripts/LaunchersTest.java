@@ -125,18 +125,18 @@ class LaunchersTest {
     }
 
     @Test
-    void aCacheComesWithTheOptionsThatKeepItFromDelayingTheCompilers() throws Exception {
+    void aCacheComesWithItsOptions() throws Exception {
         jdkThatTrains("true");
 
         shell.run(".mvn/bin/rehearse server");
 
         Path options = directory.resolve("app/target/server.aot.jvm");
         assertThat(shell.run("./ticketing serve")).contains("@" + options);
-        assertThat(options).content().contains("-XX:Tier0ProfileDelayFactor=1", "-XX:Tier2ProfileDelayFactor=1");
+        assertThat(options).hasSameTextualContentAs(directory.resolve(".mvn/cache.jvm"));
     }
 
     @Test
-    void aJavaThatDoesNotKnowThoseOptionsGetsItsCacheWithoutThem() throws Exception {
+    void aJavaThatDoesNotKnowTheOptionsGetsItsCacheWithoutThem() throws Exception {
         jdkThatTrains("true");
 
         shell.run("touch refuses-options; .mvn/bin/rehearse server");
