@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Assumptions;
 /** A released version, compiled from git against the current libraries, resources and generated observer messages. */
 public enum Release {
     FIRST("3d6951a", "protocol-client server app"),
-    LATEST("a984794", "protocol-client server app/operations app/drills app/learn app/console app/cli");
+    LATEST("cf73f2c", "protocol-client server app/operations app/drills app/learn app/console app/cli");
 
     private final String commit;
     private final String modules;
