@@ -33,20 +33,20 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
 
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
-    <javafx.version>25.0.4</javafx.version>
+    <javafx.version>25.0.5</javafx.version>
     <!-- The tests take only the headless platform from this version. See docs/adr/0032-window-tests-need-no-display.md. -->
     <javafx.headless.version>26.0.2</javafx.headless.version>
     <ikonli.version>12.4.0</ikonli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jackson.version>3.3.1</jackson.version>
-    <commonmark.version>0.27.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <junit.version>6.1.3</junit.version>
 
-    <errorprone.version>2.51.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.53.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.75.0</palantir.version>
     <!-- ./test lists the packages that Error Prone may skip, as in lock|loop, and then builds in a directory of its own. -->
     <unchanged.packages>-</unchanged.packages>
@@ -220,7 +220,7 @@
       <dependency>
         <groupId>org.jline</groupId>
         <artifactId>jline</artifactId>
-        <version>3.30.6</version>
+        <version>3.30.17</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>
@@ -245,7 +245,7 @@
       <dependency>
         <groupId>org.controlsfx</groupId>
         <artifactId>controlsfx</artifactId>
-        <version>11.2.4</version>
+        <version>11.2.6</version>
       </dependency>
       <dependency>
         <groupId>io.github.mkpaz</groupId>
@@ -270,7 +270,7 @@
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
-        <version>4.3.0</version>
+        <version>4.4.1</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -280,7 +280,7 @@
       <dependency>
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
-        <version>4.38.0</version>
+        <version>4.55.0</version>
       </dependency>
       <dependency>
         <groupId>org.testfx</groupId>
@@ -332,12 +332,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <!-- Build the test jars even when tests are skipped. They are empty then, but Maven still resolves them. -->
             <skip>false</skip>
@@ -351,22 +351,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.4.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -391,7 +391,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
           </configuration>
@@ -399,7 +399,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.6.1</version>
           <configuration>
             <!-- Tests compare the console's texts with English ones, whatever the language of the system is. -->
             <argLine>${test.jvm.flags} -Duser.language=en -Duser.country=US -Dticketing.virtual.screen=${ticketing.virtual.screen}</argLine>
@@ -427,12 +427,12 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.2</version>
+          <version>3.10.3</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -666,7 +666,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.2.0</version>
+            <version>3.3.0</version>
             <executions>
               <execution>
                 <goals>

@@ -203,7 +203,7 @@
           <plugin>
             <groupId>org.panteleyev</groupId>
             <artifactId>jpackage-maven-plugin</artifactId>
-            <version>1.7.1</version>
+            <version>1.8.0</version>
             <executions>
               <execution>
                 <id>app-image</id>

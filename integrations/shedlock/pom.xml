@@ -25,7 +25,7 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
-      <version>7.10.0</version>
+      <version>7.12.0</version>
     </dependency>
   </dependencies>
 

@@ -25,7 +25,7 @@
     <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-core</artifactId>
-      <version>7.0.8</version>
+      <version>7.2.1</version>
     </dependency>
   </dependencies>
 
