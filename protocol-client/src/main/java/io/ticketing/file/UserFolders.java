@@ -1,9 +1,14 @@
 package io.ticketing.file;
 
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Locates the directories of the user who runs this process. A result is empty if the user has no home directory and no
@@ -13,14 +18,37 @@ import java.util.Optional;
 public final class UserFolders {
     private static final String PRODUCT = "ticketing";
 
+    private static final String USER_HOME = "user.home";
+
+    /** Keeps the account's home directory after {@link #followHomeVariable} has replaced {@code user.home}. */
+    private static final String ACCOUNT_HOME = "ticketing.account.home";
+
     private final String system;
+    private final String userHome;
     private final String accountHome;
     private final Map<String, String> environment;
 
-    UserFolders(String system, String accountHome, Map<String, String> environment) {
-        this.system = system;
-        this.accountHome = accountHome;
+    UserFolders(Properties properties, Map<String, String> environment) {
+        this.system = properties.getProperty("os.name", "");
+        this.userHome = properties.getProperty(USER_HOME, "");
+        this.accountHome = properties.getProperty(ACCOUNT_HOME, "");
         this.environment = environment;
+    }
+
+    /**
+     * Sets {@code user.home} to {@code $HOME}. Java takes it from the account instead, and libraries such as JavaFX write
+     * there. The property applies to the whole JVM, so only the program calls this method, and the library does not.
+     *
+     * @param isChosen whether the user has set {@code user.home}, which then stays. It is asked only if the two differ
+     */
+    public static void followHomeVariable(
+            Properties properties, Map<String, String> environment, BooleanSupplier isChosen) {
+        UserFolders folders = new UserFolders(properties, environment);
+        Optional<Path> home = folders.home();
+        if (home.isPresent() && !home.equals(absolutePath(folders.userHome)) && !isChosen.getAsBoolean()) {
+            properties.setProperty(ACCOUNT_HOME, folders.userHome);
+            properties.setProperty(USER_HOME, home.get().toString());
+        }
     }
 
     /** Returns the directories according to the environment of this process. */
@@ -30,14 +58,14 @@ public final class UserFolders {
 
     /** Returns the directories on this machine according to the given environment variables. */
     public static UserFolders of(Map<String, String> environment) {
-        return new UserFolders(System.getProperty("os.name"), System.getProperty("user.home", ""), environment);
+        return new UserFolders(System.getProperties(), environment);
     }
 
     /**
      * Returns the absolute path that a shell uses for {@code ~}: {@code $HOME}, or else the account's home directory.
      */
     public Optional<Path> home() {
-        return variable("HOME").or(this::ofAccount);
+        return variable("HOME").or(() -> absolutePath(userHome));
     }
 
     /** Returns the directory to suggest for saving a file: the home directory, or else the working directory. */
@@ -48,17 +76,18 @@ public final class UserFolders {
     /** Returns the directory for the settings of the desktop console, the audit file and the encrypted tokens. */
     public Optional<Path> settings() {
         return bySystem(
-                variable("APPDATA").or(() -> inAccount("AppData/Roaming")),
-                inAccount("Library/Application Support"),
-                variable("XDG_CONFIG_HOME").or(() -> inAccount(".config")));
+                () -> inVariable("APPDATA").or(() -> inHome("AppData/Roaming", "")),
+                () -> inHome("Library/Application Support", ""),
+                () -> inVariable("XDG_CONFIG_HOME").or(() -> inHome(".config", "")));
     }
 
     /** Returns the directory for the log and the stored events of the desktop console. */
     public Optional<Path> state() {
+        // Nodes may keep their data in the same directory, so only the log shows that a console has used it.
         return bySystem(
-                variable("LOCALAPPDATA").or(() -> inAccount("AppData/Local")),
-                inAccount("Library/Logs"),
-                variable("XDG_STATE_HOME").or(() -> inAccount(".local/state")));
+                () -> inVariable("LOCALAPPDATA").or(() -> inHome("AppData/Local", "log")),
+                () -> inHome("Library/Logs", "log"),
+                () -> inVariable("XDG_STATE_HOME").or(() -> inHome(".local/state", "log")));
     }
 
     /**
@@ -71,23 +100,28 @@ public final class UserFolders {
                 .map(folder -> folder.resolve(PRODUCT));
     }
 
-    private Optional<Path> bySystem(Optional<Path> windows, Optional<Path> mac, Optional<Path> other) {
-        Optional<Path> unix = system.startsWith("Mac") ? mac : other;
-        return (system.startsWith("Windows") ? windows : unix).map(folder -> folder.resolve(PRODUCT));
+    private Optional<Path> bySystem(
+            Supplier<Optional<Path>> windows, Supplier<Optional<Path>> mac, Supplier<Optional<Path>> other) {
+        Supplier<Optional<Path>> unix = system.startsWith("Mac") ? mac : other;
+        return (system.startsWith("Windows") ? windows : unix).get();
     }
 
     /**
-     * Resolves a path in the home directory that the operating system has for the user's account. That directory takes
-     * precedence over {@code HOME}, so that a script that sets {@code HOME} still reads the settings that mark servers
-     * as read-only.
+     * Returns the product's directory below {@code user.home}, unless only the one in the account's home is in use.
+     * Versions up to 0.4.0 wrote there whatever {@code HOME} was, and the marks of read-only servers must not vanish.
+     *
+     * @param sign the subdirectory that shows that the directory is in use, or an empty string for the directory itself
      */
-    private Optional<Path> inAccount(String below) {
-        return ofAccount().or(this::home).map(home -> home.resolve(below));
+    private Optional<Path> inHome(String below, String sign) {
+        Path folder = Path.of(below, PRODUCT);
+        Predicate<Path> isInUse = candidate -> Files.isDirectory(candidate.resolve(sign));
+        Optional<Path> usual = absolutePath(userHome).or(this::home).map(home -> home.resolve(folder));
+        Optional<Path> ofAccount = absolutePath(accountHome).map(home -> home.resolve(folder));
+        return usual.filter(isInUse).or(() -> ofAccount.filter(isInUse)).or(() -> usual);
     }
 
-    /** Returns the account's home directory. Java reports "?" if there is none, which is not absolute. */
-    private Optional<Path> ofAccount() {
-        return absolutePath(accountHome);
+    private Optional<Path> inVariable(String name) {
+        return variable(name).map(folder -> folder.resolve(PRODUCT));
     }
 
     private Optional<Path> variable(String name) {
@@ -96,7 +130,7 @@ public final class UserFolders {
 
     /**
      * Ignores a relative path, as the XDG specification demands. With such a path, the settings that mark a server as
-     * read-only would depend on the working directory.
+     * read-only would depend on the working directory. The "?" that Java reports for a missing home is relative too.
      */
     private static Optional<Path> absolutePath(String text) {
         try {

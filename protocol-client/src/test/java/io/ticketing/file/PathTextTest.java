@@ -32,7 +32,7 @@ class PathTextTest {
     @CsvSource({"~/a, no home folder", "~ada/a, ~NAME"})
     void anUnknownHomeDirectoryIsReported(String typed, String cause) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> PathText.read(typed, new UserFolders("Linux", "?", Map.of())))
+                .isThrownBy(() -> PathText.read(typed, UserFoldersTest.folders("Linux", "?", Map.of())))
                 .withMessageContaining(cause);
     }
 

@@ -2,10 +2,13 @@ package io.ticketing.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +26,7 @@ class UserFoldersTest {
         "Windows 11, AppData/Roaming, AppData/Local"
     })
     void eachOperatingSystemHasItsOwnDirectories(String system, String settings, String state) {
-        UserFolders folders = new UserFolders(system, home.toString(), Map.of());
+        UserFolders folders = folders(system, home.toString(), Map.of());
 
         assertThat(folders.settings()).contains(home.resolve(settings, "ticketing"));
         assertThat(folders.state()).contains(home.resolve(state, "ticketing"));
@@ -33,7 +36,7 @@ class UserFoldersTest {
     @ParameterizedTest
     @ValueSource(strings = {"?", "", "relative"})
     void aUserWithoutAHomeHasNoFolders(String named) {
-        UserFolders folders = new UserFolders("Linux", named, Map.of("HOME", named));
+        UserFolders folders = folders("Linux", named, Map.of("HOME", named));
 
         assertThat(List.of(folders.home(), folders.settings(), folders.state(), folders.nodeData()))
                 .containsOnly(Optional.empty());
@@ -43,7 +46,7 @@ class UserFoldersTest {
     @Test
     void directoriesFromVariablesNeedNoHome() {
         UserFolders folders =
-                new UserFolders("Linux", "?", Map.of("XDG_CONFIG_HOME", home + "/c", "XDG_STATE_HOME", home + "/s"));
+                folders("Linux", "?", Map.of("XDG_CONFIG_HOME", home + "/c", "XDG_STATE_HOME", home + "/s"));
 
         assertThat(folders.settings()).contains(home.resolve("c/ticketing"));
         assertThat(folders.state()).contains(home.resolve("s/ticketing"));
@@ -53,8 +56,8 @@ class UserFoldersTest {
     @ParameterizedTest
     @CsvSource({"Linux, relative", "Linux, .", "Linux, ~/config", "Linux, ' '", "Windows 11, relative"})
     void aVariableWithARelativePathIsIgnored(String system, String path) {
-        UserFolders unset = new UserFolders(system, home.toString(), Map.of());
-        UserFolders folders = new UserFolders(
+        UserFolders unset = folders(system, home.toString(), Map.of());
+        UserFolders folders = folders(
                 system,
                 home.toString(),
                 Map.of("XDG_CONFIG_HOME", path, "XDG_STATE_HOME", path, "APPDATA", path, "LOCALAPPDATA", path));
@@ -64,11 +67,65 @@ class UserFoldersTest {
         assertThat(folders.nodeData()).isEqualTo(unset.nodeData());
     }
 
-    @Test
-    void theHomeVariableDoesNotMoveTheSettings() {
-        UserFolders folders = new UserFolders("Linux", home.toString(), Map.of("HOME", home + "/other"));
+    @ParameterizedTest
+    @CsvSource({
+        "Linux, .config, .local/state",
+        "Mac OS X, Library/Application Support, Library/Logs",
+        "Windows 11, AppData/Roaming, AppData/Local"
+    })
+    void everyDirectoryFollowsTheHomeVariable(String system, String settings, String state) {
+        Properties properties = properties(system, home + "/account");
+        UserFolders folders = started(properties, false);
 
-        assertThat(folders.home()).contains(home.resolve("other"));
-        assertThat(folders.settings()).contains(home.resolve(".config/ticketing"));
+        assertThat(properties).containsEntry("user.home", home.toString());
+        assertThat(folders.home()).contains(home);
+        assertThat(folders.settings()).contains(home.resolve(settings, "ticketing"));
+        assertThat(folders.state()).contains(home.resolve(state, "ticketing"));
+        assertThat(folders.nodeData()).contains(home.resolve(".local/state/ticketing"));
+    }
+
+    @Test
+    void settingsInTheAccountsHomeAreUsedUntilTheOtherHomeHasItsOwn() throws IOException {
+        Path earlier = Files.createDirectories(home.resolve("account/.config/ticketing"));
+        UserFolders folders = started(properties("Linux", home + "/account"), false);
+        assertThat(folders.settings()).contains(earlier);
+
+        Path own = Files.createDirectories(home.resolve(".config/ticketing"));
+        assertThat(folders.settings()).contains(own);
+    }
+
+    @Test
+    void theDataOfANodeDoesNotHideTheEventsInTheAccountsHome() throws IOException {
+        Files.createDirectories(home.resolve("account/.local/state/ticketing/log"));
+        Files.createDirectories(home.resolve(".local/state/ticketing/127.0.0.1-5225"));
+        UserFolders folders = started(properties("Linux", home + "/account"), false);
+
+        assertThat(folders.state()).contains(home.resolve("account/.local/state/ticketing"));
+        assertThat(folders.nodeData()).contains(home.resolve(".local/state/ticketing"));
+    }
+
+    @Test
+    void aChosenUserHomeKeepsTheSettingsAwayFromTheRealHome() throws IOException {
+        Files.createDirectories(home.resolve("Library/Application Support/ticketing"));
+        UserFolders folders = started(properties("Mac OS X", home + "/chosen"), true);
+
+        assertThat(folders.settings()).contains(home.resolve("chosen/Library/Application Support/ticketing"));
+        assertThat(folders.state()).contains(home.resolve("chosen/Library/Logs/ticketing"));
+    }
+
+    private UserFolders started(Properties properties, boolean isChosen) {
+        Map<String, String> environment = Map.of("HOME", home.toString());
+        UserFolders.followHomeVariable(properties, environment, () -> isChosen);
+        return new UserFolders(properties, environment);
+    }
+
+    static UserFolders folders(String system, String userHome, Map<String, String> environment) {
+        return new UserFolders(properties(system, userHome), environment);
+    }
+
+    private static Properties properties(String system, String userHome) {
+        Properties properties = new Properties();
+        properties.putAll(Map.of("os.name", system, "user.home", userHome));
+        return properties;
     }
 }

@@ -28,7 +28,9 @@ public final class ChildJvm {
 
     /** Runs the class or the source file of this name. */
     public static ChildJvm of(String main) {
-        return new ChildJvm(main, List.of(QUICK_START), testClassPath());
+        // On macOS, only this property keeps the child away from the user's own settings.
+        String home = "-Duser.home=" + System.getProperty("user.home");
+        return new ChildJvm(main, List.of(QUICK_START, home), testClassPath());
     }
 
     /** Adds options of the JVM. */

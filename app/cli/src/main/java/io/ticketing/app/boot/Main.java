@@ -5,7 +5,9 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.terminal.EscapingWriter;
 import io.ticketing.app.cli.base.terminal.StandardStreams;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
+import io.ticketing.file.UserFolders;
 import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,8 +24,15 @@ public final class Main {
 
     /** Runs the command line and exits with its exit code. */
     public static void main(String[] arguments) {
+        UserFolders.followHomeVariable(System.getProperties(), System.getenv(), Main::isUserHomeChosen);
         NameCache.shorten();
         System.exit(run(WindowsArguments.restore(arguments)));
+    }
+
+    /** Only the JVM's options, which include {@code JAVA_TOOL_OPTIONS}, tell a chosen value from the account's. */
+    private static boolean isUserHomeChosen() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.startsWith("-Duser.home="));
     }
 
     /** Runs the command line on the standard streams, and returns its exit code. */

@@ -394,7 +394,7 @@ class AcquireProcessTest {
     }
 
     private static Process withoutHome(ProcessBuilder builder) throws IOException {
-        builder.command().add(1, "-Duser.home=?");
+        builder.command().add(builder.command().indexOf("-cp"), "-Duser.home=?");
         builder.environment().keySet().removeAll(Set.of("HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME"));
         return builder.start();
     }
