@@ -37,8 +37,10 @@ final class StandardOutput extends FilterOutputStream {
         if (problem.isEmpty() || BrokenPipe.isCauseOf(problem)) {
             return code;
         }
-        err.println("ticketing: The output could not be written completely: " + problem
-                + ". Free some disk space, or write the output elsewhere.");
-        return code == ExitCode.OK.number() ? ExitCode.USAGE.number() : code;
+        boolean hasSucceeded = code == ExitCode.OK.number();
+        err.println("ticketing: The output could not be written completely: " + problem + "."
+                + (hasSucceeded ? " Only the output failed, so any change that the command made is in effect." : "")
+                + " Free some disk space, or write the output elsewhere.");
+        return hasSucceeded ? ExitCode.USAGE.number() : code;
     }
 }

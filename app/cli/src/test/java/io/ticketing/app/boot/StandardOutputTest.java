@@ -29,7 +29,7 @@ class StandardOutputTest {
     @Test
     void outputTruncatedByAFullDiskIsAFailure() {
         assertThat(codeAfter(0, "No space left on device")).isEqualTo(2);
-        assertThat(errors.toString()).contains("No space left on device");
+        assertThat(errors.toString()).contains("No space left on device", "Only the output failed");
         assertThat(codeAfter(6, "No space left on device")).isEqualTo(6);
     }
 

@@ -43,10 +43,10 @@ final class CommandAudit {
         AuditLog file = SettingsFile.ofCurrentUser()
                 .<AuditLog>map(settings -> new AuditFile(settings.auditPath()))
                 .orElse(_ -> Optional.of(AppProblem.of("audit.homeless")));
-        this.trail = AuditTrail.ofThisProcess(file, problem -> warn(problem.toString()));
+        this.trail = AuditTrail.ofThisProcess(file, this::warn);
     }
 
-    private void warn(String problem) {
+    private void warn(Problem problem) {
         errors.line("ticketing: " + problem);
     }
 
@@ -56,7 +56,7 @@ final class CommandAudit {
      */
     void recordAcquire(Key key, int waitSeconds, int leaseSeconds, long owner) {
         begin(RequestEntry.acquire(++lastId, key, waitSeconds, leaseSeconds, owner, 0), KeySet.of(key))
-                .ifPresent(this::warn);
+                .ifPresent(why -> warn(AppProblem.of("audit.missing.acquire", why, key)));
     }
 
     /**
@@ -78,7 +78,7 @@ final class CommandAudit {
 
     private ReleaseOutcome recordRelease(Key key, long fencingToken, Supplier<CompletableFuture<ReleaseOutcome>> sent) {
         begin(RequestEntry.release(++lastId, Kind.RELEASE, key, fencingToken, "", 0), KeySet.of(key))
-                .ifPresent(this::warn);
+                .ifPresent(why -> warn(AppProblem.of("audit.missing.release", why, key)));
         ReleaseOutcome outcome = sent.get().join();
         recordOutcome(RequestStatuses.release(outcome));
         return outcome;
@@ -101,8 +101,8 @@ final class CommandAudit {
         }
     }
 
-    private Optional<String> begin(RequestEntry entry, KeySet keys) {
-        return trail.begin(target, target.clientText(), entry, keys).map(Problem::toString);
+    private Optional<Problem> begin(RequestEntry entry, KeySet keys) {
+        return trail.begin(target, target.clientText(), entry, keys);
     }
 
     /** Records the outcome of the last request, as far as it is known. */

@@ -17,6 +17,8 @@ import io.ticketing.server.TicketingServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -84,6 +86,27 @@ class AuditedCommandsTest {
         assertThat(written()).extracting(AuditLine::profile).containsOnly("orders");
     }
 
+    @Test
+    void onlyACommandThatSentNothingAsksToTryAgainWhenTheFileCannotBeWritten() throws IOException {
+        Path file = SettingsFile.ofCurrentUser().orElseThrow().auditPath();
+        Files.deleteIfExists(file);
+        Files.createDirectories(file);
+        try {
+            assertThat(run("acquire", key, "--wait", "60")).isZero();
+            assertThat(run("release", key, "1")).isZero();
+            assertThat(run("acquire", key, "--wait", "60")).isZero();
+            assertThat(output.toString())
+                    .contains(
+                            "The acquire of " + key + " is not affected", "The release of " + key + " is not affected")
+                    .doesNotContainIgnoringCase("try again");
+
+            assertThat(run("force-release", key, "--yes", "--token", "2")).isEqualTo(2);
+            assertThat(output.toString()).contains("Nothing was sent", "Try again");
+        } finally {
+            Files.delete(file);
+        }
+    }
+
     private List<AuditLine> written() throws IOException {
         AuditFile file =
                 new AuditFile(SettingsFile.ofCurrentUser().orElseThrow().auditPath());
@@ -96,13 +119,14 @@ class AuditedCommandsTest {
         return server.addresses().getFirst().address().toString();
     }
 
-    private void run(String... command) {
+    private int run(String... command) {
         PrintWriter out = new PrintWriter(output, true);
         Stream<String> there = Stream.of(
                 "--server",
                 address(),
                 "--observer",
                 server.observerAddress().orElseThrow().toString());
-        CommandLines.run(out, out, Stream.concat(Arrays.stream(command), there).toArray(String[]::new));
+        return CommandLines.run(
+                out, out, Stream.concat(Arrays.stream(command), there).toArray(String[]::new));
     }
 }

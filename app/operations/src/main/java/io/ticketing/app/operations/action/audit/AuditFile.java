@@ -66,7 +66,7 @@ public final class AuditFile implements AuditLog {
             }
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(AppProblem.of("audit.full", path, failed));
+            return Optional.of(AppProblem.of("audit.full", path, AppProblem.ofWriting(failed)));
         }
     }
 

@@ -198,7 +198,7 @@ public final class AuditTrail implements AutoCloseable {
     private void writeNewOutcomes() {
         if (hasNewOutcomes) {
             hasNewOutcomes = false;
-            writeOutcomes().ifPresent(problems);
+            writeOutcomes().ifPresent(why -> problems.accept(AppProblem.of("audit.missing.outcome", why)));
         }
     }
 

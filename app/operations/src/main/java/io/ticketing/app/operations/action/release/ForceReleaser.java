@@ -123,7 +123,10 @@ public final class ForceReleaser {
                     .toList();
             Optional<Problem> unwritten = audit.begin(target, node.get(), round);
             if (unwritten.isPresent()) {
-                endWith(new ReleaseResult.Forbidden(AppProblem.of("audit.unsent", unwritten.get())));
+                endWith(new ReleaseResult.Forbidden(
+                        from == 0
+                                ? AppProblem.of("audit.unsent", unwritten.get())
+                                : AppProblem.of("audit.unsent.rest", unwritten.get(), from)));
                 return;
             }
             List<CompletableFuture<ReleaseOutcome>> replies = locks.subList(from, to).stream()

@@ -132,7 +132,7 @@ class AuditTrailTest {
         disk = Optional.of("The disk is full.");
         trail.follow(List.of(forced(new RequestStatus.Released(new NextHolder.Nobody()))));
 
-        assertThat(problems).containsExactly("The disk is full.");
+        assertThat(problems).singleElement().asString().contains("The disk is full.", "are not affected");
 
         disk = Optional.empty();
         trail.close();

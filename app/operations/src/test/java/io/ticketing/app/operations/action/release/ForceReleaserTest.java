@@ -149,6 +149,9 @@ class ForceReleaserTest {
 
         assertThat(sent).hasSize(ForceReleaser.LOCKS_PER_ROUND);
         assertThat(results.subList(sent.size(), 1_000)).hasOnlyElementsOfType(ReleaseResult.Forbidden.class);
+        assertThat(results.getLast().toString())
+                .contains("The first 250 releases were sent")
+                .doesNotContain("Nothing was sent");
     }
 
     @Test
