@@ -23,9 +23,6 @@
     <module>app/learn</module>
     <module>app/console</module>
     <module>app/cli</module>
-    <module>benchmarks</module>
-    <module>manual</module>
-    <module>installer</module>
   </modules>
 
   <properties>
@@ -53,11 +50,14 @@
     <checked.directory>target/checked</checked.directory>
     <errorprone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*|.*/(${unchanged.packages})/[^/]*</errorprone.flags>
 
+    <run.java>${java.home}/bin/java</run.java>
+
     <!-- The program's jars go here, with their libraries in lib. The path is relative to app/cli. -->
     <program.directory>../target</program.directory>
 
     <!-- Tests with these tags run only on request. See docs/testing.md. -->
-    <test.left.out>window,pictures,clusters,clients,slow,exhaustive,examples,fuzz,failures,manual</test.left.out>
+    <test.left.out>window,pictures,clusters,clients,slow,exhaustive,examples,long,fuzz,failures,manual</test.left.out>
+    <test.reports>${project.build.directory}/surefire-reports</test.reports>
     <forkCount>2</forkCount>
     <!-- Tests are short-lived, so using only the quick JIT compiler halves their processor time. The serial collector is faster
          when two test JVMs share two cores. VirtualScreen needs java.util opened in order to set DISPLAY. -->
@@ -411,6 +411,7 @@
             </environmentVariables>
             <excludedEnvironmentVariables>WAYLAND_DISPLAY,XDG_SESSION_TYPE</excludedEnvironmentVariables>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.left.out}</excludedGroups>
             <systemPropertyVariables>
@@ -486,6 +487,35 @@
   </build>
 
   <profiles>
+    <!-- ./mvnw -Dunchecked -Drun=console compiles the program and runs that command. See the profile of this name in app/cli. -->
+    <profile>
+      <id>run</id>
+      <activation>
+        <property>
+          <name>run</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <defaultGoal>test-compile</defaultGoal>
+      </build>
+    </profile>
+    <!-- These modules are not part of the product, and would otherwise be built after the console was closed. -->
+    <profile>
+      <id>tools</id>
+      <activation>
+        <property>
+          <name>!run</name>
+        </property>
+      </activation>
+      <modules>
+        <module>benchmarks</module>
+        <module>manual</module>
+        <module>installer</module>
+      </modules>
+    </profile>
     <!-- Runs the formatter and Error Prone on all code, and NullAway on the main code. -Dunchecked turns the checks off.
          Error Prone needs the flags in .mvn/jvm.config. -->
     <profile>
@@ -496,7 +526,7 @@
         </property>
       </activation>
       <properties>
-        <!-- Leave app/target alone, because a program that ./ticketing started may be running from those jars. -->
+        <!-- Leave app/target to the unchecked build, which may run at the same time. -->
         <program.directory>${project.build.directory}</program.directory>
       </properties>
       <build>
@@ -515,8 +545,8 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[25,26)</version>
-                      <message>The checks need Maven to run on JDK 25, but it runs on Java ${java.version}. Set JAVA_HOME to a JDK 25, or run ./test, which finds one. To build without the checks, add -Dunchecked.</message>
+                      <version>[25,)</version>
+                      <message>The checks need Maven to run on JDK 25 or newer, but it runs on Java ${java.version}. Set JAVA_HOME to a JDK 25, or run ./test, which finds one. To build without the checks, add -Dunchecked.</message>
                     </requireJavaVersion>
                   </rules>
                 </configuration>
@@ -655,12 +685,16 @@
         </plugins>
       </build>
     </profile>
-    <!-- If Maven runs on an older JDK, this profile finds an installed JDK 25 to compile and test with. The scripts run Maven on JDK 25. -->
+    <!-- If Maven runs on an older JDK, this profile finds an installed JDK 25 or newer to compile, test and run with. -->
     <profile>
       <id>maven-on-an-older-java</id>
       <activation>
         <jdk>(,25)</jdk>
       </activation>
+      <properties>
+        <!-- A name without a path is looked up in the toolchain. -->
+        <run.java>java</run.java>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -673,7 +707,7 @@
                   <goal>select-jdk-toolchain</goal>
                 </goals>
                 <configuration>
-                  <version>[25,26)</version>
+                  <version>[25,)</version>
                 </configuration>
               </execution>
             </executions>

@@ -239,12 +239,6 @@
                     <jLinkOption>--no-man-pages</jLinkOption>
                     <jLinkOption>--compress=zip-6</jLinkOption>
                   </jLinkOptions>
-                  <javaOptions>
-                    <option>--enable-native-access=ALL-UNNAMED</option>
-                    <option>--sun-misc-unsafe-memory-access=allow</option>
-                    <option>-XX:MaxGCPauseMillis=30</option>
-                    <option>-Djava.library.path=$APPDIR</option>
-                  </javaOptions>
                 </configuration>
               </execution>
             </executions>
@@ -271,7 +265,7 @@
               </execution>
               <!-- This must run in a later phase than jpackage. -->
               <execution>
-                <id>quick-start</id>
+                <id>jvm-options</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>exec</goal>
@@ -281,9 +275,8 @@
                   <arguments>
                     <argument>-cp</argument>
                     <classpath/>
-                    <argument>io.ticketing.installer.Training</argument>
+                    <argument>io.ticketing.installer.NativeLaunchers</argument>
                     <argument>${project.build.directory}/dist</argument>
-                    <argument>${project.basedir}/..</argument>
                   </arguments>
                 </configuration>
               </execution>

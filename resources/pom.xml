@@ -22,6 +22,7 @@
           <include>icons/**</include>
           <include>scenarios/**</include>
           <include>puzzles/**</include>
+          <include>launcher/jvm-options</include>
         </includes>
         <targetPath>io/ticketing/resources</targetPath>
       </resource>

@@ -135,6 +135,37 @@
   </build>
 
   <profiles>
+    <!-- The phase is test-compile because Maven can only then resolve the other modules' test classes, which it insists on. -->
+    <profile>
+      <id>run</id>
+      <activation>
+        <property>
+          <name>run</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>run</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${run.java}</executable>
+                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+                  <commandlineArgs>-cp %classpath .mvn/bin/RunConsole.java ${run}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Only the tests of the recipes need these, so ./ticketing neither downloads nor builds them. -->
     <profile>
       <id>recipes</id>

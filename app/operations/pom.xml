@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>io.ticketing</groupId>
+      <artifactId>ticketing-resources</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ticketing</groupId>
       <artifactId>ticketing-protocol-client</artifactId>
     </dependency>
     <dependency>

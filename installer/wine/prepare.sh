@@ -35,7 +35,7 @@ TEXT
   wine regedit /S "$work/settings.reg"
 }
 
-# Appends workarounds for Wine to the JVM options file $1.
+# Appends workarounds for Wine to the table of JVM options $1.
 # Wine 8 lacks a function that NetworkInterface calls, which crashes Java. So this recompiles the class to report no interfaces.
 # A virtual screen has neither Direct3D nor Direct2D. So JavaFX renders in software, and the font size limit makes it draw text as shapes.
 adapt_java() {
@@ -47,6 +47,6 @@ adapt_java() {
     s/native (boolean bound[^;]+);/\1 { return addr.isLoopbackAddress(); }/' >"$source"
   [ -s "$source" ] || { echo "$JAVA_HOME has no lib/src.zip: apt install openjdk-25-source."; return 1; }
   "$JAVA_HOME/bin/javac" --patch-module "java.base=$work/patch" -d "$WINEPREFIX/drive_c/patch" "$source" &&
-    printf '%s\n' --patch-module=java.base=C:/patch -Dprism.order=sw -Dprism.fontSizeLimit=1 \
+    printf '%s\n' '[all]' --patch-module=java.base=C:/patch -Dprism.order=sw -Dprism.fontSizeLimit=1 \
       -XX:-PrintWarnings -XX:TieredStopAtLevel=1 >>"$1"
 }

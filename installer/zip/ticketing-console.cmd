@@ -1,9 +1,10 @@
 @echo off
 rem Opens the console by a double click, or on a recording that is dropped on this file.
 setlocal DisableDelayedExpansion
-call "%~dp0lib\find-java.cmd" window
+set "_command=console"
+call "%~dp0lib\find-java.cmd"
 if not defined _java (
   pause
   exit /b 2
 )
-start "" "%_java%\bin\javaw.exe" "@%~dp0lib\ticketing.jvm" "@%~dp0lib\console.jvm" %_javafx% "-Djava.library.path=%~dp0lib" -cp "%~dp0lib\*" io.ticketing.app.boot.Main console %*
+start "" "%_java%\bin\javaw.exe" %_options% "-Djava.library.path=%~dp0lib" -cp "%~dp0lib\*" io.ticketing.app.boot.Main console %*

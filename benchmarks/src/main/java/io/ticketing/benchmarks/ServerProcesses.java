@@ -32,6 +32,16 @@ public final class ServerProcesses implements AutoCloseable {
                 Stream.concat(serve, Stream.of(flags)).toArray(String[]::new));
     }
 
+    /** Starts a Ticketing server through a launcher, as users do, and returns its address. */
+    public HostPort launchServer(String launcher, String wire, String... flags) throws IOException {
+        List<String> arguments = Stream.concat(Stream.of("--listen", wire + "=127.0.0.1:0"), Stream.of(flags))
+                .toList();
+        Process server = LaunchedNodes.serve(launcher, arguments)
+                .redirectError(ProcessBuilder.Redirect.appendTo(LOG))
+                .start();
+        return addressOf(server, "serving " + wire + " on 127.0.0.1:");
+    }
+
     /** Starts {@code ticketing relay} in front of the server, and returns the relay's address. */
     public HostPort startRelay(HostPort server) throws IOException {
         return start(
@@ -95,7 +105,10 @@ public final class ServerProcesses implements AutoCloseable {
     }
 
     private HostPort start(String portPrefix, Class<?> main, String... arguments) throws IOException {
-        Process process = startJvm(List.of(), main, arguments);
+        return addressOf(startJvm(List.of(), main, arguments), portPrefix);
+    }
+
+    private HostPort addressOf(Process process, String portPrefix) throws IOException {
         processes.add(process);
         return new HostPort("127.0.0.1", port(process, portPrefix));
     }

@@ -16,7 +16,7 @@ record JavaRuntime(Path home, Platform platform) {
     /**
      * Finds the runtime in a directory.
      *
-     * @throws IOException with a message for the user, if the directory contains no Java 25 for the platform
+     * @throws IOException with a message for the user, if the directory contains no Java 25 or newer for the platform
      */
     static JavaRuntime in(Path directory, Platform platform) throws IOException {
         Path home =
@@ -30,7 +30,7 @@ record JavaRuntime(Path home, Platform platform) {
         }
         String version = release.getProperty("JAVA_VERSION", "").replace("\"", "");
         String processor = release.getProperty("OS_ARCH", "").replace("\"", "");
-        if (!version.startsWith("25")) {
+        if (!version.matches("(2[5-9]|[3-9]\\d).*")) {
             throw unsuitable(directory, "is Java " + version);
         }
         if (!Files.exists(home.resolve(platform.system().javaMarkerFile))) {
@@ -45,7 +45,7 @@ record JavaRuntime(Path home, Platform platform) {
 
     private static IOException unsuitable(Path directory, String reason) {
         return new IOException(
-                directory + " " + reason + ". Give --runtime an unpacked JDK or JRE 25 for the platform of --for.");
+                directory + " " + reason + ". Give --runtime an unpacked JDK or JRE 25 or newer for the platform of --for.");
     }
 
     /**

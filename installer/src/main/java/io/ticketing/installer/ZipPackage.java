@@ -74,9 +74,7 @@ final class ZipPackage {
         copy(built.resolve("jars"), lib, name -> !name.matches(PLATFORM_JAVAFX_JAR));
         copy(built.resolve("javafx"), lib, _ -> true);
         new NativeLibraries(lib, platform).extract();
-        for (String options : List.of("ticketing.jvm", "console.jvm", "javafx-modules.jvm")) {
-            Files.copy(checkout.resolve(".mvn").resolve(options), lib.resolve(options));
-        }
+        copy(checkout.resolve("resources/launcher"), lib, _ -> true);
     }
 
     private static List<String> javaFxModules(Path jars) throws IOException {

@@ -42,9 +42,9 @@ class ZipPackageTest {
         }
         file("LICENSE", "");
         file("installer/target/share/doc/ticketing/third-party.txt", "");
-        file(".mvn/ticketing.jvm", "");
-        file(".mvn/console.jvm", "");
-        file(".mvn/javafx-modules.jvm", "");
+        for (String name : List.of("resources/launcher/jvm-options", "resources/launcher/launch.sh")) {
+            file(name, Files.readString(Path.of("..", name)));
+        }
         try (Stream<Path> templates = Files.list(Path.of("zip"))) {
             for (Path template : templates.toList()) {
                 file("installer/" + template, Files.readString(template));
@@ -63,9 +63,8 @@ class ZipPackageTest {
                 .containsOnly(
                         "javafx-graphics-25-target.jar",
                         "glass.dll",
-                        "ticketing.jvm",
-                        "console.jvm",
-                        "javafx-modules.jvm",
+                        "jvm-options",
+                        "launch.sh",
                         "find-java.cmd");
         assertThat(top.resolve("lib/find-java.cmd")).content().contains("\r\n").doesNotContainPattern("[^\r]\n");
     }
@@ -102,11 +101,11 @@ class ZipPackageTest {
         assertThat(top.resolve("runtime/lib/jspawnhelper")).isExecutable();
         assertThat(run(Files.createSymbolicLink(directory.resolve("link"), top.resolve("ticketing")), "a b", "*"))
                 .startsWith(top + "/runtime/bin/java")
-                .endsWith(top + "/lib/*", "io.ticketing.app.boot.Main", "a b", "*", "exit 7");
+                .endsWith(top + "/lib/javafx-graphics-25-target.jar", "io.ticketing.app.boot.Main", "a b", "*", "exit 7");
     }
 
     @ParameterizedTest
-    @CsvSource({"25.0.1, aarch64, java-home/", "21.0.4, aarch64, ''", "25.0.1, x86_64, ''"})
+    @CsvSource({"25.0.1, aarch64, java-home/", "26, aarch64, java-home/", "21.0.4, aarch64, ''", "25.0.1, x86_64, ''"})
     void withoutABundledRuntimeASuitableJavaHomeIsPreferredToThePath(
             String version, String processor, String expectedHome) throws Exception {
         jdk("java-home", version, processor);
@@ -119,7 +118,7 @@ class ZipPackageTest {
     void withoutASuitableJavaTheLauncherExplainsHowToGetOne() throws Exception {
         String foreign = Platform.current().processor() == Platform.Processor.X64 ? "linux-aarch64" : "linux-x64";
         assertThat(String.join("\n", run(unpacked(foreign, Optional.empty()).resolve("ticketing"))))
-                .contains("no Java 25 for " + foreign, "apt install")
+                .contains("no Java 25 or newer for " + foreign, "apt install")
                 .endsWith("exit 2");
     }
 

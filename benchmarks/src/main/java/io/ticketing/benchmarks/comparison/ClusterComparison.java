@@ -7,7 +7,8 @@ import java.util.List;
 
 /**
  * Compares three Ticketing nodes with Hazelcast, with etcd, and with the floor that the disk and the network set. The
- * arguments are the etcd server and, optionally, the number of measured rounds. Run it with {@code ./bench cluster}.
+ * arguments are Ticketing's launcher, the etcd server and, optionally, the number of measured rounds. Run it with
+ * {@code ./bench cluster}.
  */
 final class ClusterComparison {
     static final Duration FIRST_ROUND_LENGTH = Duration.ofSeconds(2);
@@ -16,13 +17,13 @@ final class ClusterComparison {
     private ClusterComparison() {}
 
     public static void main(String[] arguments) throws Exception {
-        System.exit(compare(arguments[0], Comparison.roundsIn(arguments, 1)));
+        System.exit(compare(arguments[0], arguments[1], Comparison.roundsIn(arguments, 2)));
     }
 
-    private static int compare(String etcd, int rounds) throws IOException, InterruptedException {
+    private static int compare(String launcher, String etcd, int rounds) throws IOException, InterruptedException {
         Path directory = Comparison.newDirectory();
         try (Comparison comparison = new Comparison()) {
-            String ours = comparison.add(() -> TicketingLocks.cluster(directory));
+            String ours = comparison.add(() -> TicketingLocks.launched("Ticketing, 3 nodes, synced to disk", launcher, 0, directory));
             List<String> peers = List.of(
                     comparison.add(HazelcastLocks::open),
                     comparison.add(() -> EtcdLocks.open(etcd, directory)),

@@ -17,8 +17,8 @@ final class HighLevelLocks implements ComparedLocks {
     private final Locks locks;
     private final AtomicReferenceArray<HeldLock> held = new AtomicReferenceArray<>(ContendedLoad.KEYS);
 
-    HighLevelLocks() throws IOException {
-        locks = Locks.connect(ClientOptions.to(servers.startServer(TicketingLocks.WIRE)));
+    HighLevelLocks(String launcher) throws IOException {
+        locks = Locks.connect(ClientOptions.to(servers.launchServer(launcher, TicketingLocks.WIRE)));
     }
 
     @Override

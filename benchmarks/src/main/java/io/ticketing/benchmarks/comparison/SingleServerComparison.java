@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Compares a single Ticketing server with Redis and PostgreSQL. The arguments are the Redis or Valkey server, the
- * directory of PostgreSQL's programs and, optionally, the number of measured rounds. Run it with {@code ./bench single}.
+ * Compares a single Ticketing server with Redis and PostgreSQL. The arguments are Ticketing's launcher, the Redis or
+ * Valkey server, the directory of PostgreSQL's programs and, optionally, the number of measured rounds. Run it with
+ * {@code ./bench single}.
  */
 final class SingleServerComparison {
     private static final Duration ROUND_LENGTH = Duration.ofMillis(500);
@@ -17,19 +18,19 @@ final class SingleServerComparison {
     private SingleServerComparison() {}
 
     public static void main(String[] arguments) throws Exception {
-        System.exit(compare(arguments[0], Path.of(arguments[1]), Comparison.roundsIn(arguments, 2)));
+        System.exit(compare(arguments[0], arguments[1], Path.of(arguments[2]), Comparison.roundsIn(arguments, 3)));
     }
 
-    private static int compare(String redis, Path postgres, int rounds) throws IOException, InterruptedException {
+    private static int compare(String launcher, String redis, Path postgres, int rounds) throws IOException, InterruptedException {
         Path directory = Comparison.newDirectory();
         try (Comparison comparison = new Comparison()) {
-            String inMemory = comparison.add(TicketingLocks::inMemory);
-            String throughLocks = comparison.add(HighLevelLocks::new);
+            String inMemory = comparison.add(() -> TicketingLocks.inMemory(launcher));
+            String throughLocks = comparison.add(() -> new HighLevelLocks(launcher));
             List<String> peersInMemory = List.of(
                     comparison.add(() -> PostgresLocks.open(postgres, directory)),
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.MEMORY, Kind.PLAIN)),
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.MEMORY, Kind.FAIR)));
-            String onDisk = comparison.add(() -> TicketingLocks.withDataDirectory(directory));
+            String onDisk = comparison.add(() -> TicketingLocks.withDataDirectory(launcher, directory));
             List<String> peersOnDisk = List.of(
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.SYNCED, Kind.PLAIN)),
                     comparison.add(() -> RedissonLocks.open(redis, directory, Storage.SYNCED, Kind.FAIR)));

@@ -49,20 +49,23 @@ final class TicketingLocks implements ComparedLocks {
         this.client = NettyTicketingClient.open(options);
     }
 
-    static TicketingLocks inMemory() throws IOException {
-        return singleServer("Ticketing, in memory");
+    static TicketingLocks inMemory(String launcher) throws IOException {
+        return singleServer("Ticketing, in memory", launcher);
     }
 
-    static TicketingLocks withDataDirectory(Path directory) throws IOException {
+    static TicketingLocks withDataDirectory(String launcher, Path directory) throws IOException {
         return singleServer(
                 "Ticketing, data directory",
+                launcher,
                 "--data-dir",
                 directory.resolve("ticketing").toString());
     }
 
-    private static TicketingLocks singleServer(String name, String... flags) throws IOException {
+    private static TicketingLocks singleServer(String name, String launcher, String... flags) throws IOException {
         ServerProcesses servers = new ServerProcesses();
-        return new TicketingLocks(name, ClientOptions.to(servers.startServer(WIRE, flags)), servers::close);
+        HostPort address = servers.launchServer(launcher, WIRE, flags);
+        printCacheOf(name, servers.latest());
+        return new TicketingLocks(name, ClientOptions.to(address), servers::close);
     }
 
     /** Starts a minimal leader and follower, which show what two flushes and two round trips alone cost. */
@@ -70,15 +73,6 @@ final class TicketingLocks implements ComparedLocks {
         ServerProcesses servers = new ServerProcesses();
         HostPort leader = servers.startReplicatedResponder(WIRE, directory);
         return new TicketingLocks("Minimal replicated server", ClientOptions.to(leader), servers::close);
-    }
-
-    /** Starts three nodes, and returns when all have joined the cluster. */
-    static TicketingLocks cluster(Path directory) throws IOException, InterruptedException {
-        ClusterPlan plan = planOf(FIRST_PORT, directory);
-        LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
-        cluster.start();
-        cluster.awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
-        return new TicketingLocks("Ticketing, 3 nodes, synced to disk", plan.clientOptions(), cluster::close);
     }
 
     /**
@@ -98,8 +92,7 @@ final class TicketingLocks implements ComparedLocks {
             node.environment().put("TICKETING_REHEARSE", "off");
             members.startListening(node, plan.raft(slot), plan.logFile(slot));
         }
-        LaunchedNodes.cacheOptionOf(members.latest())
-                .ifPresent(option -> System.out.println("The nodes of " + name + " run with " + option + "."));
+        printCacheOf(name, members.latest());
         try {
             new LocalCluster(plan, new NodeEvents() {}).awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
         } catch (IOException notReady) {
@@ -108,6 +101,10 @@ final class TicketingLocks implements ComparedLocks {
                     notReady);
         }
         return new TicketingLocks(name, plan.clientOptions(), members::close);
+    }
+
+    private static void printCacheOf(String name, Process server) {
+        LaunchedNodes.cacheOptionOf(server).ifPresent(option -> System.out.println(name + " runs with " + option + "."));
     }
 
     private static ClusterPlan planOf(int firstPort, Path directory) {

@@ -14,6 +14,7 @@ import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -27,8 +28,8 @@ import java.util.concurrent.TimeUnit;
  * Measures what an open console costs, beside an empty JavaFX window. Each runs in a process of its own, and the server
  * runs in this one. Run it with {@code ./bench idle}.
  *
- * <p>The first argument is the number of seconds for each measurement, the second is the number of minutes for which
- * memory is watched afterwards, and the others are the JVM options of the two measured processes.
+ * <p>The first argument is the number of seconds for each measurement, and the second is the number of minutes for
+ * which memory is watched afterwards. The two measured processes get the JVM options of this one.
  */
 final class IdleBenchmark {
     private static final int KEYS = 20;
@@ -57,7 +58,7 @@ final class IdleBenchmark {
     public static void main(String[] arguments) throws Exception {
         Duration each = Duration.ofSeconds(Long.parseLong(arguments[0]));
         Duration afterwards = Duration.ofMinutes(Long.parseLong(arguments[1]));
-        List<String> options = List.of(arguments).subList(2, arguments.length);
+        List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
         if (!(TicketingServer.start(ServerConfig.sandbox()) instanceof StartOutcome.Started(TicketingServer server))) {
             throw new IllegalStateException("The server did not start.");
         }

@@ -59,7 +59,7 @@ final class StartBenchmark {
     }
 
     private void measure(int rounds) throws IOException, InterruptedException {
-        // The first round is discarded, because it fills the operating system's caches and a checkout's class archives.
+        // The first round is discarded, because it fills the operating system's caches.
         round();
         costs.clear();
         for (int round = 0; round < rounds; round++) {

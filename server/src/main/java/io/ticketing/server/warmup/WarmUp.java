@@ -30,7 +30,7 @@ public final class WarmUp {
 
     /**
      * Runs the warm-up for this wire protocol on the calling thread. It takes a few tenths of a second, or less with
-     * the JVM's AOT cache or class archive.
+     * a start-up cache.
      */
     public static void on(ServerWire wire) {
         var _ = new WarmUp().run(wire);

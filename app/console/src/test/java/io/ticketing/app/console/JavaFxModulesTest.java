@@ -2,6 +2,7 @@ package io.ticketing.app.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.platform.process.JvmOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
@@ -9,8 +10,6 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.net.URL;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * reads the console's classes and all library classes that they lead to, and finds what they need of those internals.
  */
 class JavaFxModulesTest {
-    private static final Path OPTIONS = Path.of("../../.mvn/javafx-modules.jvm");
+    private static final List<String> OPTIONS = JvmOptions.section("javafx");
     private static final Pattern JAVAFX_JAR = Pattern.compile("/javafx-([a-z]+)-[^/]*\\.jar!");
     private static final Set<String> REFLECTION = Set.of("setAccessible", "trySetAccessible", "privateLookupIn");
 
@@ -80,17 +79,17 @@ class JavaFxModulesTest {
     }
 
     @Test
-    void theOptionsExportExactlyTheInternalPackagesThatAreUsed() throws IOException {
-        assertThat(Files.readAllLines(OPTIONS))
+    void theOptionsExportExactlyTheInternalPackagesThatAreUsed() {
+        assertThat(OPTIONS)
                 .filteredOn(line -> line.startsWith("--add-exports"))
                 .containsExactlyInAnyOrderElementsOf(EXPORTS);
     }
 
     @Test
-    void theOptionsOpenWhatIsReachedByReflection() throws IOException {
+    void theOptionsOpenWhatIsReachedByReflection() {
         assertThat(REFLECTING_CLASSES)
-                .as("Read what a new class here reflects on, and open that package in %s", OPTIONS)
+                .as("Read what a new class here reflects on, and open that package in resources/launcher/jvm-options")
                 .containsExactly("impl/org/controlsfx/ImplUtils");
-        assertThat(Files.readAllLines(OPTIONS)).contains("--add-opens=javafx.graphics/javafx.scene=ALL-UNNAMED");
+        assertThat(OPTIONS).contains("--add-opens=javafx.graphics/javafx.scene=ALL-UNNAMED");
     }
 }

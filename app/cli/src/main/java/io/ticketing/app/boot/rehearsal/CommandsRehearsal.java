@@ -1,6 +1,5 @@
 package io.ticketing.app.boot.rehearsal;
 
-import io.ticketing.app.boot.Main;
 import io.ticketing.app.cli.CommandLines;
 import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
 import io.ticketing.app.operations.action.Sandbox;
@@ -20,20 +19,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The training run for the JVM's AOT cache of the short-lived commands, such as {@code acquire}. It runs them against
- * an embedded server. Java loads all classes of a cache at every start, so these commands start faster with their own
- * cache than with that of the full {@link Rehearsal}. They write an audit file, so run this class with a separate home
- * directory.
- */
-public final class CommandsRehearsal {
+/** Runs the short-lived commands, such as {@code acquire}, against an embedded server. */
+final class CommandsRehearsal {
     private CommandsRehearsal() {}
-
-    /** Exits with code 0, or with 1 if a command failed. */
-    public static void main(String[] arguments) throws IOException {
-        run();
-        Main.main(new String[] {"--version"});
-    }
 
     /**
      * Runs each short-lived command at least once.

@@ -1,6 +1,5 @@
 package io.ticketing.app.boot.rehearsal;
 
-import io.ticketing.app.boot.Main;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeadershipTransfers;
 import io.ticketing.app.drills.cluster.LocalCluster;
@@ -21,19 +20,13 @@ import java.time.Duration;
  * leadership under load on each wire. The cached classes and method profiles speed up a node's start, and also its first
  * takeover as leader, during which clients wait.
  */
-public final class ServerRehearsal {
+final class ServerRehearsal {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BEFORE = Duration.ofMillis(800);
     private static final Duration AFTER = Duration.ofMillis(700);
     private static final DrillPlan TRANSFER = new DrillPlan(Fault.TRANSFER, 16, 8, 10, 3, BEFORE, AFTER, Duration.ZERO);
 
     private ServerRehearsal() {}
-
-    /** Exits with code 0, or with 1 if a part of the run failed. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        run();
-        Main.main(new String[] {"serve", "--help"});
-    }
 
     static void run() throws IOException, InterruptedException {
         try (InProcessNodes nodes = InProcessNodes.start()) {

@@ -1,5 +1,5 @@
 /**
- * Training runs that exercise the program during the build, so that the JVM can cache its classes and method profiles.
+ * Training runs that exercise the program, so that the JVM can cache its classes and method profiles.
  */
 @NullMarked
 package io.ticketing.app.boot.rehearsal;

@@ -16,19 +16,13 @@ import java.util.Set;
 public final class Shell {
     private final Path directory;
 
-    /**
-     * Creates a shell with {@code ticketing} on the path. That is the launcher of the packages, pointed at the classes
-     * under test.
-     */
+    /** Creates a shell with {@code ticketing} on the path. */
     public Shell(Path directory) throws IOException {
         assumeTrue(System.getProperty("os.name").equals("Linux"), "these scripts are for Linux");
         this.directory = directory;
-        String java = TicketingProcess.asLaunched().shellCommand();
+        String java = TicketingProcess.withoutLauncher().shellCommand();
         program("ticketing-without-launcher", "exec " + java + " \"$@\"");
-        program(
-                "ticketing",
-                Files.readString(Path.of("../../installer/linux/ticketing"))
-                        .replace("/usr/lib/ticketing/bin/ticketing", "ticketing-without-launcher"));
+        TicketingProcess.installLauncher(this);
     }
 
     /** Creates an executable script in the directory, which is on the path. */

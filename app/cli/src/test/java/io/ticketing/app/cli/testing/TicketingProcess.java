@@ -3,42 +3,73 @@ package io.ticketing.app.cli.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.boot.Main;
+import io.ticketing.app.operations.platform.process.JvmOptions;
 import io.ticketing.testing.ChildJvm;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 
 /** Runs the command line in a separate process, so that a test can send signals to it. */
 public final class TicketingProcess {
-    /** {@code ./test} sets this after it has built the jars and their start-up cache. */
-    private static final boolean IS_BUILT = "built".equals(System.getProperty("ticketing.program"));
+    /** The folder with the jars and their start-up caches, which {@code ./test} names after it has built them. */
+    private static final Optional<Path> BUILD = Optional.ofNullable(System.getProperty("ticketing.program"))
+            .filter(folder -> !folder.isEmpty())
+            .map(Path::of);
 
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    /** A cache's method profiles are for the optimizing compiler, which the children of tests turn off. */
+    private static final String[] QUICK_START = {
+        "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining"
+    };
 
     private TicketingProcess() {}
 
+    /** Returns a process of {@code java} itself, so that a test can add JVM options. */
     public static ProcessBuilder of(String... arguments) {
-        return asLaunched().process(arguments);
+        return withoutLauncher().process(arguments);
     }
 
-    /** Returns the program with the JVM options that its launchers pass. */
-    public static ChildJvm asLaunched() {
-        if (!IS_BUILT) {
-            return fromClasses();
+    static ChildJvm withoutLauncher() {
+        return BUILD.map(build -> fromClasses()
+                        .withOptions("-XX:AOTCache=" + build.resolve("server.aot"), "-Xlog:aot*=off,cds*=off")
+                        .withOptions(QUICK_START)
+                        .withClassPath(jarsIn(build)))
+                .orElseGet(TicketingProcess::fromClasses);
+    }
+
+    private static List<Path> jarsIn(Path build) {
+        try (Stream<Path> files = Files.list(build)) {
+            return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
-        Path built = ROOT.resolve("app/target");
-        return fromClasses()
-                .withOptions("-XX:AOTCache=" + built.resolve("ticketing.aot"), "-Xlog:aot*=off,cds*=off")
-                // The cache's method profiles are for the optimizing compiler, which ChildJvm turns off.
-                .withOptions("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining")
-                .withClassPath(List.of(built.resolve("*"), built.resolve("lib/*")));
+    }
+
+    /** Installs the command {@code ticketing} in this shell. It starts the program under test with the real launcher. */
+    static void installLauncher(Shell shell) throws IOException {
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        Path app = BUILD.orElse(Path.of("../../resources/launcher").toAbsolutePath());
+        String classPath = BUILD.isPresent() ? "$_ticketing_class_path" : System.getProperty("java.class.path");
+        shell.program("quick-java", "exec '%s' %s \"$@\"".formatted(java, String.join(" ", QUICK_START)));
+        shell.program(
+                "ticketing",
+                """
+                _ticketing_app='%s' _ticketing_java='%s' _ticketing_name=ticketing
+                . "$_ticketing_app/launch.sh"
+                _ticketing_java=${0%%/*}/quick-java _ticketing_class_path="%s"
+                _ticketing_start "$@"
+                """
+                        .formatted(app, java, classPath));
     }
 
     /** Returns the program without a start-up cache, which would load all its classes at once. */
     public static ChildJvm fromClasses() {
-        return ChildJvm.of(Main.class).withOptions("@" + ROOT.resolve(".mvn/ticketing.jvm"));
+        return ChildJvm.of(Main.class).withOptions(JvmOptions.section("all").toArray(String[]::new));
     }
 
     /**

@@ -2,10 +2,8 @@ package io.ticketing.app.drills.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.platform.process.JvmOptions;
 import io.ticketing.server.config.ServerSettings;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,11 +12,9 @@ final class NodeProcessLauncherTest {
     void aChildHasItsParentsFlagsAndEachOnce() {
         assertThat(NodeProcessLauncher.flags(
                         List.of("-Xmx512m", "--enable-native-access=ALL-UNNAMED", "-XX:AOTCache=a.aot")))
-                .containsExactly(
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-Xmx512m",
-                        "-XX:AOTCache=a.aot");
+                .doesNotHaveDuplicates()
+                .containsAll(JvmOptions.section("all"))
+                .endsWith("-Xmx512m", "-XX:AOTCache=a.aot");
     }
 
     @Test
@@ -29,17 +25,15 @@ final class NodeProcessLauncherTest {
                         "-Dcom.sun.management.jmxremote.port=9000",
                         "-XX:AOTCacheOutput=a.aot",
                         "-XX:+AutoCreateSharedArchive")))
-                .containsExactly("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+                .isEqualTo(JvmOptions.section("all"));
     }
 
     @Test
-    void theNodesOfAConsoleInheritNoneOfItsOptions() throws IOException {
-        List<String> options = Files.readAllLines(Path.of("../../.mvn/console.jvm")).stream()
-                .filter(line -> line.startsWith("-XX:") && !line.contains("Unlock"))
-                .toList();
-
-        assertThat(options).isNotEmpty();
-        assertThat(NodeProcessLauncher.flags(options)).isEqualTo(NodeProcessLauncher.flags(List.of()));
+    void theNodesOfAConsoleInheritNoneOfItsOptionsAndUseTheServersCache() {
+        assertThat(JvmOptions.section("console")).contains("-XX:CompilationMode=quick-only");
+        assertThat(NodeProcessLauncher.flags(JvmOptions.section("console"))).isEqualTo(JvmOptions.section("all"));
+        assertThat(NodeProcessLauncher.flags(List.of("-XX:AOTCache=/my app/console.aot")))
+                .endsWith("-XX:AOTCache=/my app/server.aot");
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the examples that need at most one server. {@link ConsoleExamplesTest}, {@link NodeExamplesTest} and
- * {@link PipeExamplesTest} run the others. These tests mostly wait, so {@code ./test --examples} runs drills, servers
+ * {@link PipeExamplesTest} run the others. These tests mostly wait, so {@code ./test --ci} runs drills, servers
  * and the rest in parallel.
  */
 class ExamplesTest extends ExampleFixture {

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.Shell;
-import io.ticketing.app.cli.testing.TicketingProcess;
 import io.ticketing.app.drills.cluster.FreePorts;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
@@ -42,7 +41,7 @@ final class ManualShell implements AutoCloseable {
         for (String tool : List.of("bash", "curl", "openssl", "ps", "tar")) {
             shell.needs(tool);
         }
-        install("new", TicketingProcess.asLaunched());
+        shell.run("mkdir new; cp ticketing quick-java new");
         // Use a long election timeout, so that starting other processes on a small machine causes no elections.
         this.bash = shell.start("export PATH=\"$PWD/new:$PATH\" cluster_election_timeout_ms=1000; exec bash");
         run("trap 'echo \"FAILED with $?: $BASH_COMMAND\"' ERR");

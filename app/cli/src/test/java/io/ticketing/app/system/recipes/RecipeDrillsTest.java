@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Plays the built-in plan against the recipes. Each drill takes minutes, so only {@code ./test --drills} runs any. */
+/** Plays the built-in plan against the recipes. Each drill takes minutes, so only a release runs any. */
 @Tag("clients")
 public class RecipeDrillsTest {
     private static final String PREFIX = "recipe-";
@@ -38,7 +38,7 @@ public class RecipeDrillsTest {
     private final ExecutorService drills =
             Executors.newFixedThreadPool(Integer.getInteger("ticketing.drills.parallel", 1));
 
-    /** Returns the names by which {@code ./test --drills} chooses among these drills. */
+    /** Returns the names by which {@code -Dticketing.drills.variants} chooses among these drills. */
     public static Stream<String> names() {
         return Recipe.ALL.stream().map(recipe -> PREFIX + recipe);
     }

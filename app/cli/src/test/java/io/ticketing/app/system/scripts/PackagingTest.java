@@ -304,7 +304,7 @@ class PackagingTest {
                 mkdir -p .mvn/bin docs installer resources manual/target/site
                 cp '%1$s/package' '%1$s/LICENSE' .
                 cp '%1$s'/docs/*.md docs
-                cp -R '%1$s/resources/monitoring' resources
+                cp -R '%1$s/resources/monitoring' '%1$s/resources/launcher' resources
                 cp -R '%1$s/installer/linux' installer
                 """
                         .formatted(ROOT));
@@ -312,14 +312,15 @@ class PackagingTest {
                 "mvnw",
                 """
                 cd installer && mkdir -p target && cd target
-                mkdir -p share/doc/ticketing dist/ticketing dist/ticketing.app/Contents/Resources
-                touch share/doc/ticketing/third-party.txt
+                mkdir -p share/doc/ticketing dist/ticketing/bin dist/ticketing/lib/app dist/ticketing/lib/runtime/bin
+                mkdir -p dist/ticketing.app/Contents/Resources
+                touch share/doc/ticketing/third-party.txt dist/ticketing/lib/runtime/bin/java
                 echo built program
                 """);
-        shell.program("xvfb-run", "shift; exec \"$@\"");
         for (String tool : List.of(
                 ".mvn/bin/find-jdk",
                 ".mvn/bin/install-test-display",
+                ".mvn/bin/rehearse",
                 "docs/build",
                 "dpkg-deb",
                 "rpmbuild",

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Plays the built-in plan against applications whose mistakes are known. A drill takes over a minute, so only one
- * variant runs by default. {@code ./test --drills} runs all of them.
+ * variant runs by default. {@code ./test --release drills} runs all of them.
  */
 @Tag("clients")
 class DrillVerdictsTest {

@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.cluster;
 
+import io.ticketing.app.operations.platform.process.JvmOptions;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.Setting;
 import java.lang.management.ManagementFactory;
@@ -19,13 +20,7 @@ final class NodeProcessLauncher {
     /** The main class is given by name, because the module that contains it depends on this module. */
     private static final String MAIN_CLASS = "io.ticketing.app.boot.Main";
 
-    private static final List<String> NEEDED_FLAGS =
-            List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
-
-    /**
-     * The prefixes of the JVM flags that a child must not inherit: agents, debugger and JMX ports, the package
-     * launcher's properties, the writing of a start-up cache, and the console's options in {@code .mvn/console.jvm}.
-     */
+    /** The prefixes of the JVM flags that only one process can use: agents, debugger and JMX ports, and caches that a user has Java write. */
     private static final List<String> UNINHERITED_FLAGS = List.of(
             "-agentlib:",
             "-agentpath:",
@@ -33,20 +28,11 @@ final class NodeProcessLauncher {
             "-Xrunjdwp",
             "-Dcom.sun.management.jmxremote",
             "-Djpackage.",
-            "-XX:-AOTReplayTraining",
-            "-XX:CompilationMode=",
-            "-XX:InitialRAMPercentage=",
-            "-XX:MaxNewSize=",
-            "-XX:G1HeapRegionSize=",
-            "-XX:GCTimeRatio=",
-            "-XX:-G1UseAdaptiveIHOP",
-            "-XX:InitiatingHeapOccupancyPercent=",
-            "-XX:TrimNativeHeapInterval=",
-            "-XX:MinHeapFreeRatio=",
-            "-XX:MaxHeapFreeRatio=",
-            "-XX:G1PeriodicGCInterval=",
             "-XX:AOTCacheOutput=",
             "-XX:+AutoCreateSharedArchive");
+
+    /** The flags in these variables are among the parent's flags, and would otherwise reach the child unfiltered. */
+    private static final Set<String> FLAG_VARIABLES = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     /** The environment variables that would give the child a different server configuration than intended. */
     static final Set<String> NOT_INHERITED = Stream.of(
@@ -76,6 +62,7 @@ final class NodeProcessLauncher {
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(NOT_INHERITED);
+        builder.environment().keySet().removeAll(FLAG_VARIABLES);
         return builder;
     }
 
@@ -88,11 +75,15 @@ final class NodeProcessLauncher {
     }
 
     /**
-     * Returns the JVM flags for a child process: the flags that it always needs, plus those of its parent that are safe
-     * to inherit.
+     * Returns the JVM flags for a child process: those of every command, plus those of its parent that are safe to
+     * inherit. The nodes of a console get a server's options and start-up cache instead of the console's.
      */
     static List<String> flags(List<String> ofParent) {
-        return Stream.concat(NEEDED_FLAGS.stream(), ofParent.stream().filter(NodeProcessLauncher::isInheritable))
+        List<String> ofConsole = JvmOptions.section("console");
+        Stream<String> inherited = ofParent.stream()
+                .filter(flag -> isInheritable(flag) && !ofConsole.contains(flag))
+                .map(flag -> flag.replaceFirst("^(-XX:AOTCache=.*/)console\\.aot$", "$1server.aot"));
+        return Stream.concat(JvmOptions.section("all").stream(), inherited)
                 .distinct()
                 .toList();
     }
