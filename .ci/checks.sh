@@ -15,17 +15,19 @@ trap 'clean_up; stop $(jobs -p); rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 
 give_up() { echo "$script: $1" >&2; exit 2; }
+# ./test reports a part that exits with this code as skipped, which is no pass.
+skip() { echo "$script: skipped: $1"; exit 3; }
 stop() { kill "$@"; wait "$@"; } 2>/dev/null
 
 # Installs the given Debian packages if they are missing.
 need_packages() {
   local name missing=()
-  command -v apt-get >/dev/null || give_up "this script runs only on Debian and Ubuntu, because it needs these packages: $*."
+  command -v apt-get >/dev/null || skip "this script runs only on Debian and Ubuntu, because it needs these packages: $*."
   for name; do
     [[ $(dpkg-query -W -f '${db:Status-Status}' "$name" 2>/dev/null) = installed* ]] || missing+=("$name")
   done
   [ ${#missing[@]} -gt 0 ] || return 0
-  [ "$(id -u)" = 0 ] || give_up "some packages are missing. Run: sudo apt install ${missing[*]}"
+  [ "$(id -u)" = 0 ] || skip "some packages are missing. Run: sudo apt install ${missing[*]}"
   echo "$script: installing: apt-get install ${missing[*]}" >&2
   apt-get update -qq >"$work/apt" 2>&1
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >>"$work/apt" 2>&1 ||

@@ -5,6 +5,7 @@ name: CI
 on:
   push:
     branches: [main]
+    tags: ['v*']
   pull_request:
   workflow_dispatch:
 
@@ -41,37 +42,45 @@ jobs:
       - name: Run the checks and quick tests
         if: ${{ !cancelled() }}
         shell: bash
-        run: ./test --fail-at-end
+        run: ./test -fae
       - name: Build without a POSIX shell
         if: ${{ !cancelled() && runner.os == 'Windows' }}
         shell: cmd
         run: mvnw.cmd -B -ntp -DskipTests verify
       - name: Upload the test reports
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ matrix.os }}
-          path: '**/surefire-reports/'
+          path: target/test/
 
-  all-tests:
-    name: All tests and the Debian package
+  # The same two sets as on any other machine. A release is tested for a tag, or when somebody starts the workflow by hand.
+  sets:
+    name: ./test ${{ matrix.set }}
+    strategy:
+      fail-fast: false
+      matrix:
+        set: ${{ fromJSON((github.ref_type == 'tag' || github.event_name == 'workflow_dispatch') && '["--ci", "--release"]' || '["--ci"]') }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: ${{ matrix.set == '--ci' && 90 || 360 }}
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The rolling upgrades build earlier releases from the history.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 25
-          cache: maven
-      - run: ./test --all
-      - run: ./package deb
-      - run: sudo --preserve-env=JAVA_HOME installer/smoke-test
+      - uses: mamba-org/setup-micromamba@v3
+        if: matrix.set == '--release'
+      # Root needs the runner's Java and Rust, and may use the runner's clone.
+      - run: sudo --preserve-env env "PATH=$PATH" .ci/run ${{ matrix.set }}
       - name: Upload the test reports and screenshots
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
-          name: reports-all-tests
+          name: reports${{ matrix.set }}
           path: |
-            **/surefire-reports/
+            target/test/
             app/console/target/screenshots/

@@ -6,50 +6,48 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Summarises the test reports below the current directory that are newer than the file in the first argument. It prints each
- * failed test with its own log, the reason for each skipped test, and the totals. With a second argument, it reads only the
- * folders whose paths end with that.
+ * Summarises the test reports in the folder that the argument names. It prints each failed test with its own log, the
+ * reason for each skipped test, and the totals, and writes the time of each class to the file "times" there. It exits
+ * with code 1 if a test failed. It exits with code 3 if no test ran, or if a test was skipped and the second argument is
+ * "complete".
  */
 class TestSummary {
-    static final int MAX_DEPTH = 6;
     static final int MAX_FAILURES = 20;
     static final int MAX_LINES = 60;
     static final Pattern FOREIGN_FRAME = Pattern.compile("\\s+at (?!io\\.ticketing).*");
 
     final Set<String> skipReasons = new TreeSet<>();
+    final Map<String, Double> seconds = new HashMap<>();
     int passed;
     int failed;
     int skipped;
 
     void main(String[] arguments) throws Exception {
-        FileTime began = Files.getLastModifiedTime(Path.of(arguments[0]));
-        for (File report : reportsIn(new File("."), MAX_DEPTH).sorted().toList()) {
-            boolean isChosen = arguments.length == 1 || report.toPath().getParent().endsWith(arguments[1]);
-            if (isChosen && report.lastModified() >= began.toMillis()) {
-                read(report.toPath());
+        Path folder = Path.of(arguments[0]);
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path report : files.filter(file -> file.toString().endsWith(".xml")).sorted().toList()) {
+                read(report);
             }
         }
+        Files.write(folder.resolve("times"), seconds.entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .map(type -> String.format(Locale.ROOT, "%6.1f s  %s", type.getValue(), type.getKey()))
+                .toList());
         skipReasons.forEach(IO::println);
-        Duration took = Duration.between(began.toInstant(), Instant.now());
-        IO.println("%d passed, %d failed and %d were skipped in %d min %d s."
-                .formatted(passed, failed, skipped, took.toMinutes(), took.toSecondsPart()));
-    }
-
-    /** Unlike Files.find, this does not fail if another build deletes a file meanwhile. */
-    static Stream<File> reportsIn(File file, int depth) {
-        if (file.getName().matches("TEST-.*\\.xml")) {
-            return Stream.of(file);
-        }
-        File[] entries = depth > 0 ? file.listFiles() : null;
-        return entries == null ? Stream.empty() : Stream.of(entries).flatMap(entry -> reportsIn(entry, depth - 1));
+        IO.println("%d passed, %d failed, %d skipped".formatted(passed, failed, skipped));
+        System.exit(failed > 0 ? 1 : passed == 0 || (skipped > 0 && arguments[1].equals("complete")) ? 3 : 0);
     }
 
     void read(Path report) throws Exception {
         try {
             Element suite = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile()).getDocumentElement();
             children(suite, "testcase").forEach(this::count);
+            if (suite.hasAttribute("time")) {
+                seconds.put(suite.getAttribute("name"), Double.parseDouble(suite.getAttribute("time")));
+            }
         } catch (SAXException damaged) {
-            IO.println("The tests in " + report + " are not counted, because that report is incomplete.");
+            failed++;
+            IO.println("The report " + report + " is incomplete, which counts as a failure.");
         }
     }
 

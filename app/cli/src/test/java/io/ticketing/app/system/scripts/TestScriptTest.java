@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.cli.testing.Shell;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +20,9 @@ class TestScriptTest {
                 .formatted(Path.of("../..").toAbsolutePath()));
         shell.program("mvnw", "echo mvnw $*");
         shell.program(".mvn/bin/rehearse", "");
+        shell.program(".mvn/bin/build-if-needed", "");
         shell.run(
-                "for tool in dirname readlink uname grep mkdir tee sed tail paste sort nice; do cp $(command -v $tool) .; done");
+                "for tool in dirname readlink uname grep mkdir tee sed tail paste sort nice date rm cat; do ln -s $(command -v $tool); done");
     }
 
     private String test(String arguments) throws Exception {
@@ -47,12 +47,31 @@ class TestScriptTest {
         shell.program(".mvn/bin/find-jdk", "echo jdk");
     }
 
+    /** Replaces the parts that are scripts with ones that exit with the code in the variable of their name. */
+    private void fakeScripts() throws Exception {
+        skipSummaries();
+        installDisplayTools();
+        shell.run("mkdir .ci installer");
+        for (String script : List.of("package", "installer/smoke-test", ".ci/monitoring", ".ci/deployment", ".ci/windows")) {
+            shell.program(script, "exit ${" + script.replaceAll(".*/|-", "") + ":-0}");
+        }
+    }
+
     @Test
     void theQuickTestsNeedNoDisplayAndPrintOnlyASummary() throws Exception {
         report("<testcase classname='a.GoodTest' name='works'><system-out>noise</system-out></testcase>", 0);
 
-        assertThat(test("")).matches("1 passed, 0 failed and 0 were skipped in .* s.\n0\n");
-        assertThat(shell.run("cat target/test.log")).startsWith("mvnw -B -ntp verify");
+        assertThat(test("")).contains("\n1 passed, 0 failed, 0 skipped\n").doesNotContain("noise").endsWith("\n0\n");
+        assertThat(shell.run("cat target/test/quick/log")).contains(" verify ");
+        assertThat(shell.run("cat target/test/quick/times")).isEqualTo("   2.5 s  a.Suite\n");
+    }
+
+    @Test
+    void aPartInWhichATestWasSkippedIsNoPass() throws Exception {
+        installDisplayTools();
+        report("<testcase name='draws'/><testcase classname='a.PageTest' name='browses'><skipped message='no browser'/></testcase>", 0);
+
+        assertThat(test("--release pictures")).containsPattern("pictures +SKIPPED").endsWith("\n1\n");
     }
 
     @Test
@@ -71,14 +90,14 @@ class TestScriptTest {
                         "expected 7",
                         "the cause",
                         "no browser",
-                        "1 passed, 1 failed and 1 were",
-                        "test.log")
+                        "1 passed, 1 failed, 1 skipped",
+                        "target/test/quick/log")
                 .doesNotContain("noise")
                 .endsWith("\n1\n");
     }
 
     @Test
-    void theQuickTestsCheckTheChangedPackagesAndAllTestsCheckEveryPackage() throws Exception {
+    void theQuickTestsCheckTheChangedPackagesAndCiChecksEveryPackage() throws Exception {
         skipSummaries();
         installDisplayTools();
         shell.program(
@@ -86,46 +105,45 @@ class TestScriptTest {
                 "case $* in diff*) echo io/edited/A.java ;; *--others*) echo io/added/B.java ;; ls-files) echo io/edited/A.java; echo io/kept/C.java ;; esac");
 
         assertThat(test("")).contains("changed packages: added|edited.");
-        assertThat(shell.run("cat target/test.log")).contains("-Dunchanged.packages=kept ");
-        assertThat(test("--all")).endsWith("\n0\n");
-        assertThat(shell.run("cat target/checks.log"))
-                .contains("verify", "-Dgroups=exhaustive")
+        assertThat(shell.run("cat target/test/quick/log")).contains("-Dunchanged.packages=kept ");
+        assertThat(test("--ci checks")).endsWith("\n0\n");
+        assertThat(shell.run("cat target/test/checks/log"))
+                .contains(" verify ", "-Dgroups=exhaustive")
                 .doesNotContain("checked", "unchanged");
     }
 
-    @Tag("slow")
-    @ParameterizedTest
-    @CsvSource({"--all", "--core"})
-    void aRunFailsIfTheChecksBesideItFail(String option) throws Exception {
-        installDisplayTools();
-        shell.program(
-                "mvnw",
-                """
-                [ $3 = verify ] || exit 0
-                mkdir -p target/checked/surefire-reports
-                echo "<a><testcase classname='SeedsTest' name='all'><failure/></testcase></a>" >target/checked/surefire-reports/TEST-a.xml
-                exit 1
-                """);
+    @Test
+    void ciRunsEveryPartAndPrintsItsTime() throws Exception {
+        fakeScripts();
 
-        assertThat(test(option))
-                .containsOnlyOnce("FAILED SeedsTest#all")
-                .contains("target/checks.log")
+        assertThat(test("--ci").lines())
+                .endsWith("0")
+                .filteredOn(line -> line.matches(" +\\w+ +passed +\\d+ min \\d\\d s"))
+                .map(line -> line.strip().replaceAll(" .*", ""))
+                .containsExactly("window", "checks", "slow", "clusters", "examples", "alerts", "deb");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "monitoring=1, --ci alerts deb, alerts +FAILED, deb +passed",
+        "package=2, --ci deb slow, deb +FAILED, slow +passed",
+        "smoketest=3, --ci alerts deb, deb +SKIPPED, alerts +passed",
+        "deployment=3, --release deployment windows, deployment +SKIPPED, windows +passed"
+    })
+    void aPartThatFailsOrIsSkippedFailsTheRunAndTheOthersStillRun(
+            String exitCode, String arguments, String result, String otherResult) throws Exception {
+        fakeScripts();
+
+        assertThat(test(exitCode, arguments))
+                .containsPattern(result)
+                .containsPattern(otherResult)
                 .endsWith("\n1\n");
     }
 
-    @Test
-    void allTestsIncludeTheExamplesAndRunEachTestOnce() throws Exception {
-        skipSummaries();
-        installDisplayTools();
-
-        assertThat(test("--all")).endsWith("\n0\n");
-        assertThat(shell.run("cat target/test.log"))
-                .containsSubsequence(
-                        "-DforkCount=1 -Dtest.left.out=failures,manual -Dgroups=clusters,clients",
-                        "-DforkCount=2 -Dtest.left.out=clusters,clients,failures,manual -Dgroups=slow",
-                        "-Dgroups=examples",
-                        "-Dtest.left.out=clusters,clients,slow,failures,manual -Dgroups=pictures",
-                        "-Dgroups=fuzz");
+    @ParameterizedTest
+    @CsvSource({"--ci fuzz, Its parts are: window", "--release all, Its parts are: long", "--core, --help"})
+    void anUnknownPartOrOptionIsRefused(String arguments, String advice) throws Exception {
+        assertThat(test(arguments)).contains(advice).endsWith("\n2\n");
     }
 
     @ParameterizedTest
@@ -138,52 +156,16 @@ class TestScriptTest {
                 "case $* in *upstream*) %s ;; symbolic-ref*) echo refs/heads/%s ;; esac"
                         .formatted(hasUpstream, branch));
 
-        assertThat(test("CI=" + ci, "--fail-at-end")).endsWith("\n0\n");
-        assertThat(shell.run("cat target/test.log").contains("-Dunchanged.packages"))
+        assertThat(test("CI=" + ci, "-fae")).endsWith("\n0\n");
+        assertThat(shell.run("cat target/test/quick/log").contains("-Dunchanged.packages"))
                 .isEqualTo(!checksAll);
     }
 
     private void report(String cases, int exitCode) throws Exception {
         shell.program(
                 "mvnw",
-                "echo mvnw $*; echo \"<testsuite>%s</testsuite>\" >TEST-a.xml; exit %d".formatted(cases, exitCode));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "--chaos, -Dtest=ChaosTest -Dticketing.chaos.minutes=30 -Dticketing.chaos.seed=1",
-        "--chaos 5 -7, -Dtest=ChaosTest -Dticketing.chaos.minutes=5 -Dticketing.chaos.seed=-7",
-        "--chaos-single 5 -Da=b, -Dtest=SingleServerChaosTest -Dticketing.chaos.minutes=5 -Dticketing.chaos.seed=1 -Da=b",
-        "--failures -Da=b, -Da=b"
-    })
-    void theFailureOptionsSelectTheirTests(String arguments, String lastMavenArguments) throws Exception {
-        installDisplayTools();
-
-        assertThat(test(arguments)).contains("-Dgroups=failures").endsWith(" " + lastMavenArguments + "\n0\n");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "--drills, -Dticketing.drills.times=1 -Dticketing.drills.variants=.",
-        "--drills 10 correct -Da=b, -Dticketing.drills.times=10 -Dticketing.drills.variants=correct -Da=b"
-    })
-    void theDrillsOptionPassesOnTheTimesAndTheVariants(String arguments, String properties) throws Exception {
-        skipSummaries();
-        installDisplayTools();
-
-        assertThat(test(arguments)).endsWith("\n0\n");
-        assertThat(shell.run("cat target/test.log"))
-                .endsWith(" -Dtest=DrillVerdictsTest,RecipeDrillsTest " + properties + "\n");
-    }
-
-    @Test
-    void minutesThatAreNotANumberAreRefused() throws Exception {
-        installDisplayTools();
-
-        assertThat(test("--chaos 5min"))
-                .contains("whole numbers")
-                .doesNotContain("mvnw")
-                .endsWith("\n2\n");
+                "echo mvnw $*; echo \"<testsuite name='a.Suite' time='2.5'>%s</testsuite>\" >${3#*=}/TEST-a.xml; exit %d"
+                        .formatted(cases, exitCode));
     }
 
     @Test
@@ -192,7 +174,7 @@ class TestScriptTest {
         shell.program("ldconfig", "echo libc.so.6");
 
         assertThat(test("")).contains("missing: libpangoft2-1.0.so.0.").endsWith("\n2\n");
-        assertThat(test("--all"))
+        assertThat(test("--ci"))
                 .contains(": Xvfb, xauth, libgtk-3.so.0.", "apt install xvfb xauth libgtk-3-0")
                 .endsWith("\n2\n");
     }
