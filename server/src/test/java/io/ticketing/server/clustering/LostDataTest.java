@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +81,7 @@ final class LostDataTest {
 
     @Test
     void twoEmptiedNodesWaitUntilTheThirdIsRecoveredWithItsLocks() throws IOException {
+        cluster.stopTogether(IntStream.of(0, 1));
         Path oldData = cluster.empty(0);
         cluster.empty(1);
         cluster.startAll();
@@ -143,6 +145,7 @@ final class LostDataTest {
 
     @Test
     void tokensRiseWhenAllDataAreLostAndAgainWhenABackupIsPutBack() throws IOException {
+        cluster.stopAll();
         List<Path> backups = List.of(cluster.empty(0), cluster.empty(1), cluster.empty(2));
         cluster.startAll();
         long unknownToBackup = cluster.acquire("later");

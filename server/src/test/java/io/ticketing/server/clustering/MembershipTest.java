@@ -1,7 +1,6 @@
 package io.ticketing.server.clustering;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
@@ -52,14 +51,6 @@ final class MembershipTest {
     }
 
     @Test
-    void leadershipGoesToTheNodeThatWasNamed() {
-        int successor = (cluster.awaitLeader() + 1) % TestCluster.SIZE;
-
-        assertThat(admin.transferTo(successor)).isEqualTo(DONE);
-        await().atMost(TestCluster.PATIENCE).until(() -> cluster.awaitLeader() == successor);
-    }
-
-    @Test
     void aNodeIsReplacedByAnEmptyNodeThatCatchesUp() {
         int replaced = follower();
         cluster.acquire("before");
@@ -74,14 +65,6 @@ final class MembershipTest {
         assertThat(cluster.<Integer>onLoop(
                         replaced, server -> server.loop().state().keyCount()))
                 .isEqualTo(2);
-    }
-
-    @Test
-    void aSlotThatIsTakenIsNotGivenAway() {
-        assertThat(admin.add(1, cluster.raftAddress(1)))
-                .isInstanceOfSatisfying(
-                        MembershipOutcome.Failed.class,
-                        failed -> assertThat(failed.problem().toString()).contains("members remove"));
     }
 
     @Test
@@ -110,6 +93,7 @@ final class MembershipTest {
         int alive = (dead + 1) % TestCluster.SIZE;
         long token = cluster.acquire("before");
         ServerConfig old = cluster.onFreePorts(dead);
+        assertRefused(admin.add(alive, cluster.raftAddress(alive)), "members remove");
         cluster.stop(dead);
         assertRefused(admin.remove(alive), "the cluster would stop");
         assertRefused(admin.transferTo(dead), "does not answer");

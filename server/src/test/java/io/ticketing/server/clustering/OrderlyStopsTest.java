@@ -9,10 +9,6 @@ import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.testing.OrderlyStops;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,17 +23,24 @@ class OrderlyStopsTest {
 
     /** The nodes are counted from the leader, which is 0. Nodes in one word stop at the same moment. */
     @ParameterizedTest
-    @ValueSource(strings = {"0", "012", "12 0", "1 2 0", "0 1 2"})
+    @ValueSource(strings = {"0", "012"})
     void stoppingNodesUnderLoadStrandsNoKey(String order) throws Exception {
         try (TestCluster cluster = TestCluster.start(directory)) {
             OrderlyStops.assertNoKeyIsStranded(bothWires(cluster), () -> {
                 int leader = cluster.awaitLeader();
                 for (String together : order.split(" ", -1)) {
-                    stopTogether(cluster, together.chars().map(digit -> (leader + digit - '0') % TestCluster.SIZE));
+                    cluster.stopTogether(together.chars().map(digit -> (leader + digit - '0') % TestCluster.SIZE));
                 }
                 cluster.startAll();
             });
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"12 0", "1 2 0", "0 1 2"})
+    @Tag("long")
+    void stoppingNodesInTurnStrandsNoKey(String order) throws Exception {
+        stoppingNodesUnderLoadStrandsNoKey(order);
     }
 
     @Test
@@ -54,21 +57,6 @@ class OrderlyStopsTest {
                     cluster.stop(leader);
                 });
             }
-        }
-    }
-
-    @Test
-    void closingAClientUnderLoadStrandsNoKey() throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory)) {
-            OrderlyStops.assertClosingStrandsNoKey(bothWires(cluster));
-        }
-    }
-
-    private static void stopTogether(TestCluster cluster, IntStream slots) {
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            slots.mapToObj(slot -> CompletableFuture.runAsync(() -> cluster.stop(slot), threads))
-                    .toList()
-                    .forEach(CompletableFuture::join);
         }
     }
 

@@ -240,7 +240,14 @@ final class TestCluster implements AutoCloseable {
     }
 
     void stopAll() {
-        IntStream.range(0, SIZE).forEach(this::stop);
+        stopTogether(IntStream.range(0, SIZE));
+    }
+
+    /** Stops these nodes at the same time, which also saves the second that Ratis takes to close each log. */
+    void stopTogether(IntStream slots) {
+        slots.mapToObj(slot -> CompletableFuture.runAsync(() -> stop(slot), Thread.ofPlatform()::start))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     TicketingServer server(int slot) {
@@ -300,12 +307,8 @@ final class TestCluster implements AutoCloseable {
                 .map(figures -> List.of(figures.getAppliedIndex(), figures.getStateChecksum()));
     }
 
-    /** Stops the nodes at the same time, because Ratis takes a second to close each log. */
     @Override
     public void close() {
-        List<CompletableFuture<Void>> stops = IntStream.range(0, SIZE)
-                .mapToObj(slot -> CompletableFuture.runAsync(() -> stop(slot), Thread.ofPlatform()::start))
-                .toList();
-        stops.forEach(CompletableFuture::join);
+        stopAll();
     }
 }

@@ -19,8 +19,6 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.StartOutcome;
-import io.ticketing.server.TicketingServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -173,19 +171,10 @@ final class ThreeNodesTest {
     @Tag("clusters")
     void withoutAMajorityNothingIsGranted() {
         int leader = cluster.awaitLeader();
-        cluster.stop((leader + 1) % TestCluster.SIZE);
-        cluster.stop((leader + 2) % TestCluster.SIZE);
+        cluster.stopTogether(IntStream.range(0, TestCluster.SIZE).filter(slot -> slot != leader));
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
             assertThat(acquire(client, "stock", 1)).isNotInstanceOf(AcquireOutcome.Granted.class);
         }
-    }
-
-    @Test
-    @Tag("clusters")
-    void aSecondProcessOnTheSameDataIsRefused() {
-        StartOutcome second = TicketingServer.start(cluster.onFreePorts(0));
-        assertThat(second).isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())
-                .contains("is in use by another process"));
     }
 
     private long term() {

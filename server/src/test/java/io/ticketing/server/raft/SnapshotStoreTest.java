@@ -28,26 +28,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.ratis.util.MD5FileUtil;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests restarting a node from the snapshot that it took when it stopped. */
+/** Tests restarting a node from the snapshot that it took when it stopped. Each test has a node of its own. */
 @Tag("clusters")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SnapshotStoreTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int SIZE = 3;
     private static final Key KEY = Key.of("stock");
 
     @TempDir
-    private Path directory;
+    private static Path directory;
 
     private final AtomicInteger ready = new AtomicInteger(-1);
     private List<ClusterNode> nodes = List.of();
-    private Path snapshot = Path.of("none yet");
 
-    @BeforeEach
+    @BeforeAll
     void grantAKeyAndStop() throws IOException {
         nodes = freeNodes();
         List<Replica> replicas = Stream.generate(Replica::new).limit(SIZE).toList();
@@ -60,7 +61,6 @@ class SnapshotStoreTest {
         } finally {
             running.forEach(RaftNode::close);
         }
-        snapshot = snapshotOfTheFirst();
     }
 
     private static List<ClusterNode> freeNodes() {
@@ -102,8 +102,8 @@ class SnapshotStoreTest {
                 : new LogEntry.Takeover(leader);
     }
 
-    private Path snapshotOfTheFirst() throws IOException {
-        try (Stream<Path> files = Files.walk(configOf(0).dataDirectory())) {
+    private Path snapshotOf(int slot) throws IOException {
+        try (Stream<Path> files = Files.walk(configOf(slot).dataDirectory())) {
             return files.flatMap(file -> SnapshotFile.of(file).stream())
                     .max(Comparator.comparingLong(SnapshotFile::index))
                     .orElseThrow()
@@ -114,7 +114,7 @@ class SnapshotStoreTest {
     /** A node without peers cannot learn that any entry is committed, so its state must come from the snapshot. */
     @Test
     void aLoneNodeLoadsItsSnapshotAndRecreatesAMissingDigest() throws IOException {
-        Path digest = MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
+        Path digest = MD5FileUtil.getDigestFileForFile(snapshotOf(0).toFile()).toPath();
         String before = Files.readString(digest);
         Files.delete(digest);
         Replica replica = new Replica();
@@ -129,21 +129,22 @@ class SnapshotStoreTest {
     @Test
     void filesOfAnAbortedTransferAreDeleted() throws IOException {
         Path left =
-                Files.createDirectories(NodeFiles.of(configOf(0)).directory().resolve("tmp/snapshot-1"));
-        Files.copy(snapshot, left.resolve("half"));
+                Files.createDirectories(NodeFiles.of(configOf(1)).directory().resolve("tmp/snapshot-1"));
+        Files.copy(snapshotOf(1), left.resolve("half"));
 
-        try (RaftNode _ = start(0, new Replica())) {
+        try (RaftNode _ = start(1, new Replica())) {
             assertThat(left).doesNotExist();
         }
     }
 
     @Test
     void aDamagedSnapshotIsReportedWithAdviceAndLeftUnchanged() throws IOException {
+        Path snapshot = snapshotOf(2);
         byte[] bytes = Files.readAllBytes(snapshot);
         bytes[bytes.length / 2] ^= 1;
         Files.write(snapshot, bytes);
 
-        assertThatThrownBy(() -> start(0, new Replica()))
+        assertThatThrownBy(() -> start(2, new Replica()))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith(snapshot + " cannot be read (")
                 .hasMessageContaining("data directory away");
