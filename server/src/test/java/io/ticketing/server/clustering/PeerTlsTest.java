@@ -96,11 +96,13 @@ final class PeerTlsTest {
     }
 
     @Test
+    @Tag("long")
     void aNodeWithoutTlsTakesNoPartAndIsNamedOnceByEachOther() throws Exception {
         withUntrustedNode(Optional.empty(), "from 127.0.0.1 was refused: it does not use TLS");
     }
 
     @Test
+    @Tag("long")
     void aNodeOfAnotherAuthorityTakesNoPartAndIsNamedOnceByEachOther() throws Exception {
         withUntrustedNode(Optional.of(ofAnotherAuthority()), "was refused: it rejected this node's certificate");
     }

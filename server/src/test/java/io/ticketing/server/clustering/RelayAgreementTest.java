@@ -67,6 +67,7 @@ import org.junit.jupiter.api.io.TempDir;
  * relay's observer ports report with what the nodes' own ports report. The second leader's last replies are lost, as in a crash.
  */
 @Tag("clusters")
+@Tag("long")
 final class RelayAgreementTest {
     private static final HostPort FREE = new HostPort("127.0.0.1", 0);
     private static final int WORKERS = 8;

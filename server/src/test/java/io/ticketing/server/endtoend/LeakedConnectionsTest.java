@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -58,7 +59,7 @@ class LeakedConnectionsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"HANDSHAKE", "IDLE", "WAITING"})
+    @EnumSource(names = "WAITING")
     void anOperatorGetsThroughARelay(ClientStage leaked) throws IOException {
         server = TestServer.start();
         HostPort direct = server.address(WireVersion.V0_4);
@@ -70,6 +71,13 @@ class LeakedConnectionsTest {
                 relay.open(options, RelayTable.of(relay, routes, System::nanoTime))
                         .getFirst()
                         .listen());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HANDSHAKE", "IDLE"})
+    @Tag("long")
+    void anOperatorGetsThroughARelayPastQuietConnections(ClientStage leaked) throws IOException {
+        anOperatorGetsThroughARelay(leaked);
     }
 
     private void releasePast(ClientStage leaked, HostPort address) throws IOException {

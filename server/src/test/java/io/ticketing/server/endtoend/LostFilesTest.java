@@ -42,7 +42,7 @@ class LostFilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "MOVED")
     void theNextGrantIsNotConfirmedAndAHeldKeyIsStillHeldAfterTheRestart(Accident accident) throws IOException {
         try (TicketingServer server = start();
                 RawSocket client = client(server)) {
@@ -57,6 +57,13 @@ class LostFilesTest {
             client.exchange(Frames.acquire(0, 600, 8, "held"), Frames.timedOut(8, "held"));
             client.exchange(Frames.acquire(0, 600, 8, "later"), Frames.granted(2, 8, "later"));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "MOVED")
+    @Tag("long")
+    void otherAccidentsLoseNoLockEither(Accident accident) throws IOException {
+        theNextGrantIsNotConfirmedAndAHeldKeyIsStillHeldAfterTheRestart(accident);
     }
 
     /** Causes the accident, and returns the words that must name it. */

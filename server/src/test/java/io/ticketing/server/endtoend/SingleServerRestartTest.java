@@ -110,6 +110,17 @@ class SingleServerRestartTest {
     @Test
     @Tag("clusters")
     void stopsOfTheServerAndOfClientsUnderLoadStrandNoKey() throws Exception {
+        stopUnderLoad(1);
+    }
+
+    @Test
+    @Tag("clusters")
+    @Tag("long")
+    void repeatedStopsUnderLoadStrandNoKey() throws Exception {
+        stopUnderLoad(5);
+    }
+
+    private void stopUnderLoad(int rounds) throws Exception {
         HostPort wire03 = TestPorts.next();
         HostPort wire04 = TestPorts.next();
         ServerFlags flags = durable()
@@ -118,7 +129,7 @@ class SingleServerRestartTest {
         List<ClientOptions> ports = List.of(ClientOptions.to(wire03), ClientOptions.to(wire04));
         AtomicReference<TicketingServer> server = new AtomicReference<>(start(flags));
         try {
-            for (int round = 0; round < 5; round++) {
+            for (int round = 0; round < rounds; round++) {
                 OrderlyStops.assertClosingStrandsNoKey(ports);
                 OrderlyStops.assertNoKeyIsStranded(ports, () -> {
                     server.get().close();

@@ -229,6 +229,7 @@ class MetricsPortTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void aSilentConnectionIsClosedInTime() throws Exception {
         try (Socket silent = new Socket(metrics().host(), metrics().port())) {
             silent.setSoTimeout((int)

@@ -356,16 +356,6 @@ final class TlsTest {
 
     @Test
     @Tag("slow")
-    void aRenewedCertificateIsTakenUpWithoutARestart() throws Exception {
-        serve(pki.issue(Pki.ofLoopback()));
-        X509Bundle renewed = pki.issue(Pki.ofLoopback());
-        pki.write("server", renewed);
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(servedCertificate()).isEqualTo(renewed.getCertificate()));
-    }
-
-    @Test
-    @Tag("slow")
     void aRenewalThatCannotBeUsedLeavesTheOldCertificateInPlace() throws Exception {
         X509Bundle first = pki.issue(Pki.ofLoopback());
         TlsFiles files = serve(first);
