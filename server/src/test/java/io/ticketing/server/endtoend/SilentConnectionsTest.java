@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,12 +25,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class SilentConnectionsTest {
     private static final int SILENT = 5_000;
+    /** The server has room for the silent connections and two clients. */
+    private static final int LIMIT = SILENT + 2;
     /** Each connection needs two file descriptors, because both its ends are in this process. */
     private static final int FILES = 2 * SILENT + 1_000;
 
     private final List<RawSocket> silent = new ArrayList<>();
     private TestServer server;
     private LogLines log;
+    private int token;
 
     @BeforeEach
     void start() {
@@ -39,7 +43,7 @@ class SilentConnectionsTest {
                 () -> SILENT + " connections need " + FILES + " open files and " + free
                         + " are left; raise the limit with ulimit -n");
         log = new LogLines();
-        server = TestServer.start(new LockLimits(1_024, 65_536, 1_000_000, SILENT + 1, 4_096));
+        server = TestServer.start(new LockLimits(1_024, 65_536, 1_000_000, LIMIT, 4_096));
     }
 
     private static long freeFiles() {
@@ -57,22 +61,25 @@ class SilentConnectionsTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void silentConnectionsAffectNoClientAndAreClosedAfterTenSeconds(WireVersion wire) throws IOException {
-        try (Worker worker = new Worker(server.client(wire), wire)) {
+    /** Both wires are tested at once, so that the ten seconds pass only once. */
+    @Test
+    void silentConnectionsAffectNoClientAndAreClosedAfterTenSeconds() throws IOException {
+        WireVersion[] wires = WireVersion.values();
+        try (Worker old = new Worker(WireVersion.V0_3);
+                Worker current = new Worker(WireVersion.V0_4)) {
             for (int i = 0; i < SILENT; i++) {
-                silent.add(server.beforeHandshake(wire));
-                if (i % 50 == 0) {
-                    worker.acquireAndRelease();
+                silent.add(server.beforeHandshake(wires[i % wires.length]));
+                if (i % 50 == 0 || i == SILENT - 1) {
+                    old.acquireAndRelease();
+                    current.acquireAndRelease();
                 }
             }
-            worker.acquireAndRelease();
-            await().until(() -> server.read(it -> it.figures().acceptedCount()) == SILENT + 1);
+            await().until(() -> server.read(it -> it.figures().acceptedCount()) == LIMIT);
 
             await().until(() -> {
-                worker.acquireAndRelease();
-                return server.read(it -> it.figures().openCount()) == 1;
+                old.acquireAndRelease();
+                current.acquireAndRelease();
+                return server.read(it -> it.figures().openCount()) == 2;
             });
         }
         assertThat((long) server.read(it -> it.figures().refusedCount())).isEqualTo(SILENT);
@@ -82,11 +89,11 @@ class SilentConnectionsTest {
     @ParameterizedTest
     @EnumSource
     void aConnectionThatLosesItsSpareSeatIsClosedAtOnceAndLoggedOnce(WireVersion wire) throws IOException {
-        try (Worker worker = new Worker(server.client(wire), wire)) {
-            for (int i = 0; i < SILENT; i++) {
+        try (Worker worker = new Worker(wire)) {
+            for (int i = 1; i < LIMIT; i++) {
                 silent.add(server.beforeHandshake(wire));
             }
-            server.awaitConnections(SILENT + 1);
+            server.awaitConnections(LIMIT);
             log.clear();
             try (RawSocket over = server.beforeHandshake(wire)) {
                 for (int i = FileHandles.ofThisProcess().spareSeats(); i > 0; i--) {
@@ -96,36 +103,37 @@ class SilentConnectionsTest {
             }
             worker.acquireAndRelease();
             assertThat(log.lines())
-                    .filteredOn(line -> line.contains("limit of " + (SILENT + 1) + " connections"))
+                    .filteredOn(line -> line.contains("limit of " + LIMIT + " connections"))
                     .hasSize(1);
         }
     }
 
     /**
-     * A client that numbers its requests, as wire 0.4 requires. It can predict its fencing tokens, because no other
-     * client acquires a lock.
+     * A client that numbers its requests, as wire 0.4 requires. It can predict its fencing tokens, because the
+     * clients take turns.
      */
-    private static final class Worker implements AutoCloseable {
+    private final class Worker implements AutoCloseable {
         private final RawSocket socket;
         private final WireVersion wire;
         private int rounds;
 
-        Worker(RawSocket socket, WireVersion wire) {
-            this.socket = socket;
+        Worker(WireVersion wire) throws IOException {
+            this.socket = server.client(wire);
             this.wire = wire;
         }
 
         void acquireAndRelease() throws IOException {
             rounds++;
+            token++;
             switch (wire) {
                 case V0_3 -> {
-                    socket.exchange(Frames.acquire(0, 30, 1, "k"), Frames.granted(rounds, 1, "k"));
-                    socket.exchange(Frames.release(rounds, "k"), Frames.released(rounds, "k"));
+                    socket.exchange(Frames.acquire(0, 30, 1, "k"), Frames.granted(token, 1, "k"));
+                    socket.exchange(Frames.release(token, "k"), Frames.released(token, "k"));
                 }
                 case V0_4 -> {
                     long id = 2L * rounds;
-                    socket.exchange(Frames04.acquire(id - 1, 0, 30, "k"), Frames04.granted(id - 1, rounds));
-                    socket.exchange(Frames04.release(id, rounds, "k"), Frames04.released(id));
+                    socket.exchange(Frames04.acquire(id - 1, 0, 30, "k"), Frames04.granted(id - 1, token));
+                    socket.exchange(Frames04.release(id, token, "k"), Frames04.released(id));
                 }
             }
         }

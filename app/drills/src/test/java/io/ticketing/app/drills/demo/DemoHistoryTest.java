@@ -54,6 +54,8 @@ class DemoHistoryTest {
     void theEverydayDemoOpensOnAnUnbrokenHourWithTwoEndedFindingsAndAnActiveOne() {
         observe(keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {})).start(true));
         awaitHistory();
+        assertAllFourUsesAndNoAlarm();
+        assertNoShorterLeaseIsAdvisedForTheKeyWhoseHolderHung();
         long joinedEvents = diagnosis().scope().events();
         await("the clients go on in real time").until(() -> diagnosis().scope().events() > joinedEvents + 50);
 
@@ -89,11 +91,7 @@ class DemoHistoryTest {
         assertThat(diagnosis().active()).extracting(Finding::kind).containsOnly(FindingKind.DEADLOCK);
     }
 
-    @Test
-    void theShopHasAllFourUsesAndItsLeaderAndMarkersRaiseNoAlarm() {
-        observe(keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {})).start(true));
-        awaitHistory();
-
+    private void assertAllFourUsesAndNoAlarm() {
         assertThat(patternOf("ledger:main").profile().inferred()).contains(KeyUse.MUTEX);
         assertThat(patternOf("job:sitemap").profile().inferred()).contains(KeyUse.JOB);
         assertThat(patternOf("dispatcher:leader").profile().inferred()).contains(KeyUse.LEADER);
@@ -106,11 +104,7 @@ class DemoHistoryTest {
         assertThat(analysis.alarms().newest().ended()).isEmpty();
     }
 
-    @Test
-    void noShorterLeaseIsAdvisedForTheKeyWhoseHolderHungWithinTheHour() {
-        observe(keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {})).start(true));
-        awaitHistory();
-
+    private void assertNoShorterLeaseIsAdvisedForTheKeyWhoseHolderHung() {
         PatternSummary ledger = patternOf("ledger:main");
         assertThat(Duration.ofNanos(ledger.longestHold()))
                 .as("the hang is older than the five minutes that Patterns shows")
