@@ -35,6 +35,7 @@ class ReferenceModelTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("long")
     void tableAndModelAgreeInTenThousandRuns() {
         Seeds.each(10_000, ReferenceModelTest::compare);
     }

@@ -23,24 +23,30 @@ class ClusterSimulationTest {
 
     @Test
     void noRunViolatesAnInvariant() {
-        Seeds.each(Seeds.first(200).parallel(), ClusterSimulationTest::operations);
-    }
-
-    @Test
-    @Tag("exhaustive")
-    void thousandsOfRunsViolateNoInvariant() {
-        Seeds.each(Seeds.first(3_000).parallel(), ClusterSimulationTest::operations);
+        Seeds.each(Seeds.first(100).parallel(), ClusterSimulationTest::operations);
     }
 
     @Test
     void noRunWithReclaimsViolatesAnInvariant() {
-        Seeds.each(Seeds.first(100).parallel(), seed -> new Simulation(seed, Retries.RECLAIMING).run());
+        Seeds.each(Seeds.first(50).parallel(), seed -> new Simulation(seed, Retries.RECLAIMING).run());
     }
 
     @Test
     @Tag("exhaustive")
-    void thousandsOfRunsWithReclaimsViolateNoInvariant() {
-        Seeds.each(Seeds.first(3_000).parallel(), seed -> new Simulation(seed, Retries.RECLAIMING).run());
+    void aThousandRunsViolateNoInvariant() {
+        run(1_000, 400);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    @Tag("long")
+    void thousandsOfRunsViolateNoInvariant() {
+        run(3_000, 3_000);
+    }
+
+    private static void run(int seeds, int seedsWithReclaims) {
+        Seeds.each(Seeds.first(seeds).parallel(), ClusterSimulationTest::operations);
+        Seeds.each(Seeds.first(seedsWithReclaims).parallel(), seed -> new Simulation(seed, Retries.RECLAIMING).run());
     }
 
     @Test
@@ -85,7 +91,8 @@ class ClusterSimulationTest {
                         .mapToObj(Simulation::new)
                         .peek(Simulation::run)
                         .flatMap(run -> run.injectedFaults().stream())
-                        .collect(Collectors.toSet()))
+                        .distinct()
+                        .limit(SimFault.values().length))
                 .containsExactlyInAnyOrder(SimFault.values());
     }
 
@@ -94,16 +101,12 @@ class ClusterSimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     @Tag("exhaustive")
     void aFlawIsSeenByTheClients(Flaw flaw) {
-        List<Rule> broken = LongStream.range(0, FLAWED_RUNS)
-                .parallel()
-                .mapToObj(seed -> new Simulation(seed, flaw).verdictOfClients())
-                .flatMap(ClusterSimulationTest::brokenRules)
-                .distinct()
-                .sorted()
-                .toList();
-
-        System.out.println(flaw + " shows as " + broken);
-        assertThat(broken).contains(Rule.TWO_HOLDERS);
+        assertThat(LongStream.range(0, FLAWED_RUNS)
+                        .mapToObj(seed -> new Simulation(seed, flaw).verdictOfClients())
+                        .flatMap(ClusterSimulationTest::brokenRules)
+                        .anyMatch(Rule.TWO_HOLDERS::equals))
+                .as("two holders are seen")
+                .isTrue();
     }
 
     private static Stream<Rule> brokenRules(Verdict verdict) {

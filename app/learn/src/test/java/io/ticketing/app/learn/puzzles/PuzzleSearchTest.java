@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class PuzzleSearchTest {
     private static SearchResult search(Puzzle puzzle) {
@@ -91,13 +90,29 @@ class PuzzleSearchTest {
 
     /** The search visits each position once, so it would miss schedules if a position left out something that matters. */
     @ParameterizedTest
-    @ValueSource(strings = {"puzzle-3-key-order", "puzzle-5-no-answer", "puzzle-6-slow-network", "puzzle-7-fencing"})
+    @MethodSource("varied")
     @Tag("exhaustive")
     void equalPositionsHaveEqualFutures(String name) {
+        compareFutures(name, 200);
+    }
+
+    @ParameterizedTest
+    @MethodSource("varied")
+    @Tag("exhaustive")
+    @Tag("long")
+    void equalPositionsHaveEqualFuturesInAThousandGames(String name) {
+        compareFutures(name, 1_000);
+    }
+
+    static Stream<String> varied() {
+        return Stream.of("puzzle-3-key-order", "puzzle-5-no-answer", "puzzle-6-slow-network", "puzzle-7-fencing");
+    }
+
+    private static void compareFutures(String name, int games) {
         Puzzle puzzle = Puzzles.changed(name, "faults: .*", "");
         Map<List<Object>, List<Object>> futures = new HashMap<>();
         Random random = new Random(1);
-        for (int attempt = 0; attempt < 1_000; attempt++) {
+        for (int attempt = 0; attempt < games; attempt++) {
             Game game = new Game(puzzle);
             while (game.outcome() == Game.Outcome.OPEN) {
                 List<Move> legal = game.legalMoves();

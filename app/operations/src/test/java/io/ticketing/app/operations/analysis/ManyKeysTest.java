@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("exhaustive")
+@Tag("long")
 class ManyKeysTest {
     private static final long MILLI = 1_000_000L;
     private static final int KEYS = 1_000_000;

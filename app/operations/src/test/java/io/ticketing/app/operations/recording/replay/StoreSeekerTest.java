@@ -26,12 +26,14 @@ class StoreSeekerTest {
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
     @Tag("slow")
+    @Tag("long")
     void seekingRestoresWhatWasSeenInOtherRuns(long seed) throws IOException {
         seekingRestoresWhatWasSeenLive(seed);
     }
 
     @ParameterizedTest
     @ValueSource(longs = 1)
+    @Tag("exhaustive")
     void seekingRestoresWhatWasSeenLive(long seed) throws IOException {
         List<Seen> live = record(seed);
         Collections.shuffle(live, new Random(seed));

@@ -8,6 +8,7 @@ import io.ticketing.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -25,14 +26,21 @@ class GeneratedRunsTest {
 
     @Test
     void aHangingHolderIsFoundAndABatchJobGetsNoWarning() {
-        examine(List.of(new HangingHolderStory(), new BatchJobStory()), 1, Sampling.LIVE);
+        examine(List.of(new HangingHolderStory(), new BatchJobStory()), Seeds.first(1), Sampling.LIVE);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void oneRunOfEachStoryIsDiagnosedRightly() {
+        examine(Stories.chosen(), LongStream.of(0), Sampling.LIVE);
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("exhaustive")
+    @Tag("long")
     void incidentsAreFoundAndHealthyRunsGetNoWarning(Sampling sampling) {
-        examine(Stories.chosen(), 5, sampling);
+        examine(Stories.chosen(), Seeds.first(5), sampling);
     }
 
     @Test
@@ -47,8 +55,8 @@ class GeneratedRunsTest {
                 .flatMap(story -> Seeds.first(1).<Executable>mapToObj(seed -> () -> compareSources(story, seed))));
     }
 
-    private static void examine(List<Story> stories, int seeds, Sampling sampling) {
-        Scorecard card = Scorecard.of(stories, Seeds.first(seeds).boxed().toList(), sampling);
+    private static void examine(List<Story> stories, LongStream seeds, Sampling sampling) {
+        Scorecard card = Scorecard.of(stories, seeds.boxed().toList(), sampling);
         System.out.println("Sampled as " + sampling + ":\n" + card.report());
 
         assertThat(card.shareOfIncidentsFound())

@@ -59,7 +59,18 @@ class WorldTest {
     @Test
     @Tag("exhaustive")
     void aHealthyRunHasNoBusyRepliesOrLateReleases() {
-        for (Story story : Stories.chosen()) {
+        assertHealthyUntilTheTrouble(List.of(new BatchJobStory(), new LeaseOverrunStory(), new FullQueueStory()));
+    }
+
+    @Test
+    @Tag("exhaustive")
+    @Tag("long")
+    void everyStoryIsHealthyUntilItsTrouble() {
+        assertHealthyUntilTheTrouble(Stories.chosen());
+    }
+
+    private static void assertHealthyUntilTheTrouble(List<Story> stories) {
+        for (Story story : stories) {
             // Some seeds give a story about nodes an idle cluster.
             AtomicLong seen = new AtomicLong();
             Seeds.each(Seeds.first(4), seed -> {

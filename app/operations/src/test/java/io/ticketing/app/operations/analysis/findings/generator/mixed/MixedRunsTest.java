@@ -39,9 +39,19 @@ class MixedRunsTest {
     Path folder;
 
     @Test
+    @Tag("long")
     void lastingHarmIsNeverGreenCausesAreRightAndFalseWarningsAreRare() {
-        Tally tally = new Tally(
-                LongStream.of(seeds()).parallel().mapToObj(Judge::play).toList());
+        judge(LongStream.of(seeds()));
+    }
+
+    /** These runs are too few for the bounds on rates, so only the misses that are forbidden in every run count. */
+    @Test
+    void aFewRunsHaveNoForbiddenMiss() {
+        judge(LongStream.of(seeds()).limit(16));
+    }
+
+    private static void judge(LongStream seeds) {
+        Tally tally = new Tally(seeds.parallel().mapToObj(Judge::play).toList());
         System.out.println(tally.report());
 
         assertThat(tally.failures()).isEmpty();
@@ -63,9 +73,19 @@ class MixedRunsTest {
     }
 
     @Test
+    @Tag("long")
     void sourcesAgreeLiveFromARecordingAndFromTheHistory() throws IOException {
+        compareSources(Seeds.first(6));
+    }
+
+    @Test
+    void sourcesAgreeInTwoRuns() throws IOException {
+        compareSources(Seeds.first(6).limit(2));
+    }
+
+    private void compareSources(LongStream seeds) throws IOException {
         List<Long> disagreeing = new ArrayList<>();
-        for (long seed : Seeds.first(6).toArray()) {
+        for (long seed : seeds.toArray()) {
             Run run = World.play(new MixedStory(seed), seed, Sampling.LIVE);
             Checkup live = Checkup.of(run);
             Checkup history = Checkup.of(World.play(new MixedStory(seed), seed, Sampling.HISTORY));
