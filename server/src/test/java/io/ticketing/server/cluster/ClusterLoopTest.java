@@ -15,6 +15,7 @@ import io.ticketing.server.replica.Replica;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterLoopTest {
@@ -75,6 +76,7 @@ class ClusterLoopTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void waiterChurnIsBoundedWhileTheLogIsStalled() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 60);

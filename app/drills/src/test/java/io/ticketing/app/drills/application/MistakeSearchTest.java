@@ -101,6 +101,7 @@ class MistakeSearchTest {
         "NESTS_WITHOUT_FINALLY, 2, INCOMPLETE, '(time-out), although such locks are usually released'",
         "NESTS_WITHOUT_FINALLY, 60, INCOMPLETE, '(time-out), although such locks are usually released'"
     })
+    @Tag("exhaustive")
     void anInnerLockTimesOutToo(Flaw flaw, int leaseSeconds, ApplicationVerdict verdict, String text) throws Exception {
         drill.start(1, flaw).useLease(leaseSeconds);
         assertVerdict(drill.play(PlanReader.builtIn()), verdict, text);

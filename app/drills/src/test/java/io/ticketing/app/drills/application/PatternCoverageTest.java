@@ -61,6 +61,7 @@ class PatternCoverageTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void moreStallsAreNotAdvisedIfTheWorkHasNoRoomForThem() throws Exception {
         compete("ledger");
 

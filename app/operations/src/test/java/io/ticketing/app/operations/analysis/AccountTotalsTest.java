@@ -58,6 +58,7 @@ class AccountTotalsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aLostGrantAmongSlowHoldsIsInOneFindingOnly() {
         scene = Scene.ofCluster();
         List<Actor> hosts = scene.clients(4);

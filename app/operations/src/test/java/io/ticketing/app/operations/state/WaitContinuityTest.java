@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -454,6 +455,7 @@ class WaitContinuityTest {
     /** Keys (k), events (e) and statistics (s) each report the end of one term and then the start of the next. */
     @ParameterizedTest
     @MethodSource("arrivals")
+    @Tag("exhaustive")
     void aWaitIsChartedOnceInWhateverOrderAReelectionIsReported(String order, boolean isDropReported) {
         aClientWaitsForAMinute(WireVersion.V0_3);
         passSecondBySecond(5);

@@ -14,6 +14,7 @@ import io.ticketing.server.relay.ReplyGate;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClientTrafficTest {
@@ -94,6 +95,7 @@ class ClientTrafficTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void oldHoldsAreDroppedButNotThoseThatOverlapped() {
         outlastLease();
         for (int token = 3; token < 3 + ActivityLedger.MAX_RECENT; token++) {

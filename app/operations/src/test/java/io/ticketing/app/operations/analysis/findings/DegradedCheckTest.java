@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ class DegradedCheckTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void timeOutsStayAWarningHoweverLongTheyLast() {
         work(600, 3);
         assertThat(scene.findings().assertWarnings(DEGRADED).assertOffers().text(DEGRADED))

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +108,7 @@ class LeakCheckTest {
 
     @ParameterizedTest
     @CsvSource({"60, 140, 180", "600, 600, 3600", "1, 600, 3600"})
+    @Tag("exhaustive")
     void theWarmUpOfLongHoldsIsNeverAWarning(int shortest, int longest, int lease) {
         Random random = new Random(1);
         work(scene.client().leasing(lease), longest + 120, _ -> random.nextInt(shortest, longest + 1));
@@ -116,6 +118,7 @@ class LeakCheckTest {
 
     @ParameterizedTest
     @CsvSource({"2", "10"})
+    @Tag("exhaustive")
     void longHoldsAmongShortOnesAreNoWarningIfTheyWereThereFromTheStart(int oneIn) {
         work(scene.client().leasing(3_600), 700, round -> round % oneIn == 0 ? 600 : 0.1);
         assertNeverAWarning();

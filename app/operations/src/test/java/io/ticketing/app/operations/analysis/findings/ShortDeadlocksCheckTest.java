@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ class ShortDeadlocksCheckTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theCountOfAnEndedFindingCoversAllOfItsTime() {
         deadlock(60, 10);
         scene.run(60);
