@@ -10,19 +10,23 @@ public final class RustClient {
 
     /** The path of the built executable. */
     public static final String PROGRAM =
-            TARGET.resolve("release").resolve("contend").toString();
+            TARGET.resolve("debug").resolve("contend").toString();
 
     private RustClient() {}
 
-    /** Builds the program. If that fails, the test is skipped, or fails in CI. */
+    /**
+     * Builds the program without optimizations, which would take longer than they save. If that fails, the test is
+     * skipped, or fails in CI.
+     */
     static void build() throws InterruptedException, IOException {
         Run build = Run.of(
                 400,
                 "cargo",
                 "build",
                 "--quiet",
-                "--release",
                 "--locked",
+                "--config=profile.dev.debug=false",
+                "--config=profile.dev.incremental=false",
                 "--manifest-path",
                 PROJECT.resolve("Cargo.toml").toString(),
                 "--target-dir",
