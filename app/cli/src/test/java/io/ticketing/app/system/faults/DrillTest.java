@@ -15,6 +15,7 @@ import io.ticketing.app.drills.results.DrillPlan;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.run.Drill;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.app.system.manual.ExampleNodes;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
@@ -34,11 +35,17 @@ final class DrillTest {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @EnumSource(names = {"SIGKILL", "CUT_SENDING"})
+    @Test
     @Tag("clusters")
-    void theClusterStaysCorrectAfterALeaderFault(Fault fault) throws Exception {
-        drill(fault);
+    void theClusterStaysCorrectAfterItsLeaderIsKilled() throws Exception {
+        drill(Fault.SIGKILL);
+    }
+
+    @Test
+    @Tag("clusters")
+    @Tag("long")
+    void theClusterStaysCorrectAfterItsLeaderCanNoLongerSend() throws Exception {
+        drill(Fault.CUT_SENDING);
     }
 
     @Tag("failures")
@@ -50,6 +57,7 @@ final class DrillTest {
 
     @Test
     @Tag("clusters")
+    @Tag("long")
     void aDrillFindsTheOldAndTheNewLeaderWithoutObserverPorts() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
@@ -69,15 +77,13 @@ final class DrillTest {
     @Tag("clusters")
     void withoutTheFingerprintNoFaultIsCausedAndTheFingerprintIsNamed() throws Exception {
         ClusterPlan plan = planFor(Fault.TRANSFER);
-        try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
-            cluster.start();
-            cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
+        try (ExampleNodes _ = ExampleNodes.startCluster(plan)) {
             Drill drill = new Drill(
                     plan.clientOptions().withIdentity(Optional.empty()),
                     SharedTunnel.DIRECT,
                     plan.observers(),
                     ObserverToken.NONE,
-                    new LocalFaults(cluster, DrillTest::noTransfer),
+                    new LocalFaults(new LocalCluster(plan, new NodeEvents() {}), DrillTest::noTransfer),
                     DrillPlan.of(Fault.TRANSFER, 2, 2, 1),
                     _ -> {});
 

@@ -2,8 +2,11 @@ package io.ticketing.app.system.manual;
 
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.FreePorts;
+import io.ticketing.app.drills.cluster.LocalCluster;
+import io.ticketing.app.drills.cluster.NodeEvents;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
@@ -16,6 +19,7 @@ import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.config.ServerConfig;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -26,11 +30,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Provides the servers that the examples name. They run in this process, with the default offsets between their ports.
  */
-final class ExampleNodes implements AutoCloseable {
+public final class ExampleNodes implements AutoCloseable {
     /** The timeouts are long, so that starting other processes on a small machine causes no elections. */
     private static final ClusterTiming TIMING = new ClusterTiming(100, 600, 1_200);
 
@@ -40,7 +45,19 @@ final class ExampleNodes implements AutoCloseable {
     private UnaryOperator<ServerConfig> secure = UnaryOperator.identity();
 
     ExampleNodes(Path directory) {
-        plan = FreePorts.planOn(WireVersion.V0_3, directory);
+        this(FreePorts.planOn(WireVersion.V0_3, directory));
+    }
+
+    private ExampleNodes(ClusterPlan plan) {
+        this.plan = plan;
+    }
+
+    /** Starts all nodes and waits until they have caught up. This costs far less than three processes do. */
+    public static ExampleNodes startCluster(ClusterPlan plan) throws IOException, InterruptedException {
+        ExampleNodes nodes = new ExampleNodes(plan);
+        plan.slots().forEach(slot -> nodes.startNode(slot, Optional.empty(), /* joins= */ false));
+        new LocalCluster(plan, new NodeEvents() {}).awaitCaughtUp(ObserverToken.NONE, RunningCommand.TIMEOUT);
+        return nodes;
     }
 
     /** Replaces the manual's addresses in the text with those of these nodes. An unknown address fails the test. */
@@ -67,7 +84,9 @@ final class ExampleNodes implements AutoCloseable {
     /** Returns the configuration of a single server on the ports of the node with this index. */
     ServerConfig single(int slot) {
         return new ServerConfig(
-                List.of(new Listener(plan.wire(), plan.client(slot))),
+                plan.wires().stream()
+                        .map(wire -> new Listener(wire, plan.clients(wire).get(slot)))
+                        .toList(),
                 Optional.of(plan.observer(slot)),
                 LockLimits.DEFAULT,
                 ClientToken.NONE);
@@ -76,8 +95,7 @@ final class ExampleNodes implements AutoCloseable {
     /** Starts the node at this slot with an empty data directory. */
     void startNode(int slot, Optional<PeerTls> tls, boolean joins) {
         List<ClusterNode> all = plan.slots()
-                .mapToObj(each ->
-                        new ClusterNode(Map.of(plan.wire(), plan.client(each)), plan.raft(each), plan.observer(each)))
+                .mapToObj(each -> new ClusterNode(clientPorts(each), plan.raft(each), plan.observer(each)))
                 .toList();
         Path data = plan.directory().resolve("node-" + UUID.randomUUID());
         start(
@@ -96,6 +114,11 @@ final class ExampleNodes implements AutoCloseable {
                                 false)));
     }
 
+    private Map<WireVersion, HostPort> clientPorts(int slot) {
+        return plan.wires().stream().collect(Collectors.toMap(wire -> wire, wire -> plan.clients(wire)
+                .get(slot)));
+    }
+
     /** Makes the nodes that start from now on require these tokens. */
     void requireTokens(String client, String observer) {
         secure = config -> config.withClientToken(ClientToken.of(client)).withObserverToken(ObserverToken.of(observer));
@@ -112,7 +135,7 @@ final class ExampleNodes implements AutoCloseable {
                 .join()));
     }
 
-    void stop(int slot) {
+    public void stop(int slot) {
         Objects.requireNonNull(running.remove(slot)).close();
     }
 

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.FreePorts;
-import io.ticketing.app.drills.cluster.LocalCluster;
-import io.ticketing.app.drills.cluster.NodeEvents;
+import io.ticketing.app.system.manual.ExampleNodes;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
-import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -48,9 +46,7 @@ class ForwardedClusterTest {
     @Test
     void acquireAndForceReleaseFindTheLeaderThroughTunnelsAndALoadBalancer() throws Exception {
         ClusterPlan plan = FreePorts.planOn(List.of(WireVersion.V0_3, WireVersion.V0_4), directory);
-        try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
-            cluster.start();
-            cluster.awaitCaughtUp(ObserverToken.NONE, RunningCommand.TIMEOUT);
+        try (ExampleNodes _ = ExampleNodes.startCluster(plan)) {
             HostPort balancer = TestPorts.next();
             proxies.add(FaultyProxy.onPort(balancer.port(), plan.clients()));
             // Each node is the first once, so at least two rounds start at a follower.

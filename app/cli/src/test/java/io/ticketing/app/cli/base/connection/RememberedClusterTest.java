@@ -7,8 +7,6 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.FreePorts;
-import io.ticketing.app.drills.cluster.LocalCluster;
-import io.ticketing.app.drills.cluster.NodeEvents;
 import io.ticketing.app.operations.analysis.serverstatus.ServerCheck;
 import io.ticketing.app.operations.analysis.serverstatus.ServerStatus;
 import io.ticketing.app.operations.connection.Target;
@@ -28,7 +26,7 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
-import io.ticketing.observer.ObserverToken;
+import io.ticketing.app.system.manual.ExampleNodes;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.nio.file.Path;
@@ -63,12 +61,10 @@ class RememberedClusterTest {
                 .withIdentity(plan.clientOptions().identity());
         Profile profile = Profile.of(target, "", ProfileMarks.NONE, TokenStorage.NONE);
         save(profile);
-        try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
-            cluster.start();
-            cluster.awaitCaughtUp(ObserverToken.NONE, RunningCommand.TIMEOUT);
+        try (ExampleNodes nodes = ExampleNodes.startCluster(plan)) {
             assertThatAConsoleOpens(target, plan);
 
-            cluster.node(0).kill();
+            nodes.stop(0);
 
             assertThatAConsoleOpens(target, plan);
             assertThat(new ServerCheck(_ -> new Lookup.Found(Tokens.NONE), memory, _ -> DeclaredKeys.NONE).of(profile))

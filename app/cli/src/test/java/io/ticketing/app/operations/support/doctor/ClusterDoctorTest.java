@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.FreePorts;
-import io.ticketing.app.drills.cluster.LocalCluster;
-import io.ticketing.app.drills.cluster.NodeEvents;
+import io.ticketing.app.system.manual.ExampleNodes;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.WireVersion;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the doctor against real node processes. */
+/** Runs the doctor against real nodes. */
 @Tag("clusters")
 class ClusterDoctorTest {
     @TempDir
@@ -41,10 +40,7 @@ class ClusterDoctorTest {
     void nodesAreComparedAndAWrongOrderOrAMissingNodeIsSeen() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         List<String> addresses = List.of(plan.addressList(WireVersion.V0_4).split(","));
-        try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
-            cluster.start();
-            cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
-
+        try (ExampleNodes nodes = ExampleNodes.startCluster(plan)) {
             List<DoctorResult> sound = examine(plan, addresses);
             assertThat(sound).hasSize(4);
             assertThat(sound)
@@ -63,7 +59,7 @@ class ClusterDoctorTest {
                     .contains("but you gave [")
                     .contains("are configured with the addresses");
 
-            cluster.node(2).kill();
+            nodes.stop(2);
             List<DoctorResult> withoutOne = examine(plan, addresses);
             assertThat(withoutOne.get(2).count(CheckStatus.FAILED)).isOne();
             assertThat(withoutOne.getLast().steps())
