@@ -42,8 +42,8 @@ final class LocalClusterTest {
 
     @Test
     @Tag("clusters")
-    void killingANodeStopsOnlyThatNodeAndItCanRestart() throws IOException {
-        ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
+    void aKilledNodeIsNamedAndCanRestartWhileTheOthersServeBothWires() throws Exception {
+        ClusterPlan plan = FreePorts.planOn(List.of(WireVersion.V0_4, WireVersion.V0_3), directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes());
                 LeaderWatch _ = watchLeaders(plan)) {
             cluster.start();
@@ -55,15 +55,22 @@ final class LocalClusterTest {
             await().atMost(PATIENCE).until(() -> exitCodes.containsKey(killed) && leader.get() != killed);
             assertThat(exitCodes).containsOnlyKeys(killed);
             assertThat(acquire(plan, "other")).isGreaterThan(token);
+            assertThat(acquire(plan, WireVersion.V0_3, "third")).isGreaterThan(token);
+            assertThatThrownBy(() -> cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofSeconds(4)))
+                    .hasMessageContaining("after 4 s: ")
+                    .hasMessageContaining("node " + killed + " does not answer")
+                    .hasMessageContaining("The last output of node " + killed + " was: ");
 
             cluster.node(killed).start();
             await().atMost(PATIENCE).until(() -> serving.get() == 4);
+            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
         }
         await().atMost(PATIENCE).until(() -> exitCodes.size() == 3);
     }
 
     @Test
     @Tag("clusters")
+    @Tag("long")
     void aPausedLeaderIsReplacedAndKeepsRunningAfterItResumes() throws IOException {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes());
@@ -114,44 +121,13 @@ final class LocalClusterTest {
 
     @Test
     @Tag("clusters")
-    void aClusterWithAMissingNodeIsIncompleteAndTheNodeIsNamed() throws Exception {
-        ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
-        try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {
-            cluster.start();
-            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
-            cluster.node(2).kill();
-            await().atMost(PATIENCE).until(() -> !cluster.node(2).isRunning());
-            assertThatThrownBy(() -> cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofSeconds(4)))
-                    .hasMessageContaining("after 4 s: ")
-                    .hasMessageContaining("node 2 does not answer")
-                    .hasMessageContaining("The last output of node 2 was: ");
-
-            cluster.node(2).start();
-            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
-        }
-    }
-
-    @Test
-    @Tag("clusters")
     void aNodeWithAnUnwritableLogFileStillReportsThatItServes() throws IOException {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         Files.createDirectories(plan.logFile(0));
         try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {
-            cluster.start();
+            cluster.node(0).start();
 
-            await().atMost(PATIENCE).until(() -> serving.get() == 3);
-        }
-    }
-
-    @Test
-    @Tag("clusters")
-    void clientsOfBothWiresShareOneClusterOnPortsOfTheirOwn() throws Exception {
-        ClusterPlan plan = FreePorts.planOn(List.of(WireVersion.V0_4, WireVersion.V0_3), directory);
-        try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {
-            cluster.start();
-            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
-            long token = acquire(plan, WireVersion.V0_4, "stock");
-            assertThat(acquire(plan, WireVersion.V0_3, "other")).isGreaterThan(token);
+            await().atMost(PATIENCE).until(() -> serving.get() == 1);
         }
     }
 
