@@ -47,17 +47,20 @@ final class ClusterManualTest {
     }
 
     @Test
-    void aClusterFoundedOnOneNodeServesBeforeTheOthersAreThere() throws IOException {
+    void aClusterFoundedOnOneNodeServesAtOnceAndANodeThatLostItsDataOnlyNeedsToBeStarted() throws IOException {
         List<String> lines = linesOf("Founding without all nodes", 0);
         shell.run(lines.getFirst());
         for (String line : lines.subList(1, lines.size())) {
             shell.run(line);
             locks.take();
         }
+        locks.keepTaking();
+        follow("A node that lost its data", 0);
         assertThreeMembersWithAllLocks();
     }
 
     @Test
+    @Tag("long")
     void aServerUnderLoadBecomesAClusterWithEveryGrant() throws IOException {
         follow(ONE_SERVER, 0);
         locks.take();
@@ -81,14 +84,7 @@ final class ClusterManualTest {
     }
 
     @Test
-    void aNodeThatLostItsDataOnlyNeedsToBeStarted() throws IOException {
-        startWithALock();
-        locks.keepTaking();
-        follow("A node that lost its data", 0);
-        assertThreeMembersWithAllLocks();
-    }
-
-    @Test
+    @Tag("long")
     void aDeadLeaderIsReplacedAtANewAddressAlsoWhereNoFingerprintWasSet() throws IOException {
         shell.run("unset TICKETING_IDENTITY_FINGERPRINT; before=$cluster_peers");
         startWithALock();
@@ -105,6 +101,7 @@ final class ClusterManualTest {
     }
 
     @Test
+    @Tag("long")
     void aClusterGrowsToFiveAndShrinksToThreeEvenIfItsLeaderIsRemoved() throws IOException {
         startWithALock();
         locks.keepTaking();
@@ -117,6 +114,7 @@ final class ClusterManualTest {
     }
 
     @Test
+    @Tag("long")
     void aLostMajorityIsRecoveredFromTheMostUpToDateNode() throws IOException {
         startWithALock();
         shell.run("stop 5226");
@@ -152,6 +150,7 @@ final class ClusterManualTest {
     }
 
     @Test
+    @Tag("long")
     void theFirstReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
         use(Release.FIRST);
         startWithALock();

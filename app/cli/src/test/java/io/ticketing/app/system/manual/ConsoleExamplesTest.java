@@ -15,6 +15,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,7 +23,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs the examples that open the console. */
 class ConsoleExamplesTest extends ExampleFixture {
     static Stream<Example> examples() throws IOException {
-        return Example.runnable().filter(example -> example.command().equals("console"));
+        return Example.runnable().filter(example -> example.command().equals("console") && !example.isLong());
+    }
+
+    static Stream<Example> furtherExamples() throws IOException {
+        return Example.runnable().filter(example -> example.command().equals("console") && example.isLong());
     }
 
     @ParameterizedTest
@@ -62,6 +67,13 @@ class ConsoleExamplesTest extends ExampleFixture {
                 console.waitFor();
             }
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("furtherExamples")
+    @Tag("long")
+    void eachFurtherExampleOpensAWindowOnItsTarget(Example example) throws Exception {
+        eachExampleOpensAWindowOnItsTarget(example);
     }
 
     private String writeToken(String flag) throws IOException {

@@ -42,6 +42,13 @@ public record Example(String source, String variables, List<String> arguments, S
             "$peers",
             "127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227");
 
+    /** The commands that start a cluster or a window, each with its main example. */
+    private static final Map<String, String> COSTLY = Map.of(
+            "cluster", "ticketing cluster",
+            "demo", "ticketing demo",
+            "drill", "ticketing drill --history drill.jsonl",
+            "console", "ticketing console --server 127.0.0.1:5225");
+
     /** Returns the examples from the help of every command, followed by those from every page. */
     public static List<Example> all() throws IOException {
         List<Example> all = new ArrayList<>();
@@ -118,6 +125,11 @@ public record Example(String source, String variables, List<String> arguments, S
                 .filter(spec -> spec.qualifiedName().equals(line()))
                 .anyMatch(spec ->
                         !spec.requiredArgs().isEmpty() || !spec.subcommands().isEmpty());
+    }
+
+    /** Returns whether this is a further example of a costly command. Only a release runs those. */
+    boolean isLong() {
+        return !COSTLY.getOrDefault(command(), line()).equals(line());
     }
 
     /** Returns whether the example needs a cluster that is set up node by node. */

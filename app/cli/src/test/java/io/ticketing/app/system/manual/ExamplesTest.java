@@ -1,5 +1,6 @@
 package io.ticketing.app.system.manual;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -53,21 +55,30 @@ class ExamplesTest extends ExampleFixture {
     }
 
     static Stream<Example> servers() throws IOException {
-        return of(SERVERS);
+        return of(SERVERS).filter(not(Example::isLong));
+    }
+
+    static Stream<Example> furtherServers() throws IOException {
+        return of(SERVERS).filter(Example::isLong);
     }
 
     static Stream<Example> offline() throws IOException {
         return of(OFFLINE);
     }
 
-    /** Leaves out the drills that need an application. {@code ApplicationDrillTest} runs the manual's Java example. */
     static Stream<Example> drills() throws IOException {
-        return of(Set.of("drill")).filter(example -> !example.arguments().contains("--"));
+        return of(Set.of("drill")).filter(not(Example::isLong));
+    }
+
+    /** Leaves out the drills that need an application. {@code ApplicationDrillTest} runs the manual's Java example. */
+    static Stream<Example> furtherDrills() throws IOException {
+        return of(Set.of("drill"))
+                .filter(example -> example.isLong() && !example.arguments().contains("--"));
     }
 
     @Test
     void noCommandsExamplesAreLeftOut() throws IOException {
-        assertThat(runnable().map(Example::command))
+        assertThat(runnable().filter(not(Example::isLong)).map(Example::command))
                 .hasSameElementsAs(Stream.of(CLIENTS, SERVERS, OFFLINE, Set.of("drill", "history"))
                         .flatMap(Set::stream)
                         .toList());
@@ -188,6 +199,14 @@ class ExamplesTest extends ExampleFixture {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("furtherServers")
+    @ResourceLock("SERVER_PORT")
+    @Tag("long")
+    void furtherExamplesThatServeStartAndStop(Example example) throws Exception {
+        examplesThatServeStartAndStop(example);
+    }
+
     private void assertServes(String variables, int port) throws Exception {
         Process server = shell.start("exec env " + variables + line());
         try {
@@ -222,5 +241,13 @@ class ExamplesTest extends ExampleFixture {
             assertThat(shell.run(check.line()))
                     .containsPattern("^[1-9]\\d{0,2}(,\\d{3})* operations: a correct lock service");
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("furtherDrills")
+    @ResourceLock("DRILL_PORT")
+    @Tag("long")
+    void furtherDrillExamplesSucceed(Example example) throws Exception {
+        drillExamplesSucceedAndTheirHistoryCanBeChecked(example);
     }
 }
