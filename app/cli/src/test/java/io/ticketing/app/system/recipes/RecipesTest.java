@@ -25,19 +25,11 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,46 +37,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Runs the code in {@code docs/recipes}. The diagnosis needs a long look at a recipe, so each one runs undisturbed on a
- * server of its own during the other tests, and is judged last.
- */
+/** Runs the code in {@code docs/recipes}. */
 @Tag("clients")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RecipesTest {
-    private static final int LAST = Integer.MAX_VALUE;
-
-    /** The diagnosis needs five steps of 10 s to see a leak, and 30 s for most other findings. */
-    private static final int WATCHED_SECONDS = 60;
-
-    private static final Map<Recipe, Undisturbed> UNDISTURBED = new HashMap<>();
-
     @TempDir
     static Path folder;
 
     private static Edition printed;
     private static Edition shortened;
 
-    private record Undisturbed(Application application, TicketingServer server) {}
-
     @BeforeAll
-    static void startEachRecipe() throws Exception {
+    static void compileTheRecipes() throws Exception {
         printed = Edition.printed(folder);
         shortened = Edition.shortened(folder);
-        for (Recipe recipe : Recipe.ALL) {
-            Undisturbed run = new Undisturbed(new Application(recipe, printed, folder), Servers.start());
-            UNDISTURBED.put(recipe, run);
-            run.application().startWorkers(addressOf(run.server()));
-        }
-    }
-
-    @AfterAll
-    static void stopEachRecipe() throws Exception {
-        for (Undisturbed run : UNDISTURBED.values()) {
-            run.application().close();
-        }
-        UNDISTURBED.values().forEach(run -> run.server().close());
-        UNDISTURBED.clear();
     }
 
     @Test
@@ -234,6 +199,7 @@ class RecipesTest {
     }
 
     @Test
+    @Tag("long")
     void afterAFailoverDuringAHandoverOneLeaderKeepsTheKey() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, Files.createDirectory(folder.resolve("cluster")));
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
@@ -275,70 +241,22 @@ class RecipesTest {
         }
     }
 
-    /** Each command mostly waits for its server, so all of them are started together. */
-    @Order(LAST)
-    @TestFactory
-    List<DynamicTest> aRecipeKeepsItsPromiseAndCausesNoWarning() {
-        return Recipe.ALL.stream().map(RecipesTest::judge).toList();
-    }
-
-    private static DynamicTest judge(Recipe recipe) {
-        Undisturbed run = UNDISTURBED.get(recipe);
-        run.application()
-                .awaitTrue("SELECT count(*) >= 3 AND max(began) - min(began) > " + WATCHED_SECONDS + " FROM runs");
-        RunningCommand findings = ask(run.server(), "diagnose");
-        RunningCommand patterns = ask(run.server(), "keys", "--patterns");
-        return DynamicTest.dynamicTest(recipe.toString(), () -> {
-            run.application().assertPromiseIsKept();
-            assertThat(json(findings))
-                    .as("%s", recipe)
-                    .allMatch(finding -> finding.required("severity").asString().equals("notice"));
-            assertThat(json(patterns))
-                    .map(pattern -> pattern.required("use").asString())
-                    .as("%s", recipe)
-                    .containsExactly(recipe.use());
-        });
-    }
-
-    /** The Python client has two connections here, because it has only one address. */
-    @Order(LAST)
-    @ParameterizedTest
-    @ValueSource(strings = {"leader-java", "leader-python"})
-    void anUndisturbedLeaderStaysTheLeader(String name) throws Exception {
-        Application application = UNDISTURBED.get(Recipe.named(name)).application();
-        application.awaitTrue("SELECT count(DISTINCT subject) > 5 FROM runs");
-
-        assertThat(application.number("SELECT count(DISTINCT worker) FROM runs"))
-                .isOne();
-    }
-
-    @Order(LAST)
-    @ParameterizedTest
-    @ValueSource(strings = {"at-most-n-java", "at-most-n-python"})
-    void allSlotsAreUsed(String name) {
-        UNDISTURBED
-                .get(Recipe.named(name))
-                .application()
-                .awaitTrue(
-                        "SELECT 1 FROM runs a WHERE 3 = (SELECT count(*) FROM runs b WHERE a.began BETWEEN b.began AND b.ended)");
-    }
-
     /** On Linux, the workers read the same clock. */
     private static double nowSeconds() {
         return System.nanoTime() / 1e9;
     }
 
-    private static String addressOf(TicketingServer server) {
+    static String addressOf(TicketingServer server) {
         return ExampleFixture.targetOf(server).clientText();
     }
 
-    private static RunningCommand ask(TicketingServer server, String... command) {
+    static RunningCommand ask(TicketingServer server, String... command) {
         Target target = ExampleFixture.targetOf(server);
         Stream<String> options = Stream.of("--json", "-s", target.clientText(), "-o", target.observerText());
         return new RunningCommand(Stream.concat(Stream.of(command), options).toArray(String[]::new));
     }
 
-    private static List<JsonNode> json(RunningCommand run) {
+    static List<JsonNode> json(RunningCommand run) {
         assertThat(run.assertExitCode(0).err()).doesNotContain("keeps no history");
         return JsonMapper.builder()
                 .build()
