@@ -49,10 +49,23 @@ class ApplicationDrillTest {
         assertThat(drill.err()).contains(message).doesNotContain("Starting");
     }
 
-    /** The plan has only the fault that decides, because the built-in plan would make the test twice as long. */
     @Test
     @Tag("clusters")
-    void theJavaExampleFailsWithoutFencingAndPassesWithIt() throws Exception {
+    void theJavaExamplePassesWithFencing() throws Exception {
+        assertThat(drillTheJavaExample("fenced")).contains("is out of date").endsWith("exit 0\n");
+        assertThat(folder.resolve("drill.xml")).content().doesNotContain("<failure");
+    }
+
+    @Test
+    @Tag("clusters")
+    @Tag("long")
+    void theJavaExampleFailsWithoutFencing() throws Exception {
+        assertThat(drillTheJavaExample("naive")).endsWith("exit 11\n");
+        assertThat(folder.resolve("drill.xml")).content().containsOnlyOnce("<failure");
+    }
+
+    /** The plan has only the fault that decides, because the built-in plan would make the test twice as long. */
+    private String drillTheJavaExample(String mode) throws Exception {
         Shell shell = new Shell(folder);
         Path source = Path.of("../../resources/demo/java/Seats.java").toAbsolutePath();
         ChildJvm seats = ChildJvm.of("Seats").withClassesFrom(folder);
@@ -69,13 +82,6 @@ class ApplicationDrillTest {
                 """);
         String drill = "ticketing drill --plan plan.yaml --check 'seats check' --junit drill.xml --port "
                 + FreePorts.planOn(WireVersion.V0_3, folder).client(0).port() + " -- seats ";
-
-        assertThat(shell.run(drill + "naive; echo exit $?")).endsWith("exit 11\n");
-        assertThat(folder.resolve("drill.xml")).content().containsOnlyOnce("<failure");
-
-        assertThat(shell.run(drill + "fenced; echo exit $?"))
-                .contains("is out of date")
-                .endsWith("exit 0\n");
-        assertThat(folder.resolve("drill.xml")).content().doesNotContain("<failure");
+        return shell.run(drill + mode + "; echo exit $?");
     }
 }

@@ -64,12 +64,20 @@ class DemoStoriesTest {
 
     @Test
     @Tag("slow")
+    void aLeaseOverrunOnTheEmbeddedServerLeadsToItsFinding() {
+        play(story -> story == Story.LEASE_OVERRUN);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("long")
     void eachStoryOnTheEmbeddedServerLeadsToItsFinding() {
         play(story -> !story.needsCluster() && !story.isRecorded());
     }
 
     @Test
     @Tag("clusters")
+    @Tag("long")
     void eachStoryOnAClusterLeadsToItsFinding() {
         play(Story::needsCluster);
     }

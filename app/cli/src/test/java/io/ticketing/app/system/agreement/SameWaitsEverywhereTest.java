@@ -75,6 +75,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
     }
 
     @Test
+    @Tag("long")
     void afterARestart() throws Exception {
         Map<WireVersion, HostPort> ports =
                 Map.of(WireVersion.V0_3, TestPorts.next(), WireVersion.V0_4, TestPorts.next());
@@ -114,6 +115,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
     }
 
     @Test
+    @Tag("long")
     void afterTheLeaderWasKilledWithItsHistory() throws Exception {
         LocalCluster cluster = observeCluster();
 

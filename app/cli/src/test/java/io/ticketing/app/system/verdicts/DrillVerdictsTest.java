@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
  * variant runs by default. {@code ./test --release drills} runs all of them.
  */
 @Tag("clients")
+@Tag("long")
 class DrillVerdictsTest {
     private static final String DEFAULT_VARIANTS = "python-correct$";
 

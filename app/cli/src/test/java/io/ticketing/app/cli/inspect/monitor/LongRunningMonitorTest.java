@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the monitor for a week of virtual time, in which no key and no host ever returns. */
 @Tag("slow")
+@Tag("long")
 class LongRunningMonitorTest {
     private static final int DAYS = 7;
     /** The monitor reports each second. Longer steps keep this test short, and age its state just as much. */

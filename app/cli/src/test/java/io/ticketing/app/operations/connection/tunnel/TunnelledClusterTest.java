@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * machine cannot resolve, and its observer ports listen on the loopback of each node.
  */
 @Tag("clusters")
+@Tag("long")
 @Timeout(600)
 class TunnelledClusterTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
