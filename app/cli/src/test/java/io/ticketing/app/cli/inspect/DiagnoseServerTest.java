@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +64,7 @@ class DiagnoseServerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Execution(ExecutionMode.CONCURRENT)
     void problemsFromBeforeTheCommandStartedAreFound(boolean keepsHistory) {
         try (TicketingServer server = start(keepsHistory ? "16" : "0")) {
             overrunALease(server);
@@ -74,6 +77,7 @@ class DiagnoseServerTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void patternsAreJudgedByTheHistoryAndChosenByTheKeyFilter() {
         try (TicketingServer server = start("16")) {
             overrunALease(server);
@@ -105,6 +109,7 @@ class DiagnoseServerTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theAccountIsPrintedByClientAndByPattern() {
         try (TicketingServer server = start("16")) {
             run(server, "acquire", "job:1", "--lease", "600").assertExitCode(0);
@@ -139,6 +144,7 @@ class DiagnoseServerTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void anEarlierMomentIsDiagnosedFromTheHistory() {
         try (TicketingServer server = start("16")) {
             // The first two seconds of a history count as not yet observed.
@@ -154,6 +160,7 @@ class DiagnoseServerTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aServerThatCannotBeSeenIsAFindingAndExitCode6() {
         String closed = TestPorts.next().toString();
 

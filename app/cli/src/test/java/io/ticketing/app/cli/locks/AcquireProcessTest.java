@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -202,6 +204,7 @@ class AcquireProcessTest {
 
     @Test
     @Tag("clusters")
+    @Execution(ExecutionMode.CONCURRENT)
     void beforeTheLeaseEndsEachProcessGetsSigtermOnceAndCanCleanUp() throws Exception {
         Files.writeString(folder.resolve("step"), LISTENER);
         Process ticketing = stoppingBefore(
@@ -220,6 +223,7 @@ class AcquireProcessTest {
 
     @Test
     @Tag("clusters")
+    @Execution(ExecutionMode.CONCURRENT)
     void processesThatIgnoreSigtermAreKilled() throws Exception {
         Files.writeString(folder.resolve("step"), "echo $$ >>pids; " + WORK);
         Process ticketing = stoppingBefore(

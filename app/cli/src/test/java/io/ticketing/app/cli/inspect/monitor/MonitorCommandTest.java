@@ -36,6 +36,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -104,6 +106,7 @@ class MonitorCommandTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theFirstReportThatClaimsToSeeTheServerHasTheFindingsOfItsHistory() throws IOException {
         try (TicketingServer _ = serve("")) {
             overrunALease();
@@ -131,6 +134,7 @@ class MonitorCommandTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aHistoryThatBreaksOffIsReadAgain() throws IOException {
         assertThat(errorsBehindProxy(observers, TestPorts.next(), observers, observers))
                 .containsOnlyOnce("history could not be read. Trying again.")
@@ -138,12 +142,14 @@ class MonitorCommandTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aHistoryThatNeverArrivesDoesNotKeepTheMonitorBlind() throws IOException {
         assertThat(errorsBehindProxy(observers, TestPorts.next()))
                 .contains("Trying again.", "warning: The server's history could not be read");
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void diagnoseTakesTheSameNamesAndGivesTheLink() throws IOException {
         try (TicketingServer _ = serve("")) {
             overrunALease();
@@ -159,6 +165,7 @@ class MonitorCommandTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void itOutlastsAWrongTokenARestartAndAChangedToken() throws IOException {
         Path token = Files.writeString(folder.resolve("token"), "wrong");
         try (RunningCommand command = new RunningCommand(monitor("--observer-token-file", "" + token))) {
