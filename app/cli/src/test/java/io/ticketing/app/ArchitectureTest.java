@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -22,7 +23,11 @@ import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 import org.jspecify.annotations.NullMarked;
 
-/** Checks the rules of docs/architecture.md for the whole program. Only this module has all of it on its class path. */
+/**
+ * Checks the rules of docs/architecture.md for the whole program. Only this module has all of it on its class path.
+ * Analysing thousands of classes takes long, so this test runs with the static checks of all packages.
+ */
+@ArchTag("exhaustive")
 @AnalyzeClasses(packages = "io.ticketing", importOptions = MainClasses.class)
 class ArchitectureTest {
     /** The groups of packages in each module. A group may use only the groups that come before it. */
