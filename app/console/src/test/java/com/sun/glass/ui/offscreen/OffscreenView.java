@@ -1,7 +1,6 @@
 package com.sun.glass.ui.offscreen;
 
 import com.sun.glass.events.MouseEvent;
-import com.sun.glass.ui.Pixels;
 import com.sun.glass.ui.headless.HeadlessView;
 
 /** The content of a headless window. It makes the robot's mouse events look like those of a real mouse. */
@@ -11,9 +10,11 @@ final class OffscreenView extends HeadlessView {
 
     private static int heldButtons;
 
-    /** Drops the frame. Tests take snapshots of scenes, and the inherited method slowly copies pixel by pixel. */
+    /** Keeps JavaFX from painting frames, which nobody would see. The snapshots that tests take are still painted. */
     @Override
-    protected void _uploadPixels(long pointer, Pixels pixels) {}
+    public boolean isClosed() {
+        return true;
+    }
 
     @Override
     protected void notifyKey(int type, int keyCode, char[] keyChars, int modifiers) {
